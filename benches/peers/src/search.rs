@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// Searches with the playground.
-pub fn here<M: Model<State: Send> + Send + Sync>(model: M, threads: usize) -> u64 {
+pub fn here<M: Model<State: Send, Action: Send> + Send + Sync>(model: M, threads: usize) -> u64 {
     Search::new(model, Order::Breadth, Bounds::NONE).run_on(threads, u64::MAX).generated
 }
 

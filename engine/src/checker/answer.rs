@@ -64,7 +64,7 @@ pub fn ask_from(
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-fn run<M: Model<State: Send> + Send + Sync>(search: &mut Search<M>, threads: usize) {
+fn run<M: Model<State: Send, Action: Send> + Send + Sync>(search: &mut Search<M>, threads: usize) {
     search.run_on(threads, u64::MAX);
 }
 

@@ -1,13 +1,14 @@
 //! Breadth-first order: level by level, so that the first path to a state is a shortest one.
 
-use super::batch::{Batch, FULL};
+use super::batch::{Batch, Candidate};
 use super::lineage::Lineage;
 use super::model::Model;
 use super::queue::StateQueue;
 use super::results::{Frontier, SearchResults, StopReason};
-#[cfg(not(target_arch = "wasm32"))]
-use super::threads::NewStates;
 use super::visited::Visited;
+
+/// The approximate size of a batch in bytes. Its lookups overlap in time, and it fits into a near cache.
+const BATCH_BYTES: u64 = 1 << 16;
 
 /// The frontier of a breadth-first search.
 #[derive(Debug)]
@@ -27,63 +28,70 @@ impl<S> Default for Breadth<S> {
     }
 }
 
-impl<S> Breadth<S> {
+impl<S: Clone> Breadth<S> {
     /// Returns the number of waiting states of the current level.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn level(&self) -> u64 {
         self.level
     }
 
-    /// Estimates from the search so far how many states have this number of steps, or steps of this size in bytes.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn states_for(&self, generated: u64, steps: u64, bytes: u64) -> u64 {
+    /// Estimates from the search so far how many states have successors of this size in bytes.
+    pub fn states_for(&self, generated: u64, bytes: u64) -> u64 {
         let steps_per_state = generated / self.lineage.parent().max(1) + 1;
-        let bytes_per_step = self.queued_bytes / self.queue.waiting().max(1) + 1;
-        (steps.min(bytes / bytes_per_step) / steps_per_state).max(1)
+        let bytes_per_step = self.queued_bytes / self.queue.waiting().max(1) + size_of::<Candidate>() as u64;
+        (bytes / bytes_per_step / steps_per_state).max(1)
     }
 
-    /// Expands states until a batch is full, at most `budget` of them. Returns their number.
+    /// Expands a batch of states, at most `budget` of them. Returns their number.
     pub fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
         results: &mut SearchResults,
         visited: &mut Visited,
-        batch: &mut Batch<S>,
+        batch: &mut Batch<S, M::Action>,
         budget: u64,
     ) -> u64 {
-        batch.clear();
-        let wanted = results.wanted();
-        let most = budget.min(self.level);
-        let mut expanded = 0;
-        while expanded < most && batch.candidates.len() < FULL {
-            let Some(state) = self.take(model) else { break };
-            batch.expand(model, &state, wanted, visited);
-            expanded += 1;
-        }
+        let count = self.states_for(results.generated, BATCH_BYTES).min(budget).min(self.level);
+        self.fill(model, batch, count);
+        batch.expand(model, results.wanted());
         batch.look_up(visited);
-        results.admit(model, batch, self);
+        batch.judge(model, results.room());
+        self.admit(results, batch);
         self.enter(results);
-        expanded
+        count
     }
 
-    /// Admits the new states of a batch together, with the same result as [`SearchResults::admit`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn admit_together(&mut self, results: &mut SearchResults, batch: &Batch<S>, new: NewStates<S>) {
+    /// Clears a batch, and moves the next `count` states of the level into it.
+    pub fn fill<M: Model<State = S>>(&mut self, model: &M, batch: &mut Batch<S, M::Action>, count: u64) {
+        batch.clear();
+        self.queue.move_into(&mut batch.parents, count as usize);
+        self.queued_bytes -= batch.parents.iter().map(|state| model.bytes(state) as u64).sum::<u64>();
+        self.level -= count;
+    }
+
+    /// Admits a batch that was judged: as a whole if the search neither finds anything nor stops there.
+    pub fn admit<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
+        let finds = batch.discoveries.iter().any(|discovery| discovery.marks & results.wanted() != 0);
+        if finds || !batch.marks.is_empty() || batch.fresh.len() as u64 > results.room() {
+            return results.admit(batch, self);
+        }
         results.generated += u64::from(batch.steps);
-        results.unique += new.states.len() as u64;
-        batch.judged.iter().for_each(|marks| results.count(*marks));
-        if !new.states.is_empty() {
+        results.unique += batch.new.len() as u64;
+        if !batch.new.is_empty() {
             results.depth = self.depth + 1;
         }
-        let mut fresh = batch.fresh.iter().peekable();
+        let mut next = 0;
         for end in &batch.ends {
-            while let Some(at) = fresh.next_if(|at| *at < end) {
-                self.lineage.push(batch.candidates[*at as usize].ordinal);
+            while batch.fresh.get(next).is_some_and(|at| at < end) {
+                let discovery = batch.discoveries[next];
+                results.count(discovery.marks);
+                self.lineage.push(discovery.ordinal);
+                self.queued_bytes += u64::from(discovery.bytes);
+                next += 1;
             }
             self.lineage.close();
         }
-        self.queued_bytes += new.bytes;
-        self.queue.append(new.states);
+        self.queue.append(std::mem::take(&mut batch.new));
     }
 
     /// Goes to the next level if the current one is done. The search stops if there is none or if it is too deep.
@@ -100,27 +108,16 @@ impl<S> Breadth<S> {
             results.levels.push(self.level);
         }
     }
-
-    /// Removes and returns the next state of the level.
-    #[inline(always)]
-    pub fn take<M: Model<State = S>>(&mut self, model: &M) -> Option<S> {
-        let state = self.queue.pop()?;
-        self.queued_bytes -= model.bytes(&state) as u64;
-        self.level -= 1;
-        Some(state)
-    }
 }
 
 impl<S> Frontier<S> for Breadth<S> {
-    #[inline(always)]
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32 {
         self.lineage.push(ordinal);
-        self.queue.push(state);
+        self.queue.append(vec![state]);
         self.queued_bytes += bytes as u64;
         self.depth + 1
     }
 
-    #[inline(always)]
     fn close(&mut self) {
         self.lineage.close();
     }

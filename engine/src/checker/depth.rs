@@ -23,14 +23,14 @@ impl<S> Default for Depth<S> {
     }
 }
 
-impl<S> Depth<S> {
+impl<S: Clone> Depth<S> {
     /// Expands one state. Returns the number of expanded states.
     pub fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
         results: &mut SearchResults,
         visited: &mut Visited,
-        batch: &mut Batch<S>,
+        batch: &mut Batch<S, M::Action>,
     ) -> u64 {
         let Some((state, depth, ordinal)) = self.stack.pop() else {
             results.ended = Some(if self.cut { StopReason::Depth } else { StopReason::Exhausted });
@@ -44,9 +44,11 @@ impl<S> Depth<S> {
         self.trail.truncate(depth as usize - 1);
         self.trail.push(ordinal);
         batch.clear();
-        batch.expand(model, &state, results.wanted(), visited);
+        batch.parents.push(state);
+        batch.expand(model, results.wanted());
         batch.look_up(visited);
-        results.admit(model, batch, self);
+        batch.judge(model, results.room());
+        results.admit(batch, self);
         1
     }
 }

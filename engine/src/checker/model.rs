@@ -21,20 +21,17 @@ pub trait Model: Sized {
     /// Passes every step from `state` to `steps`, in an order that the state determines.
     fn successors(&self, state: &Self::State, steps: &mut impl Steps<Self>);
 
+    /// Returns the state after a step that was passed to [`Steps::deferred`]. Other models need not implement it.
+    fn build(&self, _before: &Self::State, _action: &Self::Action, _fingerprint: u64) -> Self::State {
+        unreachable!("a model that defers its states must implement `build`")
+    }
+
     /// Returns the properties that are judged, at most 64. Each is known by its index.
     fn properties(&self) -> Vec<ModelProperty>;
 
     /// Returns the marks of a state, one bit per property: set if an [`PropertyKind::Always`] property is violated or a
     /// [`PropertyKind::Sometimes`] property is seen. Called once for each distinct state.
     fn judge(&self, state: &Self::State) -> u64;
-
-    /// Returns the marks of several states, in their order. For models that can judge them faster together.
-    fn judge_all<'a>(&self, states: impl Iterator<Item = &'a Self::State> + Clone) -> Vec<u64>
-    where
-        Self::State: 'a,
-    {
-        states.map(|state| self.judge(state)).collect()
-    }
 
     /// Returns the fingerprint of a state: equal for states that count as one (under a symmetry, the fingerprint of a
     /// common representative), different for others. See [`fingerprint`].
@@ -59,9 +56,9 @@ pub trait Steps<M: Model> {
     /// step shows and the state after it does not. They count even if that state is known already.
     fn marked(&mut self, action: M::Action, state: M::State, marks: u64);
 
-    /// Does the same as [`Steps::marked`], but builds the state only if it may be needed. `fingerprint` must be its
-    /// [`Model::fingerprint`]. For models whose states cost more than their fingerprints.
-    fn built_on_demand(&mut self, action: M::Action, _fingerprint: u64, marks: u64, state: impl FnOnce() -> M::State) {
+    /// Receives a step whose state costs more than its [`Model::fingerprint`]. A search ignores `state`, and calls
+    /// [`Model::build`] later if the fingerprint is new. A model defers either all of its steps or none.
+    fn deferred(&mut self, action: M::Action, _fingerprint: u64, marks: u64, state: impl FnOnce() -> M::State) {
         self.marked(action, state(), marks);
     }
 }

@@ -3,21 +3,16 @@
 use std::collections::VecDeque;
 use std::vec::IntoIter;
 
-/// The number of states per chunk. The memory of expanded states is freed chunk by chunk.
-const CHUNK: usize = 512;
-
-/// The queue.
+/// The queue. It keeps the states in the lists in which they were appended, and frees their memory list by list.
 #[derive(Debug)]
 pub struct StateQueue<S> {
-    head: IntoIter<S>,
-    middle: VecDeque<Vec<S>>,
-    tail: Vec<S>,
+    lists: VecDeque<IntoIter<S>>,
     len: u64,
 }
 
 impl<S> Default for StateQueue<S> {
     fn default() -> Self {
-        StateQueue { head: Vec::new().into_iter(), middle: VecDeque::new(), tail: Vec::new(), len: 0 }
+        StateQueue { lists: VecDeque::new(), len: 0 }
     }
 }
 
@@ -27,38 +22,19 @@ impl<S> StateQueue<S> {
         self.len
     }
 
-    /// Appends a state.
-    #[inline(always)]
-    pub fn push(&mut self, state: S) {
-        if self.tail.len() == CHUNK {
-            self.middle.push_back(std::mem::replace(&mut self.tail, Vec::with_capacity(CHUNK)));
-        }
-        self.tail.push(state);
-        self.len += 1;
-    }
-
-    /// Appends several states.
-    #[cfg(not(target_arch = "wasm32"))]
+    /// Appends states.
     pub fn append(&mut self, states: Vec<S>) {
         self.len += states.len() as u64;
-        for chunk in [std::mem::take(&mut self.tail), states] {
-            if !chunk.is_empty() {
-                self.middle.push_back(chunk);
-            }
-        }
+        self.lists.push_back(states.into_iter());
     }
 
-    /// Removes and returns the first state.
-    #[inline(always)]
-    pub fn pop(&mut self) -> Option<S> {
-        let state = match self.head.next() {
-            Some(state) => state,
-            None => {
-                self.head = self.middle.pop_front().unwrap_or_else(|| std::mem::take(&mut self.tail)).into_iter();
-                self.head.next()?
-            }
-        };
-        self.len -= 1;
-        Some(state)
+    /// Moves the first `count` states to the end of `out`. Panics if there are fewer.
+    pub fn move_into(&mut self, out: &mut Vec<S>, count: usize) {
+        let full = out.len() + count;
+        while out.len() < full {
+            out.extend(self.lists[0].by_ref().take(full - out.len()));
+            self.lists.pop_front_if(|list| list.len() == 0);
+        }
+        self.len -= count as u64;
     }
 }

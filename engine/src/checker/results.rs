@@ -1,7 +1,6 @@
 //! What a search finds, in either order: counts, the reason to stop, and the path to each finding.
 
 use super::batch::Batch;
-use super::model::Model;
 
 /// The bounds at which a search stops although there are more states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,15 +144,20 @@ impl SearchResults {
         }
     }
 
-    /// Admits a batch that was looked up, step by step, and judges its new states unless that is done. A search that
-    /// stops within a batch stops at the same step, whatever the size of the batch.
-    pub fn admit<M: Model>(&mut self, model: &M, batch: &mut Batch<M::State>, frontier: &mut impl Frontier<M::State>) {
-        let Batch { steps, candidates, states, ends, fresh, marks, judged, .. } = batch;
+    /// Returns how many more states the bound allows.
+    pub fn room(&self) -> u64 {
+        self.bounds.states - self.unique
+    }
+
+    /// Admits a batch that was judged, step by step. A search that stops within a batch stops at the same step,
+    /// whatever the size of the batch.
+    pub fn admit<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
+        let Batch { steps, candidates, ends, fresh, marks, new, discoveries, .. } = batch;
+        let mut states = new.drain(..).zip(&*discoveries);
         let before = self.generated;
         self.generated += u64::from(*steps);
         let (mut fresh, mut marks) = (fresh.iter().copied(), marks.iter().copied());
         let (mut new, mut marked) = (fresh.next(), marks.next());
-        let (mut states, mut passed, mut judged) = (states.drain(..), 0, judged.iter().copied());
         for &end in &*ends {
             loop {
                 let next = new.unwrap_or(end).min(marked.map_or(end, |(at, _)| at));
@@ -161,23 +165,21 @@ impl SearchResults {
                     break;
                 }
                 let candidate = candidates[next as usize];
-                let state = states.nth((next - passed) as usize).expect("a state after each candidate");
                 let ordinal = candidate.ordinal;
                 let generated = before + u64::from(candidate.before);
-                passed = next + 1;
                 let mut news = 0;
                 if new == Some(next) {
-                    if self.unique == self.bounds.states {
+                    if self.room() == 0 {
                         self.generated = generated;
                         self.ended = Some(StopReason::States);
                         return;
                     }
                     new = fresh.next();
                     self.unique += 1;
-                    news = judged.next().unwrap_or_else(|| model.judge(&state));
+                    let (state, discovery) = states.next().expect("every new state within the bound");
+                    news = discovery.marks;
                     self.count(news);
-                    let bytes = model.bytes(&state);
-                    self.depth = self.depth.max(frontier.discover(ordinal, state, bytes));
+                    self.depth = self.depth.max(frontier.discover(ordinal, state, discovery.bytes as usize));
                 }
                 if let Some((_, bits)) = marked.filter(|(at, _)| *at == next) {
                     marked = marks.next();

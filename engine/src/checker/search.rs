@@ -64,7 +64,7 @@ pub struct Search<M: Model> {
     model: M,
     results: SearchResults,
     visited: Visited,
-    batch: Batch<M::State>,
+    batch: Batch<M::State, M::Action>,
     frontier: AnyFrontier<M::State>,
 }
 
@@ -81,18 +81,19 @@ impl<M: Model> Search<M> {
     pub fn until(model: M, order: Order, bounds: Bounds, stop_when: StopWhen) -> Self {
         let mut results = SearchResults::new(model.properties().len(), bounds, stop_when);
         let (mut visited, mut batch) = (Visited::default(), Batch::default());
-        batch.begin(&model, &visited);
+        batch.begin(&model);
         batch.look_up(&mut visited);
+        batch.judge(&model, results.room());
         let frontier = match order {
             Order::Breadth => {
                 let mut breadth = Breadth::default();
-                results.admit(&model, &mut batch, &mut breadth);
+                results.admit(&mut batch, &mut breadth);
                 breadth.enter(&mut results);
                 AnyFrontier::Breadth(breadth)
             }
             Order::Depth => {
                 let mut depth = Depth::default();
-                results.admit(&model, &mut batch, &mut depth);
+                results.admit(&mut batch, &mut depth);
                 AnyFrontier::Depth(depth)
             }
         };
@@ -124,6 +125,7 @@ impl<M: Model> Search<M> {
     where
         M: Send + Sync,
         M::State: Send,
+        M::Action: Send,
     {
         let threads = threads.min(super::threads::MOST);
         let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().expect("the system can start threads");
@@ -135,6 +137,7 @@ impl<M: Model> Search<M> {
     where
         M: Send + Sync,
         M::State: Send,
+        M::Action: Send,
     {
         let mut pool = super::threads::WorkerPool::new(rayon::current_num_threads());
         let mut left = budget;

@@ -29,12 +29,6 @@ impl Visited {
         self.tables[shard(print)].insert(print)
     }
 
-    /// Returns whether a fingerprint is there.
-    #[inline(always)]
-    pub fn has(&self, print: u64) -> bool {
-        self.tables[shard(print)].has(print)
-    }
-
     /// Returns a word from the home of `print`. Touching many homes in a row lets the memory fetch several at a time;
     /// otherwise each lookup would wait for the one before.
     #[inline(always)]
@@ -114,20 +108,6 @@ impl VisitedTable {
         self.buckets[self.home(print)].0[0]
     }
 
-    /// Returns whether a fingerprint is there. It stands before the first bucket with room.
-    #[inline(always)]
-    fn has(&self, print: u64) -> bool {
-        for bucket in &self.buckets[self.home(print)..] {
-            if bucket.has(print) {
-                return true;
-            }
-            if bucket.0[Bucket::PLACES - 1] == 0 {
-                return false;
-            }
-        }
-        false
-    }
-
     /// Adds a fingerprint other than 0. Returns whether it is new.
     #[inline(always)]
     pub fn insert(&mut self, print: u64) -> bool {
@@ -202,11 +182,10 @@ mod tests {
                     _ => any,
                 };
                 let print = print.max(1);
-                prop_assert_eq!(visited.has(print), set.contains(&print));
                 prop_assert_eq!(visited.insert(print), set.insert(print));
             }
             for print in &set {
-                prop_assert!(visited.has(*print) && !visited.insert(*print));
+                prop_assert!(!visited.insert(*print));
             }
             prop_assert_eq!(visited.tables.iter().map(|table| table.len).sum::<u64>(), set.len() as u64);
         }

@@ -49,7 +49,7 @@ fn outcome<M: Model>(search: &Search<M>) -> (Counts, Option<StopReason>, u64, Ve
 }
 
 /// Asserts that one thread, one thread in slices, and several threads have the same results.
-fn is_the_same_on_threads<M: Model + Copy + Send + Sync>(model: M, bounds: Bounds)
+fn is_the_same_on_threads<M: Model<Action: Send> + Copy + Send + Sync>(model: M, bounds: Bounds)
 where
     M::State: Send,
 {

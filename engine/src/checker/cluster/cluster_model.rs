@@ -1,9 +1,10 @@
 //! A cluster as a model that can be searched.
 
 use super::bounds::Channels;
-use super::state::{self, InFlight, InFlightChange, PermutedPrint, State};
+use super::enabled_step::EnabledStep;
+use super::state::State;
+use super::symmetry;
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
-use super::used_budget::UsedBudget;
 use crate::checker::model::{Model, ModelProperty, Steps};
 use crate::protocol::*;
 #[cfg(not(target_arch = "wasm32"))]
@@ -26,8 +27,6 @@ pub struct ClusterStep {
     pub event: NodeEvent,
     /// The index of the transition.
     pub transition: u16,
-    /// In queues: how many equal messages of its link stand before the message; else 0.
-    pub nth: u8,
 }
 
 /// An event that may happen.
@@ -36,15 +35,13 @@ struct PossibleEvent {
     /// The number of the node as it is before the event.
     member: u32,
     event: NodeEvent,
-    /// The place of the delivered message.
-    place: usize,
     /// The number of the transitions that follow, as soon as they are looked up.
     transitions: u32,
 }
 
 impl PossibleEvent {
     fn new(member: u32, event: NodeEvent) -> Self {
-        PossibleEvent { member, event, place: 0, transitions: 0 }
+        PossibleEvent { member, event, transitions: 0 }
     }
 }
 
@@ -67,46 +64,6 @@ pub struct ClusterModel {
     /// The mark of a state in which two logs do not match; 0 if this is not judged.
     unmatched_logs: u64,
     starts: Vec<State>,
-}
-
-/// A step that can be taken, before the state after it is computed.
-struct EnabledStep<'a> {
-    step: ClusterStep,
-    transition: &'a Transition,
-    history: u32,
-    marks: u64,
-    used: UsedBudget,
-    /// The place of the delivered message if it is taken out.
-    taken: Option<usize>,
-    /// The fingerprints of the state before the step.
-    prints_before: &'a [PermutedPrint],
-}
-
-/// What is known of the state after a step before it is built. Most steps lead to a known state, which is not needed.
-struct StateAfter<'a> {
-    before: &'a State,
-    /// The node that takes the step, and its new member.
-    changed: (usize, u32),
-    print: u64,
-    history: u32,
-    used: UsedBudget,
-    change: &'a InFlightChange,
-    /// The messages in flight, if their fingerprint needed them.
-    in_flight: Option<&'a InFlight>,
-}
-
-impl StateAfter<'_> {
-    fn build(&self, cache: &TransitionCache) -> State {
-        let StateAfter { before, changed: (node, member), print, history, used, change, in_flight } = self;
-        let mut members = SmallVec::from_slice(&before.members);
-        members[*node] = *member;
-        let in_flight = match in_flight {
-            Some(in_flight) => (*in_flight).clone(),
-            None if change.is_empty() => SmallVec::from_slice(&before.in_flight),
-            None => change.apply(cache, &before.in_flight),
-        };
-        State { print: *print, members, history: *history, used: *used, in_flight }
-    }
 }
 
 impl ClusterModel {
@@ -137,11 +94,10 @@ impl ClusterModel {
     /// Lists every event that may happen in `state`. The content of the state determines the order.
     fn events(&self, cache: &TransitionCache, state: &State, out: &mut EventList) {
         let members = &state.members;
-        if let Some(place) = state.in_flight.iter().position(|envelope| cache.is_own(*envelope)) {
+        if let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope)) {
             // Nothing else happens before.
-            let envelope = state.in_flight[place];
             let member = members[cache.envelope(envelope).to.index()];
-            return out.push(PossibleEvent { place, ..PossibleEvent::new(member, NodeEvent::Deliver(envelope)) });
+            return out.push(PossibleEvent::new(member, NodeEvent::Deliver(envelope)));
         }
         let round = RoundProgress::of(cache, state);
         for (place, envelope) in state.in_flight.iter().enumerate() {
@@ -154,8 +110,7 @@ impl ClusterModel {
             };
             let to = cache.envelope(*envelope).to;
             if !repeated && round.delivers(to) {
-                let delivery = PossibleEvent::new(members[to.index()], NodeEvent::Deliver(*envelope));
-                out.push(PossibleEvent { place, ..delivery });
+                out.push(PossibleEvent::new(members[to.index()], NodeEvent::Deliver(*envelope)));
             }
         }
         let timers = cache.timers();
@@ -220,95 +175,23 @@ impl ClusterModel {
         self.cache()
     }
 
-    /// Calls `act` with every step that can be taken from `state`.
-    fn moves(&self, state: &State, mut act: impl FnMut(&TransitionCache, EnabledStep<'_>)) {
+    /// Calls `act` with every step that can be taken from `state`, and with the fingerprint of the state after it.
+    fn for_each_step(&self, state: &State, act: &mut dyn FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
         let mut events = EventList::new();
         let cache = self.cache();
         self.events(&cache, state, &mut events);
         let cache = self.prepare(cache, state, &mut events);
-        let prints_before = state.prints(&cache);
-        for &PossibleEvent { member, event, place, transitions } in &events {
+        let prints = state.prints(&cache);
+        let sums = &mut [0; symmetry::MOST][..prints.len()];
+        for &PossibleEvent { member, event, transitions } in &events {
             for (number, transition) in cache.transitions(transitions).iter().enumerate() {
-                let Some((history, marks)) = cache.recorded(state.history, transition.history_events) else { continue };
-                let mut used = state.used;
-                if transition.crashes {
-                    if used.crashes() >= cache.bounds.crashes {
-                        continue;
-                    }
-                    used.crash();
-                }
-                let mut taken = None;
-                let mut nth = 0;
-                match event {
-                    NodeEvent::Ask(command) => used.ask(command),
-                    NodeEvent::Wipe => used.lose_disk(),
-                    NodeEvent::Deliver(envelope) if cache.channels != Channels::Set || cache.is_own(envelope) => {
-                        nth = state.in_flight[..place].iter().filter(|other| **other == envelope).count() as u8;
-                        taken = Some(place);
-                    }
-                    _ => {}
-                }
-                let step = ClusterStep { node: cache.member(member).node, event, transition: number as u16, nth };
-                let prints_before = &prints_before;
-                act(&cache, EnabledStep { step, transition, history, marks, used, taken, prints_before });
-            }
-        }
-    }
-
-    /// Calls `act` with the state after a step, unless it shows nothing new.
-    fn after(&self, cache: &TransitionCache, state: &State, step: EnabledStep<'_>, act: impl FnOnce(&StateAfter<'_>)) {
-        let EnabledStep { transition, history, used, prints_before, taken, .. } = step;
-        let node = step.step.node.index();
-        let drops_obsolete = cache.drops_obsolete();
-        let mut change = InFlightChange { taken, ..InFlightChange::default() };
-        for &envelope in &transition.envelopes {
-            let stays = || taken.is_none_or(|place| state.in_flight[place] != envelope);
-            if cache.channels == Channels::Set && state.in_flight.contains(&envelope) && stays() {
-                continue;
-            }
-            let to = cache.envelope(envelope).to.index();
-            let receiver = if to == node { transition.member } else { state.members[to] };
-            if !drops_obsolete || !cache.is_obsolete(receiver, envelope) {
-                change.sent.push(envelope);
-            }
-        }
-        if transition.idle && change.is_empty() && history == state.history {
-            return;
-        }
-        if drops_obsolete && transition.member != state.members[node] {
-            for (place, &envelope) in state.in_flight.iter().enumerate() {
-                let is_received = cache.envelope(envelope).to.index() == node && Some(place) != taken;
-                if is_received && cache.is_obsolete(transition.member, envelope) {
-                    change.obsolete.push(envelope);
+                let node = cache.member(member).node;
+                let Some(step) = EnabledStep::new(&cache, state, node.index(), event, transition) else { continue };
+                if !step.is_idle() {
+                    act(ClusterStep { node, event, transition: number as u16 }, &step, step.print(&prints, sums));
                 }
             }
         }
-        let is_queued = cache.channels == Channels::Queues && !change.is_empty();
-        let in_flight = is_queued.then(|| change.apply(cache, &state.in_flight));
-        let mut lowest = u64::MAX;
-        for (permutation, before) in prints_before.iter().enumerate() {
-            let mut print = before.all;
-            let mut replace = |from: u64, to: u64| print = print.wrapping_sub(from).wrapping_add(to);
-            replace(
-                cache.member_print(state.members[node], permutation),
-                cache.member_print(transition.member, permutation),
-            );
-            if history != state.history {
-                replace(cache.history_print(state.history, permutation), cache.history_print(history, permutation));
-            }
-            if used != state.used {
-                replace(cache.used_print(state.used, permutation), cache.used_print(used, permutation));
-            }
-            let after = match &in_flight {
-                Some(in_flight) => state::in_flight_print(cache, in_flight, permutation),
-                None => change.print(cache, &state.in_flight, before.in_flight, permutation),
-            };
-            replace(before.in_flight, after);
-            lowest = lowest.min(print);
-        }
-        let changed = (node, transition.member);
-        let (change, in_flight) = (&change, in_flight.as_ref());
-        act(&StateAfter { before: state, changed, print: lowest, history, used, change, in_flight });
     }
 
     /// Takes `step` from `state`. Returns the state after it and its marks, or `None` if it cannot be taken.
@@ -320,10 +203,7 @@ impl ClusterModel {
     /// Returns every step from `state`, with the state after it and its marks.
     pub fn steps(&self, state: &State) -> Vec<(ClusterStep, State, u64)> {
         let mut steps = Vec::new();
-        self.moves(state, |cache, next| {
-            let (step, marks) = (next.step, next.marks);
-            self.after(cache, state, next, |after| steps.push((step, after.build(cache), marks)));
-        });
+        self.for_each_step(state, &mut |step, enabled, print| steps.push((step, enabled.build(print), enabled.marks)));
         steps
     }
 
@@ -381,12 +261,16 @@ impl Model for ClusterModel {
     }
 
     fn successors(&self, state: &State, steps: &mut impl Steps<Self>) {
-        self.moves(state, |cache, next| {
-            let (step, marks) = (next.step, next.marks);
-            self.after(cache, state, next, |after| {
-                steps.built_on_demand(step, after.print, marks, || after.build(cache));
-            });
+        self.for_each_step(state, &mut |step, enabled, print| {
+            steps.deferred(step, print, enabled.marks, || enabled.build(print))
         });
+    }
+
+    fn build(&self, before: &State, step: &ClusterStep, print: u64) -> State {
+        let (cache, node) = (self.cache(), step.node.index());
+        let transitions = cache.transitions_of(before.members[node], step.event).expect("a step that was listed");
+        let transition = &cache.transitions(transitions)[usize::from(step.transition)];
+        EnabledStep::new(&cache, before, node, step.event, transition).expect("a step that was listed").build(print)
     }
 
     fn properties(&self) -> Vec<ModelProperty> {
@@ -398,15 +282,6 @@ impl Model for ClusterModel {
 
     fn judge(&self, state: &State) -> u64 {
         self.marks(state)
-    }
-
-    /// Locks the cache once for all states whose logs were compared before.
-    fn judge_all<'a>(&self, states: impl Iterator<Item = &'a State> + Clone) -> Vec<u64> {
-        let known: Vec<Option<u64>> = {
-            let cache = self.cache();
-            states.clone().map(|state| self.known_marks(&cache, state)).collect()
-        };
-        states.zip(known).map(|(state, known)| known.unwrap_or_else(|| self.marks(state))).collect()
     }
 
     fn fingerprint(&self, state: &State) -> u64 {

@@ -6,6 +6,7 @@
 //! - [`node_step`]: one step of one node, with every answer to its choices and every point at which it may crash;
 //! - [`event`], [`transition_cache`]: events and the transitions that follow, computed once per node and event;
 //! - [`state`]: one configuration; [`used_budget`]: what it has used of the bounds;
+//! - `enabled_step`: what a step changes in a configuration;
 //! - `symmetry`: permutations of interchangeable nodes;
 //! - [`cluster_model`]: the model; [`stages`]: a search by way of goals; [`start`]: the initial state.
 //!
@@ -29,7 +30,8 @@ pub mod checked_properties;
 pub mod cluster_model;
 mod continued_run;
 pub mod counterexample;
-pub mod event;
+pub mod enabled_step;
+mod event;
 pub mod goal;
 pub mod history_events;
 pub mod history_variables;

@@ -5,7 +5,7 @@ use super::checked_properties::CheckedProperties;
 use crate::protocol::*;
 
 /// The highest number of permutations: a state has a fingerprint for each.
-const MOST: usize = 24;
+pub const MOST: usize = 24;
 
 /// A permutation of the nodes that changes nothing, with the permutation of the commands that follows from it.
 #[derive(Clone, Debug)]
@@ -83,11 +83,11 @@ pub fn permutations(
         Some(Interchangeable::Silent) if !fresh => None,
         symmetry => symmetry,
     };
-    let eyes = SymmetryClasses { symmetry, checked, bounds };
-    let mut left: Vec<NodeId> = NodeId::all(checked.nodes).filter(|node| eyes.nameless(*node)).collect();
+    let classes = SymmetryClasses { symmetry, checked, bounds };
+    let mut left: Vec<NodeId> = NodeId::all(checked.nodes).filter(|node| classes.nameless(*node)).collect();
     let mut all = vec![NodeId::all(checked.nodes).collect::<Vec<_>>()];
     while let Some(&first) = left.first() {
-        let (class, rest): (Vec<_>, Vec<_>) = left.into_iter().partition(|node| eyes.alike(first, *node));
+        let (class, rest): (Vec<_>, Vec<_>) = left.into_iter().partition(|node| classes.alike(first, *node));
         left = rest;
         for (at, node) in class.iter().enumerate().skip(1) {
             if all.len() * (at + 1) > MOST {
@@ -103,5 +103,5 @@ pub fn permutations(
             }
         }
     }
-    all.into_iter().map(|names| eyes.permutation(names)).collect()
+    all.into_iter().map(|names| classes.permutation(names)).collect()
 }

@@ -12,6 +12,7 @@ use super::used_budget::UsedBudget;
 use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input};
 use crate::erased::table::{Index, Table};
 use crate::fingerprint::{self, Fingerprinter};
+use crate::properties::Name;
 use crate::properties::history::Entry;
 use crate::properties::rules::{leader_completeness, log_matching, one_value_per_ballot};
 use crate::protocol::*;
@@ -58,7 +59,11 @@ pub struct TransitionCache {
     recorded: Index,
     /// The history after the events, and their marks.
     judged: Vec<(u32, u64)>,
-    /// From a pair of members to whether their logs match.
+    /// The logs of members, if Log Matching is judged. An entry is `None` if a snapshot has replaced it.
+    logs: Table<Vec<Option<Entry>>>,
+    /// By member: the number of its log.
+    member_logs: Vec<u32>,
+    /// From a pair of logs to whether they match.
     matched: Index,
 }
 
@@ -71,7 +76,6 @@ impl TransitionCache {
         reductions: EnabledReductions,
         fresh: bool,
     ) -> Self {
-        use crate::properties::Name;
         let info = handlers.info();
         let ballots = checked.judges(Name::P2c) || checked.judges_any(one_value_per_ballot::NAMES);
         let facts = RecordedFacts {
@@ -119,6 +123,8 @@ impl TransitionCache {
             known: Index::default(),
             recorded: Index::default(),
             judged: Vec::new(),
+            logs: Table::default(),
+            member_logs: Vec::new(),
             matched: Index::default(),
         };
         cache.history_events.put((NodeId(0), Vec::new()));
@@ -242,8 +248,16 @@ impl TransitionCache {
                 let print = self.print_member(self.members.get(id), at);
                 self.member_prints.push(print);
             }
+            let log = self.log(self.members.get(id));
+            self.member_logs.push(self.logs.put(log));
         }
         id
+    }
+
+    fn log(&self, member: &Member) -> Vec<Option<Entry>> {
+        let Some(state) = member.state.filter(|_| self.checked.judges(Name::LogMatching)) else { return Vec::new() };
+        let entry = |position| self.handlers.log_entry(state, position).map(|row| (row.epoch, row.command));
+        (1..=self.handlers.summary(state).last).map(entry).collect()
     }
 
     fn print_member(&self, member: &Member, at: usize) -> u64 {
@@ -501,6 +515,7 @@ impl TransitionCache {
     /// Returns whether the logs of two members match, if that is known.
     #[inline(always)]
     pub fn matched(&self, one: u32, other: u32) -> Option<bool> {
+        let (one, other) = (self.member_logs[one as usize], self.member_logs[other as usize]);
         self.matched.get(u64::from(one) << 32 | u64::from(other)).map(|known| known == 1)
     }
 
@@ -509,14 +524,10 @@ impl TransitionCache {
         if let Some(known) = self.matched(one, other) {
             return known;
         }
-        let (a, b) = (self.members.get(one).state, self.members.get(other).state);
-        let matches = a.zip(b).is_none_or(|(a, b)| {
-            let entry = |state, position| self.handlers.log_entry(state, position).map(|row| (row.epoch, row.command));
-            let last = self.handlers.summary(a).last.min(self.handlers.summary(b).last);
-            let pairs = (1..=last).filter_map(|position| entry(a, position).zip(entry(b, position)));
-            let (a, b): (Vec<Entry>, Vec<Entry>) = pairs.unzip();
-            (1..=a.len() as u64).all(|position| log_matching::violation(&a[..], &b[..], position).is_none())
-        });
+        let (one, other) = (self.member_logs[one as usize], self.member_logs[other as usize]);
+        let pairs = self.logs.get(one).iter().zip(self.logs.get(other)).filter_map(|(a, b)| a.zip(*b));
+        let (a, b): (Vec<Entry>, Vec<Entry>) = pairs.unzip();
+        let matches = (1..=a.len() as u64).all(|position| log_matching::violation(&a[..], &b[..], position).is_none());
         self.matched.add(u64::from(one) << 32 | u64::from(other), u32::from(matches));
         matches
     }
