@@ -6,6 +6,7 @@
 mod search;
 mod slices;
 
+use consensus_engine::checker::lookahead::LookaheadReport;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::Uint8Array;
@@ -48,8 +49,8 @@ pub enum Finding {
     Check(String),
     /// The answer to [`Question::Valence`].
     Valence(Valence),
-    /// The answer to [`Question::Lookahead`], possibly still incomplete: the JSON text of a [`Lookahead`].
-    Lookahead(String),
+    /// The answer to [`Question::Lookahead`], possibly still incomplete.
+    Lookahead(LookaheadReport),
     /// The answer to [`Question::Rounds`], possibly still incomplete.
     Rounds(Rounds),
 }
@@ -82,44 +83,6 @@ pub struct Valence {
     pub verdict: String,
     /// The values that can still be decided.
     pub reached: Vec<String>,
-}
-
-/// What can still be decided now, and after each possible next step.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-#[serde(default)]
-pub struct Lookahead {
-    /// The kind of valence, as in [`Valence::verdict`].
-    pub kind: Option<String>,
-    /// The valence in a word or two.
-    pub word: Option<String>,
-    /// The valence in a sentence.
-    pub says: Option<String>,
-    /// The possible next steps.
-    pub steps: Vec<NextStep>,
-    /// What the adversary does, if one schedules the run.
-    pub adversary: Option<AdversaryChoice>,
-}
-
-/// A possible next step.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct NextStep {
-    /// The messages whose delivery is this step; none for other steps.
-    pub messages: Vec<u32>,
-    /// The step in words.
-    pub step: String,
-    /// The kind of valence after the step, "decides" or "chance".
-    pub kind: String,
-    /// The effect of the step on the valence, in words.
-    pub makes: String,
-}
-
-/// The choice of an adversary.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct AdversaryChoice {
-    /// The next step.
-    pub picks: Option<String>,
-    /// Steps that would have led to a decision.
-    pub avoids: Vec<String>,
 }
 
 /// In how many rounds runs decided.

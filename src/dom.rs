@@ -33,7 +33,7 @@ pub fn set_root_attribute(name: &str, value: Option<&str>) {
 
 /// Returns a random seed of at most five digits, which a person can dictate.
 pub fn random_seed() -> u64 {
-    (js_sys::Math::random() * 100_000.0) as u64
+    getrandom::u64().unwrap_or(1) % 100_000
 }
 
 /// Returns the part of the address from its `#` on.

@@ -12,6 +12,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
 use js_sys::{Function, JSON, Object, Reflect};
 use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
@@ -193,7 +194,7 @@ fn text_or_object(value: &JsValue, expected: &str) -> Result<String, JsError> {
 
 /// Returns the object with the JSON of `value`.
 fn object(value: &impl Serialize) -> Result<JsValue, JsError> {
-    JSON::parse(&serde_json::to_value(value)?.to_string()).map_err(|_| JsError::new("the result cannot be read"))
+    value.serialize(&Serializer::json_compatible()).map_err(|_| JsError::new("the result cannot be read"))
 }
 
 fn error(sentence: String) -> JsError {

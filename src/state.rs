@@ -1,11 +1,11 @@
 //! The state of the root component. It is small; the run itself belongs to [`crate::playback`].
 
-use crate::checker::Lookahead;
 use crate::course::Course;
 use crate::courses::{Courses, Marks};
 use crate::views::clients::Clients;
 use crate::views::compare::Kind;
 use crate::views::{Details, View};
+use consensus_engine::checker::lookahead::LookaheadReport;
 use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scenario;
@@ -111,14 +111,14 @@ pub enum LookaheadStatus {
     /// The checker has not answered yet.
     Waiting,
     /// The answer so far; the flag says whether it is complete.
-    Found(Rc<Lookahead>, bool),
+    Found(Rc<LookaheadReport>, bool),
     /// The reason why there is no answer.
     Failed(String),
 }
 
 impl LookaheadStatus {
     /// Returns the answer so far, and whether it is complete.
-    pub fn found(&self) -> Option<(Rc<Lookahead>, bool)> {
+    pub fn found(&self) -> Option<(Rc<LookaheadReport>, bool)> {
         match self {
             LookaheadStatus::Found(lookahead, complete) => Some((lookahead.clone(), *complete)),
             LookaheadStatus::Waiting | LookaheadStatus::Failed(_) => None,

@@ -63,7 +63,6 @@ impl Hasher for Fingerprinter {
         self.write_u64(u64::from(n));
     }
 
-    #[inline(always)]
     fn write_u64(&mut self, n: u64) {
         // Add, so that repeated equal words do not lead back to an earlier value.
         self.0 = scramble(self.0 ^ n).wrapping_add(0x9e37_79b9_7f4a_7c15);

@@ -2,9 +2,9 @@
 
 use crate::geometry::Point;
 use consensus_engine::protocol::NodeId;
+use indexmap::IndexMap;
 use js_sys::Math;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::f64::consts::PI;
 use web_sys::Element;
 
@@ -25,7 +25,7 @@ pub struct Rows {
     /// The diameter of a node.
     pub node: f64,
     /// The angles at equal distances along an ellipse, by the ratio of its axes.
-    even: RefCell<BTreeMap<u32, [f64; PARTS + 1]>>,
+    even: RefCell<IndexMap<u32, [f64; PARTS + 1]>>,
 }
 
 impl Rows {

@@ -155,7 +155,7 @@ impl Search for LookaheadSearch {
     }
 
     fn answer(&self) -> Finding {
-        Finding::Lookahead(self.0.json())
+        Finding::Lookahead(self.0.report())
     }
 }
 

@@ -12,7 +12,7 @@ use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::Reason;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action as Intervention, Verb};
-use serde::Deserialize;
+use serde_json::Value;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -195,12 +195,6 @@ fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
     }
 }
 
-/// The part of the checker's report that settles a claim.
-#[derive(Deserialize)]
-struct Report {
-    exhausted: bool,
-}
-
 /// Examines the claim that nobody can meet the challenge. The checker runs until it is dropped.
 fn examine(actions: &Actions, attempt: &Attempt) -> Option<Rc<Checker>> {
     let verdict = {
@@ -222,7 +216,7 @@ fn examine(actions: &Actions, attempt: &Attempt) -> Option<Rc<Checker>> {
     actions.dispatch(Action::Course(Some(Course::Challenge(Attempt { claimed: true, ..attempt.clone() }))));
     let checker = Checker::new(Callback::from(move |update: Update| match update.finding {
         Ok(Finding::Check(report)) => {
-            let exhausted = serde_json::from_str::<Report>(&report).is_ok_and(|report| report.exhausted);
+            let exhausted = serde_json::from_str::<Value>(&report).is_ok_and(|report| report["exhausted"] == true);
             let met = Grade { met: true, reasons: Vec::new(), interventions: 0 };
             verdict(if exhausted { met } else { refused(words::NOT_SETTLED) });
         }

@@ -8,8 +8,7 @@ use crate::checker::{Checker, Finding, Job, Progress, Question, Rounds, Update};
 use crate::text::{self, check as words};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Network, Scenario, Scheduler};
-use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -30,25 +29,17 @@ struct Results {
     rounds: Option<Rounds>,
 }
 
-/// The part of the checker's report that the dialog shows.
-#[derive(Deserialize)]
-struct Report {
-    verdict: String,
-    #[serde(default)]
-    steps: Vec<String>,
-    link: Option<String>,
-}
-
 impl Results {
     fn with(mut self, update: Update) -> Results {
         match update.finding {
             Ok(Finding::Progress(progress)) => self.progress = Some(progress),
-            Ok(Finding::Check(report)) => match serde_json::from_str::<Report>(&report) {
-                Ok(Report { verdict, steps, link }) => {
-                    (self.verdict, self.steps, self.link) = (Some(format!("{}.", text::upper(&verdict))), steps, link);
-                }
-                Err(error) => self.verdict = Some(error.to_string()),
-            },
+            Ok(Finding::Check(report)) => {
+                let report: Value = serde_json::from_str(&report).expect("the checker writes JSON");
+                let text = |field: &Value| field.as_str().map(str::to_owned);
+                self.verdict = report["verdict"].as_str().map(|verdict| format!("{}.", text::upper(verdict)));
+                self.steps = report["steps"].as_array().into_iter().flatten().filter_map(text).collect();
+                self.link = text(&report["link"]);
+            }
             Ok(Finding::Valence(valence)) if update.complete => {
                 self.verdict = Some(words::valence(&valence.verdict, &valence.reached));
             }

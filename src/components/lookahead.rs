@@ -2,9 +2,10 @@
 //! possible next step changes about that.
 
 use crate::actions::Actions;
-use crate::checker::{Checker, Finding, Job, Lookahead, NextStep, Question, Update};
+use crate::checker::{Checker, Finding, Job, Question, Update};
 use crate::state::{Action, LookaheadStatus};
 use crate::text::lookahead as words;
+use consensus_engine::checker::lookahead::{LookaheadReport, StepReport};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,9 +43,7 @@ pub fn use_lookahead(actions: &Actions, on: bool, moment: (u32, String)) {
 
 fn status(update: Update) -> LookaheadStatus {
     match update.finding {
-        Ok(Finding::Lookahead(report)) => {
-            LookaheadStatus::Found(Rc::new(serde_json::from_str(&report).unwrap_or_default()), update.complete)
-        }
+        Ok(Finding::Lookahead(report)) => LookaheadStatus::Found(Rc::new(report), update.complete),
         Ok(_) => LookaheadStatus::Waiting,
         Err(sentence) => LookaheadStatus::Failed(sentence),
     }
@@ -61,15 +60,15 @@ pub fn line(status: &Option<LookaheadStatus>) -> Html {
     html! { <output class="ahead" id="ahead-says" aria-busy={busy.to_string()}>{ content }</output> }
 }
 
-fn valence(lookahead: &Lookahead) -> Html {
-    let kind = lookahead.kind.clone().unwrap_or_default();
+fn valence(lookahead: &LookaheadReport) -> Html {
+    let LookaheadReport { kind, word, says, .. } = lookahead;
     html! {
         <>
-            if let Some(word) = &lookahead.word {
-                <b data-kind={kind.clone()}>{ words::mark(&kind) }{ " " }{ word }</b>
+            if !word.is_empty() {
+                <b data-kind={kind.clone()}>{ words::mark(kind) }{ " " }{ word }</b>
             }
-            if let Some(sentence) = lookahead.says.as_ref().filter(|sentence| !sentence.is_empty()) {
-                <span>{ sentence }{ "." }</span>
+            if !says.is_empty() {
+                <span>{ says }{ "." }</span>
             }
             if let Some(adversary) = &lookahead.adversary {
                 if let Some(step) = &adversary.picks {
@@ -84,7 +83,7 @@ fn valence(lookahead: &Lookahead) -> Html {
 }
 
 /// The answer of the look-ahead so far, and whether it is complete.
-pub type Found = Option<(Rc<Lookahead>, bool)>;
+pub type Found = Option<(Rc<LookaheadReport>, bool)>;
 
 /// Returns what the delivery of a message changes about the valence, for the list of messages.
 pub fn effect_of_delivery(found: &Found, message: u32) -> Html {
@@ -103,7 +102,7 @@ pub fn effect_of_delivery(found: &Found, message: u32) -> Html {
 /// Returns the next steps that deliver no message, and what they change about the valence.
 pub fn other_steps(found: &Found) -> Html {
     let steps = found.iter().flat_map(|(lookahead, _)| &lookahead.steps).filter(|step| step.messages.is_empty());
-    let line = |step: &NextStep| {
+    let line = |step: &StepReport| {
         html! { <li data-kind={step.kind.clone()}>{ words::step(&step.kind, &step.step, &step.makes) }</li> }
     };
     html! { <ul class="ahead" id="ahead-steps">{ for steps.map(line) }</ul> }

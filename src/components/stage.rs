@@ -206,7 +206,7 @@ fn use_painter(stage: &NodeRef, canvas: &NodeRef, pointer: &Rc<Cell<Option<Point
     });
 }
 
-/// Tells the run for how many columns there is room. The style sheet decides how wide a column is.
+/// Tells the run for how many columns there is room. The style sheet decides how wide a column is, in whole pixels.
 #[hook]
 fn use_columns(stage: &NodeRef, shown: usize) {
     let playback = use_actions().playback;
@@ -217,8 +217,8 @@ fn use_columns(stage: &NodeRef, shown: usize) {
         let Some(list) = stage.query_selector(".list, .attempts").ok().flatten() else { return };
         let Some(style) = window().get_computed_style(&list).ok().flatten() else { return };
         let length = |name: &str| -> f64 {
-            // The browser reads the number before a unit. Without one, the length is 0.
-            js_sys::parse_float(&style.get_property_value(name).unwrap_or_default()).max(0.0)
+            let value = style.get_property_value(name).unwrap_or_default();
+            value.trim().trim_end_matches("px").parse::<u16>().map_or(0.0, f64::from)
         };
         // Many rows are lower than their columns are wide.
         let column = ["--column", "--cell"].map(length).into_iter().find(|length| *length > 0.0).unwrap_or(1.0);

@@ -9,7 +9,7 @@ use consensus_engine::protocol::{Problem, Value};
 use consensus_engine::report;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{ClientOperation, FIRST_ONE_SHOT, Op, World, letters};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::iter::successors;
 
 /// The shortest time that the rows show, µs. Each longer one is half as long again, so that the scale rarely changes.
@@ -299,7 +299,7 @@ fn conflict(world: &World) -> Option<Places> {
 
 /// Numbers the operations of each client.
 fn numbered(clients: impl Iterator<Item = u64>) -> Vec<(u64, usize)> {
-    let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
+    let mut counts: IndexMap<u64, usize> = IndexMap::new();
     let number = |client: u64| {
         let count = counts.entry(client).or_default();
         *count += 1;
@@ -365,7 +365,7 @@ fn of_value(name: Option<String>) -> u8 {
 fn told(lines: &[String]) -> Vec<Operation> {
     use client_history::{Function, Kind};
     let mut operations: Vec<Operation> = Vec::new();
-    let mut open: BTreeMap<u64, usize> = BTreeMap::new();
+    let mut open: IndexMap<u64, usize> = IndexMap::new();
     let entries =
         || lines.iter().enumerate().filter_map(|(line, text)| Some((line as u64, client_history::entry(text)?)));
     // Few clients have letters, as in a run.
@@ -396,7 +396,9 @@ fn told(lines: &[String]) -> Vec<Operation> {
             });
             continue;
         }
-        let Some(operation) = open.remove(&entry.process).and_then(|place| operations.get_mut(place)) else { continue };
+        let Some(operation) = open.swap_remove(&entry.process).and_then(|place| operations.get_mut(place)) else {
+            continue;
+        };
         operation.outcome = match entry.kind {
             Kind::Ok if entry.result == Some(false) => Outcome::Failed,
             Kind::Ok => Outcome::Confirmed,

@@ -2,8 +2,8 @@
 
 use consensus_engine::protocol::Command;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, Op, Values};
+use indexmap::IndexMap;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The number of colours in the style sheet, `own-0` to `own-5`.
@@ -81,7 +81,7 @@ type Named = (Rc<str>, Option<u8>);
 /// The names and colours of commands for a view. Each is computed once, although many nodes have the same commands.
 pub struct Names<'a> {
     values: &'a Values,
-    known: RefCell<BTreeMap<Command, Named>>,
+    known: RefCell<IndexMap<Command, Named>>,
 }
 
 impl<'a> Names<'a> {

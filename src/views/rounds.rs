@@ -4,7 +4,7 @@ use super::colour;
 use consensus_engine::protocol::{Command, NodeId, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageRecord, MilestoneKind, World};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// Messages that a node has sent in one event for one purpose.
 #[derive(Clone, Debug, PartialEq)]
@@ -62,7 +62,7 @@ pub struct Rounds {
     world: Option<World>,
     rounds: Vec<Round>,
     /// The answers, by the event in which the message arrived that they answer, and by their receivers.
-    answers: BTreeMap<(u32, NodeId), (u32, Purpose)>,
+    answers: IndexMap<(u32, NodeId), (u32, Purpose)>,
 }
 
 /// The number of events that are played again rather than read from a checkpoint.

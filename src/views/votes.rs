@@ -8,7 +8,7 @@ use consensus_engine::protocol::Message;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::ben_or::message::BenOrMessage;
 use consensus_engine::simulation::EventKind;
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// The variables of a node that are recorded, by their names in the protocol.
 pub const VARIABLES: [&str; 6] = ["k", "x", "proposal", "decided", "proposed 0", "proposed 1"];
@@ -56,9 +56,9 @@ impl Votes {
         let nodes = cluster.nodes.len();
         let events = &perspective.world().trace().events;
         let report = BenOrMessage::KINDS.iter().position(|kind| kind.name == "Report");
-        let mut votes: Vec<BTreeMap<u64, Vote>> = vec![BTreeMap::new(); nodes];
+        let mut votes: Vec<IndexMap<u64, Vote>> = vec![IndexMap::new(); nodes];
         // What each node has proposed in each round after the first reports.
-        let mut proposals: BTreeMap<(NodeId, u64), bool> = BTreeMap::new();
+        let mut proposals: IndexMap<(NodeId, u64), bool> = IndexMap::new();
         let mut decisions = vec![None; nodes];
         let mut before: Vec<Option<&NodeState>> = vec![None; nodes];
         for state in past.known(perspective) {
@@ -87,8 +87,8 @@ impl Votes {
                 _ => Reason::Coin,
             });
         }
-        let coins = votes.iter().flat_map(BTreeMap::values).filter(|vote| vote.next == Some(Reason::Coin)).count();
-        let newest = votes.iter().filter_map(|votes| Some(*votes.last_key_value()?.0)).max().unwrap_or(0);
+        let coins = votes.iter().flat_map(IndexMap::values).filter(|vote| vote.next == Some(Reason::Coin)).count();
+        let newest = votes.iter().flat_map(IndexMap::keys).copied().max().unwrap_or(0);
         let first = (newest + 1).saturating_sub((room / 3).clamp(2, 5)).max(1);
         let tally = |round: u64| {
             let of = |name: &str| {

@@ -118,6 +118,8 @@ test("an adversary keeps Paxos undecided for more than 1,500 deliveries, and a s
   const link = new URL(await page.getByLabel("Link").inputValue()).hash;
   assert(link.length < 1000, `the link has ${link.length} characters`);
   assert.equal(JSON.parse(headless("run", link)).trace_hash, hash);
+  const inScript = async (link) => (await import(new URL("playground.js", location.href).href)).Run.open(link).hash;
+  assert.equal(await page.evaluate(inScript, link), hash);
   assertQuiet(page);
   await page.context().close();
 });

@@ -24,9 +24,10 @@ use crate::fingerprint;
 use crate::protocol::*;
 use crate::scenario::Scenario;
 use crate::simulation::{Adversary, Pick, World};
+use indexmap::IndexSet;
 pub use reach::{Next, ReachByMajorities};
 use std::cell::RefCell;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 /// The highest number of configurations in the exhaustive search for a stage.
 const MOST_CONFIGURATIONS: usize = 120;
@@ -241,7 +242,7 @@ impl Planner<'_> {
 
     /// Tries all steps in breadth-first order.
     fn exhaustively(&mut self, begin: StageBeginning, last: Option<InFlightMessage>, harmless: &mut Plan) -> Plan {
-        let mut seen = BTreeSet::from([self.print(&begin.config)]);
+        let mut seen = IndexSet::from([self.print(&begin.config)]);
         let mut waiting = VecDeque::from([begin]);
         let mut looked_at = 0;
         while let Some(StageBeginning { config, picks }) = waiting.pop_front() {
@@ -415,7 +416,7 @@ impl Planner<'_> {
 
     /// Returns the fingerprint of a configuration.
     fn print(&self, config: &Configuration) -> u64 {
-        let members = config.members.iter().map(|member| self.cache.member_print(*member, 0));
+        let members = config.members.iter().map(|member| self.cache.member_prints(*member)[0]);
         let envelopes = config
             .in_flight
             .iter()

@@ -154,6 +154,9 @@ impl<S: Clone, A> Batch<S, A> {
             self.discoveries.push(Discovery { marks: model.judge(&state), bytes: model.bytes(&state) as u32, ordinal });
             self.new.push(state);
         }
+        // Here several threads can free them at the same time.
+        self.parents.clear();
+        self.states.clear();
     }
 }
 

@@ -9,9 +9,9 @@ use super::cluster::trace_step::{TraceAction, TraceStep};
 use super::cluster::{ClusterModel, Origin, Question, State};
 use super::valence::{self, ReachableDecisions, Valence, ValenceSearch};
 use crate::protocol::*;
-use crate::scenario::{Model, Scenario, Scheduler, json};
+use crate::scenario::{Model, Scenario, Scheduler};
 use crate::simulation::{self, InFlight, Values, World};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -235,58 +235,66 @@ fn next_step(world: &World) -> Option<(TraceStep, Option<u32>)> {
 }
 
 /// What is known so far, as JSON.
-#[derive(Serialize)]
-struct LookaheadReport<'a> {
-    #[serde(flatten)]
-    now: Option<MomentReport>,
-    steps: Vec<StepReport<'a>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    adversary: Option<AdversaryReport>,
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LookaheadReport {
+    /// The [kind of valence](Valence::word) of the present moment; empty until it is known.
+    pub kind: String,
+    /// That valence in a word or two, with its value.
+    pub word: String,
+    /// That valence in a sentence.
+    pub says: String,
+    /// The possible next steps whose effect is known.
+    pub steps: Vec<StepReport>,
+    /// What the adversary does, if one schedules the run.
+    pub adversary: Option<AdversaryReport>,
 }
 
-/// The present moment: its valence as a kind, as a word with its value, and as a sentence.
-#[derive(Serialize)]
-struct MomentReport {
-    kind: &'static str,
-    word: String,
-    says: String,
+/// A possible next step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepReport {
+    /// The messages whose delivery is this step; none for other steps.
+    pub messages: Vec<u32>,
+    /// The step in words.
+    pub step: String,
+    /// The kind of valence after the step, "decides" or "chance".
+    pub kind: String,
+    /// The effect of the step on the valence, in words.
+    pub makes: String,
 }
 
-/// A next step: the messages that it may deliver, the step in words, and its effect on the valence.
-#[derive(Serialize)]
-struct StepReport<'a> {
-    messages: &'a [u32],
-    step: String,
-    kind: &'static str,
-    makes: String,
-    /// The step, and whether it may leave a single decision.
-    #[serde(skip)]
-    next: (&'a NextStep, bool),
-}
-
-/// An adversary: the deliveries so far, its next step, and the steps that it avoids because they would settle the
-/// decision.
-#[derive(Serialize)]
-struct AdversaryReport {
-    survived: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    picks: Option<String>,
-    avoids: Vec<String>,
+/// The choice of an adversary.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AdversaryReport {
+    /// The number of deliveries so far, in words.
+    pub survived: String,
+    /// The next step.
+    pub picks: Option<String>,
+    /// The steps that would settle the decision.
+    pub avoids: Vec<String>,
 }
 
 /// The report.
 impl Lookahead {
-    /// Returns what is known so far. `kind`, `word` and `says` describe the present moment; `steps` and `adversary` are
-    /// as in the documentation of the page's interface.
-    pub fn json(&self) -> String {
-        let now = self.now.as_ref().map(|now| {
-            let (word, says) = self.describe(now);
-            MomentReport { kind: now.valence().word(), word, says }
-        });
-        let steps = self.step_reports();
-        let adversary = self.adversary.as_ref().map(|adversary| {
-            let avoided =
-                steps.iter().filter(|StepReport { next: (next, settles), .. }| *settles && !adversary.takes(next));
+    /// Returns what is known so far.
+    pub fn report(&self) -> LookaheadReport {
+        let mut report = LookaheadReport::default();
+        if let Some(now) = &self.now {
+            report.kind = now.valence().word().to_owned();
+            (report.word, report.says) = self.describe(now);
+        }
+        let mut avoids = Vec::new();
+        for (next, effects) in self.effects() {
+            let step = self.words(&TraceStep { answers: Vec::new(), ..next.trace_step.clone() });
+            let kind = if let [(kind, _)] = effects[..] { kind } else { "chance" };
+            let makes =
+                effects.iter().map(|(_, effect)| effect.as_str()).collect::<Vec<_>>().join(", or as chance has it ");
+            let settles = effects.iter().any(|(kind, _)| matches!(*kind, "univalent" | "decides"));
+            if settles && self.adversary.as_ref().is_some_and(|adversary| !adversary.takes(next)) {
+                avoids.push(format!("{step}: {makes}"));
+            }
+            report.steps.push(StepReport { messages: next.messages.clone(), step, kind: kind.to_owned(), makes });
+        }
+        report.adversary = self.adversary.as_ref().map(|adversary| {
             let deliveries = adversary.deliveries;
             AdversaryReport {
                 survived: match adversary.undecided {
@@ -294,11 +302,10 @@ impl Lookahead {
                     false => format!("{deliveries} deliveries, and something is decided"),
                 },
                 picks: adversary.next.as_ref().map(|(step, _)| self.words(step)),
-                avoids: avoided.map(|report| format!("{}: {}", report.step, report.makes)).collect(),
+                avoids,
             }
         });
-        let report = LookaheadReport { now, steps, adversary };
-        json::report(&report)
+        report
     }
 
     fn words(&self, step: &TraceStep) -> String {
@@ -306,7 +313,7 @@ impl Lookahead {
     }
 
     /// Returns the steps whose effect is known, each once. A step with several results has several effects.
-    fn step_reports(&self) -> Vec<StepReport<'_>> {
+    fn effects(&self) -> Vec<(&NextStep, Vec<(&'static str, String)>)> {
         let mut steps: Vec<(&NextStep, Vec<(&'static str, String)>)> = Vec::new();
         for next in &self.next_steps {
             let Some(effect) = self.effect(next) else { continue };
@@ -320,14 +327,7 @@ impl Lookahead {
                 None => steps.push((next, vec![effect])),
             }
         }
-        let reports = steps.into_iter().map(|(next, effects)| StepReport {
-            messages: &next.messages,
-            step: self.words(&TraceStep { answers: Vec::new(), ..next.trace_step.clone() }),
-            kind: if let [(kind, _)] = effects[..] { kind } else { "chance" },
-            makes: effects.iter().map(|(_, effect)| effect.as_str()).collect::<Vec<_>>().join(", or as chance has it "),
-            next: (next, effects.iter().any(|(kind, _)| matches!(*kind, "univalent" | "decides"))),
-        });
-        reports.collect()
+        steps
     }
 
     fn name(&self, value: Value) -> String {

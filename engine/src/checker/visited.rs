@@ -57,15 +57,17 @@ impl Bucket {
     const PLACES: usize = 8;
     const EMPTY: Bucket = Bucket([0; Bucket::PLACES]);
 
-    /// Looks at all places, which is faster than to branch after each.
+    /// Returns the number of places that hold `word`. Looking at all of them is faster than branching after each. In the
+    /// browser, the compiler would not unroll a loop.
     #[inline(always)]
-    fn has(&self, print: u64) -> bool {
-        self.0.iter().fold(false, |has, there| has | (*there == print))
+    fn count(&self, word: u64) -> usize {
+        let at = |place: usize| usize::from(self.0[place] == word);
+        at(0) + at(1) + at(2) + at(3) + at(4) + at(5) + at(6) + at(7)
     }
 
     #[inline(always)]
     fn used(&self) -> usize {
-        self.0.iter().map(|there| usize::from(*there != 0)).sum()
+        Bucket::PLACES - self.count(0)
     }
 }
 
@@ -113,7 +115,7 @@ impl VisitedTable {
     pub fn insert(&mut self, print: u64) -> bool {
         let mut at = self.home(print);
         while let Some(bucket) = self.buckets.get_mut(at) {
-            if bucket.has(print) {
+            if bucket.count(print) > 0 {
                 return false;
             }
             let used = bucket.used();

@@ -15,12 +15,18 @@ pub struct Index {
     len: usize,
 }
 
+/// Returns a number whose low bits depend on both halves of `key` (Fibonacci hashing).
+#[inline(always)]
+fn home(key: u64) -> usize {
+    (key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as usize
+}
+
 impl Index {
     /// Returns the number under `key`.
     #[inline(always)]
     pub fn get(&self, key: u64) -> Option<u32> {
         let mask = self.slots.len().checked_sub(1)?;
-        let mut at = fingerprint::scramble(key) as usize & mask;
+        let mut at = home(key) & mask;
         loop {
             let (found, number) = self.slots[at];
             let id = number.checked_sub(1)?;
@@ -52,7 +58,7 @@ impl Index {
 
     fn place(&mut self, key: u64, number: u32) {
         let mask = self.slots.len() - 1;
-        let mut at = fingerprint::scramble(key) as usize & mask;
+        let mut at = home(key) & mask;
         while self.slots[at].1 != 0 {
             at = (at + 1) & mask;
         }

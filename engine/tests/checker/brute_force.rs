@@ -246,7 +246,7 @@ fn permutations_map_runs_to_runs() {
         let model = ClusterModel::of_scenario(&scenario, &question).expect("a space");
         assert!(model.cache().permutations() > 1);
         let mut waiting = model.starts().to_vec();
-        let prints = |state: &State| state.prints(&model.cache()).into_iter().map(|print| print.all);
+        let prints = |state: &State| state.prints(&model.cache()).into_iter();
         let print = |state: &State| prints(state).next().expect("the identity");
         let mut seen: BTreeSet<u64> = waiting.iter().map(print).collect();
         let mut images = BTreeSet::new();

@@ -30,7 +30,7 @@ fn report(recording: &Recording, event: u32) -> Value {
     assert_eq!(session.world().events(), event);
     let mut ahead = Lookahead::new(session.world(), &Question::default()).expect("a look ahead");
     while ahead.run(256) {}
-    serde_json::from_str(&ahead.json()).expect("JSON")
+    json!(ahead.report())
 }
 
 fn flp() -> Recording {

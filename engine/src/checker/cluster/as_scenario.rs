@@ -6,7 +6,7 @@ use super::trace_step::{TraceAction, TraceStep};
 use crate::protocol::*;
 use crate::scenario::{Scenario, Step, Verb};
 use crate::simulation::{self, Options, World};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 use std::sync::Arc;
 
 /// The highest number of steps in such a script. To find each step, the script is run up to there.
@@ -57,7 +57,7 @@ fn happened(world: &World) -> Option<(Vec<TraceStep>, Vec<String>)> {
         past.consult(adversary);
     }
     let (mut trace, mut asked) = (Vec::<TraceStep>::new(), Vec::new());
-    let mut digests = BTreeMap::new();
+    let mut digests = IndexMap::new();
     // By node: its last step, and the number of writes since.
     let mut last = vec![None::<(usize, u32)>; usize::from(world.scenario().nodes)];
     while past.events() < world.events() {

@@ -11,7 +11,6 @@ use crate::protocol::*;
 use crossbeam_utils::sync::{
     ShardedLock as CacheLock, ShardedLockReadGuard as CacheReadGuard, ShardedLockWriteGuard as CacheWriteGuard,
 };
-use smallvec::SmallVec;
 use std::hint;
 use std::sync::PoisonError;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -45,9 +44,6 @@ impl PossibleEvent {
     }
 }
 
-/// Nearly all lists need no allocation.
-type EventList = SmallVec<[PossibleEvent; 64]>;
-
 /// How often a thread tries to lock the cache before it sleeps. Other threads hold the lock for microseconds, and it takes
 /// longer to wake a thread.
 const TRIES: usize = 1_000;
@@ -63,6 +59,8 @@ pub struct ClusterModel {
     writers: AtomicU32,
     /// The mark of a state in which two logs do not match; 0 if this is not judged.
     unmatched_logs: u64,
+    /// See [`TransitionCache::timers`].
+    timers: u8,
     starts: Vec<State>,
 }
 
@@ -70,13 +68,20 @@ impl ClusterModel {
     /// Creates the model of everything that may happen from `starts` on. Computes their fingerprints.
     pub fn new(cache: TransitionCache, mut starts: Vec<State>) -> Self {
         for start in &mut starts {
-            start.print = start.prints(&cache).iter().map(|print| print.all).min().unwrap_or(0);
+            start.print = start.prints(&cache).into_iter().min().unwrap_or(0);
         }
         let unmatched_logs = cache.checked.mark(crate::properties::Name::LogMatching);
-        ClusterModel { cache: CacheLock::new(cache), writers: AtomicU32::new(0), unmatched_logs, starts }
+        ClusterModel {
+            timers: cache.timers(),
+            cache: CacheLock::new(cache),
+            writers: AtomicU32::new(0),
+            unmatched_logs,
+            starts,
+        }
     }
 
     /// Returns the results of handlers so far.
+    #[inline]
     pub fn cache(&self) -> CacheReadGuard<'_, TransitionCache> {
         let writers = || self.writers.load(Ordering::Relaxed);
         let cache = try_often(|| if writers() == 0 { self.cache.try_read().ok() } else { None });
@@ -92,16 +97,19 @@ impl ClusterModel {
     }
 
     /// Lists every event that may happen in `state`. The content of the state determines the order.
-    fn events(&self, cache: &TransitionCache, state: &State, out: &mut EventList) {
-        let members = &state.members;
-        if let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope)) {
+    fn events(&self, cache: &TransitionCache, state: &State, out: &mut Vec<PossibleEvent>) {
+        let members = &state.members[..];
+        if cache.begins_with_own_message
+            && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope))
+        {
             // Nothing else happens before.
             let member = members[cache.envelope(envelope).to.index()];
             return out.push(PossibleEvent::new(member, NodeEvent::Deliver(envelope)));
         }
         let round = RoundProgress::of(cache, state);
-        for (place, envelope) in state.in_flight.iter().enumerate() {
-            let before = place.checked_sub(1).map(|before| state.in_flight[before]);
+        let mut last = None;
+        for envelope in &state.in_flight {
+            let before = last.replace(*envelope);
             let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
             let repeated = match cache.channels {
                 Channels::Set => false,
@@ -113,10 +121,9 @@ impl ClusterModel {
                 out.push(PossibleEvent::new(members[to.index()], NodeEvent::Deliver(*envelope)));
             }
         }
-        let timers = cache.timers();
         let commands = cache.checked.commands.len() as u8;
         for (node, &member) in members.iter().enumerate() {
-            for timer in (0..timers).filter(|_| round.fires(cache.member(member).fired)) {
+            for timer in (0..self.timers).filter(|_| round.fires(cache.member(member).fired)) {
                 out.push(PossibleEvent::new(member, NodeEvent::Fire(timer)));
             }
             for command in (0..commands).filter(|command| round.asks() && self.may_ask(cache, state, *command)) {
@@ -141,6 +148,7 @@ impl ClusterModel {
     }
 
     /// Returns whether a client may ask for a command: for the first time, or again while it has no answer.
+    #[inline]
     fn may_ask(&self, cache: &TransitionCache, state: &State, command: u8) -> bool {
         let unanswered = || !cache.history(state.history).has_delivered(cache.checked.commands[usize::from(command)]);
         !state.used.has_asked(command) || state.used.retries() < cache.bounds.retries && unanswered()
@@ -176,19 +184,20 @@ impl ClusterModel {
     }
 
     /// Calls `act` with every step that can be taken from `state`, and with the fingerprint of the state after it.
-    fn for_each_step(&self, state: &State, act: &mut dyn FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
-        let mut events = EventList::new();
+    fn for_each_step(&self, state: &State, mut act: impl FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
+        let mut events = Vec::with_capacity(64);
         let cache = self.cache();
         self.events(&cache, state, &mut events);
         let cache = self.prepare(cache, state, &mut events);
-        let prints = state.prints(&cache);
-        let sums = &mut [0; symmetry::MOST][..prints.len()];
+        let prints = &mut [0; symmetry::MOST][..cache.permutations()];
+        let sums = &mut [0; symmetry::MOST][..cache.permutations()];
+        state.summed_prints(&cache, prints);
         for &PossibleEvent { member, event, transitions } in &events {
             for (number, transition) in cache.transitions(transitions).iter().enumerate() {
                 let node = cache.member(member).node;
                 let Some(step) = EnabledStep::new(&cache, state, node.index(), event, transition) else { continue };
                 if !step.is_idle() {
-                    act(ClusterStep { node, event, transition: number as u16 }, &step, step.print(&prints, sums));
+                    act(ClusterStep { node, event, transition: number as u16 }, &step, step.print(prints, sums));
                 }
             }
         }
@@ -203,7 +212,7 @@ impl ClusterModel {
     /// Returns every step from `state`, with the state after it and its marks.
     pub fn steps(&self, state: &State) -> Vec<(ClusterStep, State, u64)> {
         let mut steps = Vec::new();
-        self.for_each_step(state, &mut |step, enabled, print| steps.push((step, enabled.build(print), enabled.marks)));
+        self.for_each_step(state, |step, enabled, print| steps.push((step, enabled.build(print), enabled.marks)));
         steps
     }
 
@@ -229,6 +238,7 @@ impl ClusterModel {
     }
 
     /// Returns the marks of a state, or `None` unless its logs were compared before and match.
+    #[inline]
     fn known_marks(&self, cache: &TransitionCache, state: &State) -> Option<u64> {
         let logs_match =
             self.unmatched_logs == 0 || all_pairs(&state.members, |a, b| cache.matched(a, b) == Some(true));
@@ -261,7 +271,7 @@ impl Model for ClusterModel {
     }
 
     fn successors(&self, state: &State, steps: &mut impl Steps<Self>) {
-        self.for_each_step(state, &mut |step, enabled, print| {
+        self.for_each_step(state, |step, enabled, print| {
             steps.deferred(step, print, enabled.marks, || enabled.build(print))
         });
     }
@@ -320,14 +330,17 @@ impl RoundProgress {
         RoundProgress { lockstep: true, fired: (least.unwrap_or(0), most.unwrap_or(0)), begun, receiver }
     }
 
+    #[inline]
     fn delivers(&self, to: NodeId) -> bool {
         !self.lockstep || self.fired.0 == self.fired.1 && self.receiver == Some(to)
     }
 
+    #[inline]
     fn fires(&self, fired: u32) -> bool {
         !self.lockstep || fired == self.fired.0 && (self.fired.0 < self.fired.1 || self.receiver.is_none())
     }
 
+    #[inline]
     fn asks(&self) -> bool {
         !self.lockstep || !self.begun
     }

@@ -2,7 +2,7 @@
 //! computed without the state itself.
 
 use super::bounds::Channels;
-use super::state::{self, InFlight, PermutedPrint, State};
+use super::state::{self, InFlight, State, add, subtract};
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
 use super::used_budget::UsedBudget;
 use smallvec::SmallVec;
@@ -57,10 +57,15 @@ impl<'a> EnabledStep<'a> {
     /// Returns whether the step changes nothing but a count of timeouts or crashes.
     #[inline(always)]
     pub fn is_idle(&self) -> bool {
-        self.transition.idle
-            && self.taken.is_none()
-            && self.history == self.before.history
-            && !self.transition.envelopes.iter().any(|envelope| self.adds(*envelope))
+        if !self.transition.idle || self.taken.is_some() || self.history != self.before.history {
+            return false;
+        }
+        for &envelope in &self.transition.envelopes {
+            if self.adds(envelope) {
+                return false;
+            }
+        }
+        true
     }
 
     /// Returns whether a message that the node sends is added to those in flight.
@@ -68,10 +73,9 @@ impl<'a> EnabledStep<'a> {
     fn adds(&self, envelope: u32) -> bool {
         let EnabledStep { cache, before, .. } = *self;
         if cache.channels == Channels::Set {
-            for (place, other) in before.in_flight.iter().enumerate() {
-                if *other == envelope && Some(place) != self.taken {
-                    return false;
-                }
+            let place = before.in_flight.iter().position(|other| *other == envelope);
+            if place.is_some() && place != self.taken {
+                return false;
             }
         }
         let to = cache.envelope(envelope).to.index();
@@ -79,24 +83,33 @@ impl<'a> EnabledStep<'a> {
         !(cache.drops_obsolete() && cache.is_obsolete(receiver, envelope))
     }
 
-    /// Calls `act` with the place of each message that is no longer in flight after the step, the last one first.
+    /// Calls `act` with the place and the number of each message that is no longer in flight after the step, the last one first.
     #[inline(always)]
-    fn for_each_removed(&self, mut act: impl FnMut(usize)) {
+    fn for_each_removed(&self, mut act: impl FnMut(usize, u32)) {
         let EnabledStep { cache, before, node, taken, .. } = *self;
         let member = self.transition.member;
         let may_be_obsolete = cache.drops_obsolete() && member != before.members[node];
-        for (place, &envelope) in before.in_flight.iter().enumerate().rev() {
-            let is_received = may_be_obsolete && cache.envelope(envelope).to.index() == node;
-            if Some(place) == taken || is_received && cache.is_obsolete(member, envelope) {
-                act(place);
+        let in_flight = &before.in_flight[..];
+        if !may_be_obsolete {
+            return taken.into_iter().for_each(|place| act(place, in_flight[place]));
+        }
+        // The search for the next message to the node calls no handler, which makes it a fast loop.
+        let mut end = in_flight.len();
+        while let Some(place) =
+            in_flight[..end].iter().rposition(|envelope| cache.envelope(*envelope).to.index() == node)
+        {
+            if Some(place) == taken || cache.is_obsolete(member, in_flight[place]) {
+                act(place, in_flight[place]);
             }
+            end = place;
         }
     }
 
     /// Returns the messages in flight after the step.
+    #[inline(always)]
     fn in_flight(&self) -> InFlight {
         let mut in_flight = InFlight::from_slice(&self.before.in_flight);
-        self.for_each_removed(|place| _ = in_flight.remove(place));
+        self.for_each_removed(|place, _| _ = in_flight.remove(place));
         for &envelope in &self.transition.envelopes {
             if self.adds(envelope) {
                 state::send(self.cache, &mut in_flight, envelope);
@@ -105,51 +118,37 @@ impl<'a> EnabledStep<'a> {
         in_flight
     }
 
-    /// Returns the fingerprint of the state after the step. `prints` are those of the state before it, and `sums` is room
-    /// for as many words.
-    pub fn print(&self, prints: &[PermutedPrint], sums: &mut [u64]) -> u64 {
+    /// Returns the fingerprint of the state after the step. `prints` are the [`State::summed_prints`] before it, and
+    /// `sums` is room for as many words.
+    pub fn print(&self, prints: &[u64], sums: &mut [u64]) -> u64 {
         let EnabledStep { cache, before, transition, history, used, .. } = *self;
-        // Here `sums` become the fingerprints of the messages in flight.
+        let (old, new) = (cache.member_prints(before.members[self.node]), cache.member_prints(transition.member));
+        for at in 0..sums.len() {
+            sums[at] = prints[at].wrapping_sub(old[at]).wrapping_add(new[at]);
+        }
+        if history != before.history {
+            subtract(sums, cache.history_prints(before.history));
+            add(sums, cache.history_prints(history));
+        }
+        if used != before.used {
+            cache.combine_used_prints(sums, before.used, u64::wrapping_sub);
+            cache.combine_used_prints(sums, used, u64::wrapping_add);
+        }
         if cache.channels == Channels::Queues {
-            let in_flight = self.in_flight();
-            for (permutation, sum) in sums.iter_mut().enumerate() {
-                *sum = state::in_flight_print(cache, &in_flight, permutation);
-            }
+            state::add_queues(cache, sums, &self.in_flight());
         } else {
-            for (permutation, sum) in sums.iter_mut().enumerate() {
-                *sum = prints[permutation].in_flight;
-            }
-            self.for_each_removed(|place| {
-                for (permutation, sum) in sums.iter_mut().enumerate() {
-                    *sum = sum.wrapping_sub(cache.envelope_print(before.in_flight[place], permutation));
-                }
-            });
+            self.for_each_removed(|_, envelope| subtract(sums, cache.envelope_prints(envelope)));
             for &envelope in &transition.envelopes {
                 if self.adds(envelope) {
-                    for (permutation, sum) in sums.iter_mut().enumerate() {
-                        *sum = sum.wrapping_add(cache.envelope_print(envelope, permutation));
-                    }
+                    add(sums, cache.envelope_prints(envelope));
                 }
             }
         }
-        let member = before.members[self.node];
-        let mut lowest = u64::MAX;
-        for (permutation, &PermutedPrint { mut all, in_flight }) in prints.iter().enumerate() {
-            let mut replace = |from: u64, to: u64| all = all.wrapping_sub(from).wrapping_add(to);
-            replace(in_flight, sums[permutation]);
-            replace(cache.member_print(member, permutation), cache.member_print(transition.member, permutation));
-            if history != before.history {
-                replace(cache.history_print(before.history, permutation), cache.history_print(history, permutation));
-            }
-            if used != before.used {
-                replace(cache.used_print(before.used, permutation), cache.used_print(used, permutation));
-            }
-            lowest = lowest.min(all);
-        }
-        lowest
+        sums.iter().fold(u64::MAX, |lowest, sum| lowest.min(*sum))
     }
 
     /// Returns the state after the step, whose fingerprint is `print`.
+    #[inline(always)]
     pub fn build(&self, print: u64) -> State {
         let mut members = SmallVec::from_slice(&self.before.members);
         members[self.node] = self.transition.member;

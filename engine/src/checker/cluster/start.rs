@@ -337,7 +337,11 @@ fn step(cache: &mut TransitionCache, start: &mut State, node: usize, event: Node
 }
 
 fn send(cache: &TransitionCache, start: &mut State, envelopes: &[u32]) {
-    envelopes.iter().for_each(|envelope| state::send(cache, &mut start.in_flight, *envelope));
+    for envelope in envelopes.iter() {
+        if cache.channels != Channels::Set || !start.in_flight.contains(envelope) {
+            state::send(cache, &mut start.in_flight, *envelope);
+        }
+    }
 }
 
 /// Sets the highest epoch of the search, counted from the highest one at its start.

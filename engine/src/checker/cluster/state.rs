@@ -24,7 +24,7 @@ pub struct State {
 }
 
 /// The messages in flight in a state. Most lists need no allocation, which threads would slow each other down by.
-pub type InFlight = SmallVec<[u32; 24]>;
+pub type InFlight = SmallVec<[u32; 16]>;
 
 impl State {
     /// Returns a configuration in which nothing has happened yet. Its fingerprint is still to be computed.
@@ -33,35 +33,55 @@ impl State {
     }
 
     /// Computes the fingerprints, one per permutation of the nodes.
-    pub fn prints(&self, cache: &TransitionCache) -> SmallVec<[PermutedPrint; 6]> {
-        let of = |permutation: usize| {
-            let members = self.members.iter().map(|member| cache.member_print(*member, permutation));
-            let in_flight = in_flight_print(cache, &self.in_flight, permutation);
-            let rest =
-                [cache.history_print(self.history, permutation), cache.used_print(self.used, permutation), in_flight];
-            PermutedPrint { all: members.chain(rest).fold(0, u64::wrapping_add), in_flight }
-        };
-        (0..cache.permutations()).map(of).collect()
+    pub fn prints(&self, cache: &TransitionCache) -> Vec<u64> {
+        let mut sums = vec![0; cache.permutations()];
+        self.summed_prints(cache, &mut sums);
+        if cache.channels == Channels::Queues {
+            add_queues(cache, &mut sums, &self.in_flight);
+        }
+        sums
+    }
+
+    /// Adds the fingerprints of the parts to `sums`, one per permutation of the nodes. In a sum, a step can replace just
+    /// the parts that it changes. Messages in queues are left out, because their order matters.
+    pub fn summed_prints(&self, cache: &TransitionCache, sums: &mut [u64]) {
+        for &member in &self.members {
+            add(sums, cache.member_prints(member));
+        }
+        add(sums, cache.history_prints(self.history));
+        cache.combine_used_prints(sums, self.used, u64::wrapping_add);
+        if cache.channels != Channels::Queues {
+            for &envelope in &self.in_flight {
+                add(sums, cache.envelope_prints(envelope));
+            }
+        }
     }
 }
 
-/// The fingerprint of a state under a permutation of the nodes: a sum over the parts, so that a step only replaces the
-/// parts that it changes.
-#[derive(Clone, Copy)]
-pub struct PermutedPrint {
-    /// The whole sum.
-    pub all: u64,
-    /// The part of the messages in flight.
-    pub in_flight: u64,
+/// Adds the fingerprints of a part to those of a state.
+#[inline(always)]
+pub fn add(sums: &mut [u64], prints: &[u64]) {
+    for (sum, print) in sums.iter_mut().zip(prints) {
+        *sum = sum.wrapping_add(*print);
+    }
 }
 
-/// Returns the fingerprint of the messages in flight.
-pub fn in_flight_print(cache: &TransitionCache, in_flight: &[u32], permutation: usize) -> u64 {
-    if cache.channels != Channels::Queues {
-        return in_flight
-            .iter()
-            .fold(0, |sum: u64, envelope| sum.wrapping_add(cache.envelope_print(*envelope, permutation)));
+/// Subtracts the fingerprints of a part from those of a state.
+#[inline(always)]
+pub fn subtract(sums: &mut [u64], prints: &[u64]) {
+    for (sum, print) in sums.iter_mut().zip(prints) {
+        *sum = sum.wrapping_sub(*print);
     }
+}
+
+/// Adds the fingerprints of messages in queues to those of a state.
+pub fn add_queues(cache: &TransitionCache, sums: &mut [u64], in_flight: &[u32]) {
+    for (permutation, sum) in sums.iter_mut().enumerate() {
+        *sum = sum.wrapping_add(queues_print(cache, in_flight, permutation));
+    }
+}
+
+fn queues_print(cache: &TransitionCache, in_flight: &[u32], permutation: usize) -> u64 {
     let mut sum = 0u64;
     let mut link = Fingerprinter::default();
     for (at, envelope) in in_flight.iter().enumerate() {
@@ -75,7 +95,7 @@ pub fn in_flight_print(cache: &TransitionCache, in_flight: &[u32], permutation: 
     sum
 }
 
-/// Adds a message to those in flight. In a set nothing changes if it is there already.
+/// Adds a message to those in flight. A set must not hold it yet.
 pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
     if cache.channels == Channels::Queues {
         let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
@@ -84,9 +104,13 @@ pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
         return in_flight.insert(place, envelope);
     }
     let print = cache.envelope_print(envelope, 0);
-    let place = in_flight.partition_point(|earlier| cache.envelope_print(*earlier, 0) <= print);
-    let is_there = place > 0 && in_flight[place - 1] == envelope;
-    if cache.channels == Channels::Bag || !is_there {
-        in_flight.insert(place, envelope);
+    // The list is short, so one step of insertion sort is faster than a binary search and a move.
+    in_flight.push(envelope);
+    let in_flight = &mut in_flight[..];
+    let mut place = in_flight.len() - 1;
+    while place > 0 && cache.envelope_print(in_flight[place - 1], 0) > print {
+        in_flight[place] = in_flight[place - 1];
+        place -= 1;
     }
+    in_flight[place] = envelope;
 }

@@ -14,6 +14,8 @@ pub struct ClusterPermutation {
     pub nodes: NodePermutation,
     /// By command: the one that takes its place.
     commands: Vec<u8>,
+    /// Whether some command changes its place.
+    pub moves_commands: bool,
 }
 
 impl ClusterPermutation {
@@ -64,7 +66,7 @@ impl SymmetryClasses<'_> {
                 commands[from] = to as u8;
             }
         }
-        ClusterPermutation { nodes: NodePermutation(names), commands }
+        ClusterPermutation { nodes: NodePermutation(names), moves_commands: !commands.is_sorted(), commands }
     }
 }
 

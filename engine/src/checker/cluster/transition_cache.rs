@@ -41,6 +41,7 @@ pub struct TransitionCache {
     pub last_epoch: u64,
     /// Whether a step into a later epoch was left out.
     pub bounded: bool,
+    protocol_restarts: bool,
     facts: RecordedFacts,
     members: Table<Member>,
     /// The permutations of interchangeable nodes; the first one is the identity.
@@ -110,6 +111,7 @@ impl TransitionCache {
             lockstep: false,
             last_epoch: u64::MAX,
             bounded: false,
+            protocol_restarts: info.restarts,
             facts,
             permutations: Vec::new(),
             members: Table::default(),
@@ -138,10 +140,10 @@ impl TransitionCache {
         self.members.get(id)
     }
 
-    /// Returns the fingerprint of a node under a permutation.
+    /// Returns the fingerprints of a node, one per permutation.
     #[inline(always)]
-    pub fn member_print(&self, id: u32, permutation: usize) -> u64 {
-        self.member_prints[id as usize * self.permutations.len() + permutation]
+    pub fn member_prints(&self, id: u32) -> &[u64] {
+        self.row(&self.member_prints, id)
     }
 
     /// Returns the message with this number.
@@ -154,6 +156,17 @@ impl TransitionCache {
     #[inline(always)]
     pub fn envelope_print(&self, id: u32, permutation: usize) -> u64 {
         self.envelope_prints[id as usize * self.permutations.len() + permutation]
+    }
+
+    /// Returns the fingerprints of a message, one per permutation.
+    #[inline(always)]
+    pub fn envelope_prints(&self, id: u32) -> &[u64] {
+        self.row(&self.envelope_prints, id)
+    }
+
+    #[inline(always)]
+    fn row<'a>(&self, prints: &'a [u64], id: u32) -> &'a [u64] {
+        &prints[id as usize * self.permutations.len()..][..self.permutations.len()]
     }
 
     /// Returns whether a message can never change anything again at its receiver, which is `member`.
@@ -200,21 +213,21 @@ impl TransitionCache {
         self.histories.get(id)
     }
 
-    /// Returns the fingerprint of a history under a permutation.
+    /// Returns the fingerprints of a history, one per permutation.
     #[inline(always)]
-    pub fn history_print(&self, id: u32, permutation: usize) -> u64 {
-        self.history_prints[id as usize * self.permutations.len() + permutation]
+    pub fn history_prints(&self, id: u32) -> &[u64] {
+        self.row(&self.history_prints, id)
     }
 
-    /// Returns the fingerprint of the budget used so far under a permutation.
+    /// Combines `sums` with the fingerprints of the budget used so far, one per permutation.
     #[inline(always)]
-    pub fn used_print(&self, used: UsedBudget, permutation: usize) -> u64 {
-        let UsedBudget(used) = if permutation == 0 {
-            used
-        } else {
-            used.permuted(|requests| self.permutations[permutation].commands(requests))
-        };
-        fingerprint::scramble(u64::from(used) ^ 0x5bd1_e995_0000_0000)
+    pub fn combine_used_prints(&self, sums: &mut [u64], used: UsedBudget, combine: impl Fn(u64, u64) -> u64) {
+        let print = |UsedBudget(used)| fingerprint::scramble(u64::from(used) ^ 0x5bd1_e995_0000_0000);
+        let unmoved = print(used);
+        for (sum, permutation) in sums.iter_mut().zip(&self.permutations) {
+            let moved = || print(used.permuted(|requests| permutation.commands(requests)));
+            *sum = combine(*sum, if permutation.moves_commands { moved() } else { unmoved });
+        }
     }
 
     /// Returns the permutation of nodes with this number.
@@ -380,7 +393,7 @@ impl TransitionCache {
 
     /// Returns whether crashed nodes may restart.
     pub fn restarts(&self) -> bool {
-        self.handlers.info().restarts || self.bounds.restarts
+        self.protocol_restarts || self.bounds.restarts
     }
 
     /// Returns whether a crash and the restart after it are one step.
@@ -516,6 +529,9 @@ impl TransitionCache {
     #[inline(always)]
     pub fn matched(&self, one: u32, other: u32) -> Option<bool> {
         let (one, other) = (self.member_logs[one as usize], self.member_logs[other as usize]);
+        if one == other {
+            return Some(true);
+        }
         self.matched.get(u64::from(one) << 32 | u64::from(other)).map(|known| known == 1)
     }
 

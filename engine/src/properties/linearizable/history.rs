@@ -1,8 +1,8 @@
 //! The history file: the requests of clients and their results in real-time order, one JSON object per line.
 
+use indexmap::IndexMap;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The highest number of operations in a history.
@@ -72,7 +72,7 @@ fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Json>, D
 }
 
 /// The value of a register: null, a truth value, an integer or a string.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Datum {
     Null,
     Flag(bool),
@@ -125,9 +125,9 @@ pub struct History {
     pub(super) keys: Vec<Option<String>>,
     pub(super) values: Vec<Datum>,
     pub(super) lines: u32,
-    value_ids: BTreeMap<Datum, ValueId>,
-    key_ids: BTreeMap<Option<String>, u32>,
-    open: BTreeMap<u64, u32>,
+    value_ids: IndexMap<Datum, ValueId>,
+    key_ids: IndexMap<Option<String>, u32>,
+    open: IndexMap<u64, u32>,
 }
 
 /// Reads a history file. The error is one sentence that names the line.
@@ -259,7 +259,7 @@ impl History {
             Kind::Info | Kind::Invoke => End::Open,
         };
         self.operations[index as usize] = Operation { action, end, ..operation };
-        self.open.remove(&process);
+        self.open.swap_remove(&process);
         Ok(())
     }
 

@@ -21,7 +21,7 @@ use super::history::{Action, Datum};
 use super::memo::Memo;
 use super::relevance::{Relevance, Use};
 use super::states::{INITIAL, Move, StateId, States};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// One operation on the register. Positions are line numbers.
 #[derive(Clone, Copy, Debug)]
@@ -95,7 +95,8 @@ pub(super) struct RegisterSearch<'a> {
     classes: Vec<Class>,
     /// The classes that can observe another open call.
     watchful: Vec<u32>,
-    spent: BTreeMap<u32, u32>,
+    /// The classes of which some calls are spent, in ascending order.
+    spent: Vec<u32>,
     states: States<'a>,
     /// `None` where strings are appended: there everything matters.
     relevance: Option<Relevance>,
@@ -120,7 +121,7 @@ impl<'a> RegisterSearch<'a> {
             previous: Vec::new(),
             classes: Vec::new(),
             watchful: Vec::new(),
-            spent: BTreeMap::new(),
+            spent: Vec::new(),
             states: States::new(values, known.clone().map(|call| call.action)),
             relevance: None,
             memo: Memo::new(),
@@ -129,7 +130,7 @@ impl<'a> RegisterSearch<'a> {
             deepest: 0,
             steps: 0,
         };
-        let mut class_of: BTreeMap<Move, u32> = BTreeMap::new();
+        let mut class_of: IndexMap<Move, u32> = IndexMap::new();
         for &Call { id, invoked, returned, action } in known {
             let action = search.states.translate(action);
             if let Some(returned) = returned {
@@ -185,7 +186,7 @@ impl<'a> RegisterSearch<'a> {
     /// Returns the first line in which a call returned a value that no call could have written by then. Without this,
     /// one impossible value at the end of a long history would make the search try everything before it.
     fn first_impossible(&self) -> Option<u32> {
-        let mut written: BTreeMap<StateId, u32> = BTreeMap::from([(INITIAL, 0)]);
+        let mut written: IndexMap<StateId, u32> = IndexMap::from([(INITIAL, 0)]);
         let open = self.classes.iter().map(|class| (class.calls[0].0, class.action));
         for (invoked, action) in open.chain(self.calls.iter().map(|call| (call.invoked, call.action))) {
             match action {
@@ -263,7 +264,8 @@ impl<'a> RegisterSearch<'a> {
         self.key[0] = self.relevance.as_ref().map_or(state, |relevance| relevance.state(state, horizon));
         self.spent_words.clear();
         let mut escapes = 0;
-        for (&class, &count) in &self.spent {
+        for &class in &self.spent {
+            let count = self.classes[class as usize].spent;
             let action = self.classes[class as usize].action;
             match self.relevance.as_ref().map_or(Use::Itself, |relevance| relevance.of(action, horizon)) {
                 Use::Itself => self.spent_words.extend([class, count]),
@@ -401,7 +403,9 @@ impl<'a> RegisterSearch<'a> {
             }
             Choice::Open(class) => {
                 self.classes[class as usize].spent += 1;
-                *self.spent.entry(class).or_default() += 1;
+                if let Err(at) = self.spent.binary_search(&class) {
+                    self.spent.insert(at, class);
+                }
             }
         }
     }
@@ -417,9 +421,7 @@ impl<'a> RegisterSearch<'a> {
                 let spent = &mut self.classes[class as usize].spent;
                 *spent -= 1;
                 if *spent == 0 {
-                    self.spent.remove(&class);
-                } else {
-                    self.spent.insert(class, *spent);
+                    self.spent.retain(|other| *other != class);
                 }
             }
         }

@@ -6,7 +6,7 @@
 //! strings. Such a state is the place of the prefix among the seen strings in alphabetical order.
 
 use super::history::{Action, Datum, NULL, ValueId};
-use std::collections::BTreeMap;
+use indexmap::IndexMap;
 
 /// The number of a state. Equal states have equal numbers.
 pub(super) type StateId = u32;
@@ -34,7 +34,7 @@ enum State {
 }
 
 /// An [`Action`] with states in place of values. An appended string stays a value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Move {
     Read(StateId),
     Write(StateId),
@@ -46,10 +46,10 @@ pub(super) enum Move {
 pub(super) struct States<'a> {
     values: &'a [Datum],
     states: Vec<State>,
-    of_value: BTreeMap<ValueId, StateId>,
+    of_value: IndexMap<ValueId, StateId>,
     /// The seen strings in alphabetical order, where strings are appended.
     texts: Vec<&'a str>,
-    prefixes: BTreeMap<(u32, u32), StateId>,
+    prefixes: IndexMap<(u32, u32), StateId>,
 }
 
 impl<'a> States<'a> {
@@ -58,9 +58,9 @@ impl<'a> States<'a> {
         let mut states = States {
             values,
             states: vec![State::Null, State::UnseenText, State::Unseen],
-            of_value: BTreeMap::from([(NULL, INITIAL)]),
+            of_value: IndexMap::from([(NULL, INITIAL)]),
             texts: Vec::new(),
-            prefixes: BTreeMap::new(),
+            prefixes: IndexMap::new(),
         };
         let appends = actions.clone().any(|action| matches!(action, Action::Append(_)));
         for action in actions {

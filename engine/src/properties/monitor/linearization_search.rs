@@ -8,9 +8,9 @@
 //! searched separately, which linearizability allows (Herlihy and Wing 1990, locality).
 
 use super::reference_machine::{Register, agrees};
+use crate::persistent_map::PersistentMap;
 use crate::properties::observation::{Action, Operation, Reply};
 use crate::protocol::Value;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The search gives up when one step has more configurations.
 const LIMIT: usize = 20_000;
@@ -28,33 +28,32 @@ pub enum Linearizable {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
     register: Register,
-    taken: BTreeMap<u32, Reply>,
+    /// In the order of the operations' ids.
+    taken: Vec<(u32, Reply)>,
 }
 
 /// One register, or the log.
 #[derive(Clone, Debug)]
 struct Object {
     /// The operations that have not returned.
-    pending: BTreeMap<u32, Action>,
-    configurations: BTreeSet<Configuration>,
+    pending: Vec<(u32, Action)>,
+    configurations: Vec<Configuration>,
     verdict: Linearizable,
 }
 
 /// The search over all objects, by key.
 #[derive(Clone, Debug, Default)]
 pub struct LinearizationSearch {
-    objects: BTreeMap<Option<Value>, Object>,
+    objects: PersistentMap<Option<Value>, Object>,
 }
 
 impl LinearizationSearch {
     /// The operation `id` begins.
     pub fn invoked(&mut self, id: u32, operation: Operation) {
-        let object = self.objects.entry(operation.key).or_insert_with(|| Object {
-            pending: BTreeMap::new(),
-            configurations: BTreeSet::from([Configuration::default()]),
-            verdict: Linearizable::Yes,
-        });
-        object.pending.insert(id, operation.action);
+        let unused =
+            Object { pending: Vec::new(), configurations: vec![Configuration::default()], verdict: Linearizable::Yes };
+        let (object, _) = self.objects.entry(operation.key, unused);
+        object.pending.push((id, operation.action));
     }
 
     /// The operation `id` on `key` returns. Returns the verdict on its object.
@@ -64,7 +63,7 @@ impl LinearizationSearch {
 
     /// Returns the verdict on the whole history.
     pub fn verdict(&self) -> Linearizable {
-        let is_refuted = self.objects.values().any(|object| object.verdict == Linearizable::No);
+        let is_refuted = self.objects.iter().any(|(_, object)| object.verdict == Linearizable::No);
         if is_refuted { Linearizable::No } else { Linearizable::Yes }
     }
 }
@@ -74,29 +73,33 @@ impl Object {
         if self.verdict != Linearizable::Yes {
             return self.verdict;
         }
-        let mut seen = std::mem::take(&mut self.configurations);
-        let mut queue: VecDeque<Configuration> = seen.iter().cloned().collect();
-        while let Some(mut configuration) = queue.pop_front() {
-            if let Some(taken) = configuration.taken.remove(&id) {
-                if agrees(reply, taken) {
-                    self.configurations.insert(configuration);
+        let (mut seen, mut count) = (PersistentMap::default(), 0);
+        let mut waiting = std::mem::take(&mut self.configurations);
+        waiting.retain(|configuration| seen.insert(configuration.clone(), ()).is_none());
+        while let Some(mut configuration) = waiting.pop() {
+            count += 1;
+            let place = |id: u32| configuration.taken.binary_search_by_key(&id, |(taken, _)| *taken);
+            if let Ok(at) = place(id) {
+                if agrees(reply, configuration.taken.remove(at).1) {
+                    self.configurations.push(configuration);
                 }
                 continue;
             }
-            for (&next, &action) in self.pending.iter().filter(|(next, _)| !configuration.taken.contains_key(next)) {
+            for &(next, action) in &self.pending {
+                let Err(at) = place(next) else { continue };
                 let (register, answer) = configuration.register.after(action);
                 let mut further = Configuration { register, taken: configuration.taken.clone() };
-                further.taken.insert(next, answer);
-                if seen.insert(further.clone()) {
-                    queue.push_back(further);
+                further.taken.insert(at, (next, answer));
+                if seen.insert(further.clone(), ()).is_none() {
+                    waiting.push(further);
                 }
             }
-            if seen.len() > LIMIT {
+            if count + waiting.len() > LIMIT {
                 self.verdict = Linearizable::Unknown;
                 return self.verdict;
             }
         }
-        self.pending.remove(&id);
+        self.pending.retain(|(pending, _)| *pending != id);
         if self.configurations.is_empty() {
             self.verdict = Linearizable::No;
         }

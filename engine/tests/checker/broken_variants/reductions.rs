@@ -140,7 +140,7 @@ fn reached(model: &ClusterModel, print: impl Fn(&State) -> u64) -> Vec<State> {
 
 /// Returns the fingerprints of a state under all permutations; the first one is the identity.
 fn prints(model: &ClusterModel, state: &State) -> Vec<u64> {
-    state.prints(&model.cache()).iter().map(|print| print.all).collect()
+    state.prints(&model.cache())
 }
 
 /// Asserts that every permutation of a reachable state is reachable and has the expected fingerprint, and that a search
