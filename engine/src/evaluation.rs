@@ -134,7 +134,8 @@ impl Moment<'_> {
                 match node {
                     // "Every node is crashed" speaks of nodes that are not up.
                     Which::Every => self.all().iter().all(is),
-                    node => self.of(*node, is),
+                    Which::Any => self.all().iter().any(is),
+                    Which::One(name) => world.node_named(*name, *state).is_ok_and(is),
                 }
             }
             Condition::Has { node, list, value, position } => {
@@ -214,7 +215,7 @@ impl Moment<'_> {
     /// Returns whether `is` holds for the nodes.
     fn of(&self, nodes: Which, is: impl Fn(NodeId) -> bool) -> bool {
         match nodes {
-            Which::One(node) => is(node),
+            Which::One(name) => self.world.node_named(name, NodeState::Up).is_ok_and(is),
             Which::Any => self.all().iter().any(is),
             Which::Every => self.world.up().iter().all(is),
         }

@@ -57,6 +57,8 @@ pub struct Report {
     pub messages: Vec<(&'static str, MessageCounts)>,
     /// The messages in flight, the oldest first.
     pub in_flight: Vec<MessageReport>,
+    /// The full lengths of the lists that may be cut off.
+    pub totals: Totals,
     /// All properties.
     pub properties: Vec<PropertyReport>,
     /// All broken assumptions.
@@ -65,6 +67,15 @@ pub struct Report {
     pub stalled: Option<StallReport>,
     /// The hash of the trace, 16 hexadecimal digits.
     pub trace_hash: String,
+}
+
+/// The full lengths of the report's lists with these names.
+#[derive(Clone, Debug, Serialize)]
+pub struct Totals {
+    pub interventions: usize,
+    pub faults: usize,
+    pub leaders: usize,
+    pub in_flight: usize,
 }
 
 /// The end of a run.
@@ -169,6 +180,7 @@ impl Report {
     pub fn of(world: &World) -> Report {
         let stalled = diagnose(world);
         let properties = world.properties(stalled.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+        let faults = present::fault_events(world);
         Report {
             scenario: world.scenario().title.clone(),
             protocol: world.scenario().protocol.id,
@@ -181,7 +193,7 @@ impl Report {
             },
             events: world.events(),
             interventions: present::interventions(world),
-            faults: present::faults(world),
+            faults: faults[last(faults.len())..].iter().map(|event| present::fault(world, *event as u32)).collect(),
             nodes: NodeId::all(usize::from(world.scenario().nodes)).map(|node| NodeReport::of(world, node)).collect(),
             leaders: (last(world.leaderships().len())..world.leaderships().len())
                 .map(|number| &world.leaderships()[number])
@@ -201,6 +213,12 @@ impl Report {
                 .zip(world.message_counts().iter().copied())
                 .collect(),
             in_flight: present::in_flight(world),
+            totals: Totals {
+                interventions: world.interventions().len(),
+                faults: faults.len(),
+                leaders: world.leaderships().len(),
+                in_flight: world.in_flight().filter(|(_, message)| message.from != message.to).count(),
+            },
             properties: properties
                 .into_iter()
                 .map(|property| {

@@ -115,10 +115,7 @@ fn command() -> Result<ExitCode, BadInput> {
         "run" => run(&mut parser),
         "check" => check(&mut parser),
         "link" => make_link(&mut parser),
-        "scenario" => {
-            print(Session::as_scenario(recording(&one(&mut parser)?)?)?.to_json().trim_end());
-            Ok(ExitCode::SUCCESS)
-        }
+        "scenario" => make_scenario(&mut parser),
         "explain" => explain(&mut parser),
         "swarm" => run_swarm(&mut parser),
         "storm" => run_storm(&mut parser),
@@ -403,8 +400,19 @@ fn make_link(parser: &mut lexopt::Parser) -> Result<ExitCode, BadInput> {
         let mut session = Session::open(Recording { cursor: None, ..recording })?;
         session.seek_time(at_us);
         recording = session.recording();
+        recording.left_at_us = (recording.cursor.is_some() && at_us > session.world().now()).then_some(at_us);
     }
     print(&link::encode(&recording)?);
+    Ok(ExitCode::SUCCESS)
+}
+
+fn make_scenario(parser: &mut lexopt::Parser) -> Result<ExitCode, BadInput> {
+    let mut recording = recording(&one(parser)?)?;
+    if recording.cursor.is_some_and(|events| events > 0) {
+        let at_us = Session::open(recording.clone())?.world().now().max(recording.left_at_us.unwrap_or(0));
+        recording.scenario.opens_at_us = Some(at_us.div_ceil(1000).min(bounds::AT_MS) * 1000);
+    }
+    print(Session::as_scenario(recording)?.to_json().trim_end());
     Ok(ExitCode::SUCCESS)
 }
 

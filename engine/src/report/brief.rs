@@ -15,12 +15,12 @@ impl Report {
         put("settings", json!(self.settings));
         put("ended", json!(self.ended));
         put("events", json!(self.events));
-        put("interventions", json!(self.interventions.as_array().map_or(0, Vec::len)));
-        put("faults", json!(self.faults.len()));
+        put("interventions", json!(self.totals.interventions));
+        put("faults", json!(self.totals.faults));
         put("nodes", self.nodes.iter().map(node).collect());
-        put("leaders", json!({ "count": self.leaders.len(), "last": self.leaders.last() }));
+        put("leaders", json!({ "count": self.totals.leaders, "last": self.leaders.last() }));
         put("messages", json!(self.messages.iter().copied().collect::<std::collections::BTreeMap<_, _>>()));
-        put("in_flight", json!(self.in_flight.len()));
+        put("in_flight", json!(self.totals.in_flight));
         let statuses = self.properties.iter().map(|property| (property.name.to_owned(), json!(property.status)));
         put("properties", Value::Object(statuses.collect()));
         let violated = self.properties.iter().find(|property| property.status == "violated");

@@ -34,6 +34,7 @@ pub fn describe(world: &World, event: &Event) -> String {
         EventKind::Slow if peer != node => format!("the link from {node} to {peer} is slowed by {data} ms"),
         EventKind::Slow => format!("{node} is slowed by {data} ms"),
         EventKind::Skew => format!("{node}'s clock is skewed"),
+        EventKind::Rule if data == 1 => "the script waits for one more message".to_owned(),
         EventKind::Rule => format!("the script waits for {data} more messages"),
         EventKind::TakeOver => "the run switches to the manual scheduler".to_owned(),
     }

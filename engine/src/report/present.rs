@@ -50,25 +50,27 @@ pub fn interventions(world: &World) -> Value {
     interventions_to_json(&interventions[last(interventions.len())..], &Names::of(world.scenario().protocol))
 }
 
-/// Returns the last faults: everything that the script or a person did to nodes, links, clocks and messages.
-pub fn faults(world: &World) -> Vec<FaultReport> {
+/// Returns the events in which the script or a person did something to nodes, links, clocks or messages.
+pub fn fault_events(world: &World) -> Vec<usize> {
     let events = &world.trace().events;
     let is_fault = |event: &usize| match events[*event].kind {
         EventKind::Start => events[*event].aux == 1,
         EventKind::Arrive | EventKind::Lose | EventKind::Fire | EventKind::Ask | EventKind::Write => false,
         _ => true,
     };
-    let mut faults: Vec<FaultReport> = (0..events.len())
-        .rev()
-        .filter(is_fault)
-        .take(LONGEST)
-        .map(|number| {
-            let event = &events[number];
-            FaultReport { event: number as u32, at_ms: event.at / 1000, what: describe(world, event) }
-        })
-        .collect();
-    faults.reverse();
-    faults
+    (0..events.len()).filter(is_fault).collect()
+}
+
+/// Describes the fault in the event `number`.
+pub fn fault(world: &World, number: u32) -> FaultReport {
+    let (event, details) = (&world.trace().events[number as usize], &world.trace().details);
+    let mut what = describe(world, event);
+    if let Some((of, words)) = details.get(details.partition_point(|(of, _)| *of < number))
+        && *of == number
+    {
+        what = format!("{what} {words}");
+    }
+    FaultReport { event: number, at_ms: event.at / 1000, what }
 }
 
 /// Returns the armed timers of `node`.

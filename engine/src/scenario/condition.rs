@@ -5,7 +5,8 @@
 
 use super::fields::{Object, array, list, unexpected};
 use super::format::bounds;
-use super::json::{Path, unsigned};
+use super::json::Path;
+use super::node_name;
 use crate::properties::{Assumption, Name};
 use crate::protocol::NodeId;
 use serde_json::{Map, Value, json};
@@ -59,7 +60,7 @@ pub enum Time {
 /// The nodes of which a condition speaks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// This node.
+    /// The node with this number or role.
     One(NodeId),
     /// At least one node.
     Any,
@@ -293,14 +294,14 @@ impl Reader<'_> {
     }
 
     fn which(&self) -> String {
-        format!("a node from 0 to {}, \"any\" or \"every\"", self.nodes - 1)
+        format!("a node from 0 to {}, \"leader\", \"follower\", \"any\" or \"every\"", self.nodes - 1)
     }
 
     fn node(&self, json: &Value) -> Option<Which> {
         match json.as_str() {
             Some("any") => Some(Which::Any),
             Some("every") => Some(Which::Every),
-            _ => unsigned(json, 0, u64::from(self.nodes) - 1).map(|node| Which::One(NodeId(node as u8))),
+            _ => node_name::read(json, self.nodes).map(Which::One),
         }
     }
 }
@@ -373,7 +374,7 @@ fn word<T: Copy + PartialEq>(words: &[(&'static str, T)], value: T) -> &'static 
 
 fn which(node: Which) -> Value {
     match node {
-        Which::One(node) => json!(node),
+        Which::One(node) => node_name::write(&node),
         Which::Any => "any".into(),
         Which::Every => "every".into(),
     }

@@ -73,7 +73,9 @@ impl Condition {
 impl Which {
     fn in_words(self) -> String {
         match self {
-            Which::One(node) => node.to_string(),
+            Which::One(node) => {
+                super::node_name::role(node).map_or_else(|| node.to_string(), |role| format!("the {role}"))
+            }
             Which::Any => "some node".to_owned(),
             Which::Every => "every node that is up".to_owned(),
         }

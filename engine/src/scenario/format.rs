@@ -202,11 +202,10 @@ pub struct Step {
     pub optional: bool,
 }
 
-/// Stands for the node that leads, wherever a verb names a node. If several nodes believe that they lead, it is the one
-/// with the highest epoch.
+/// Stands for the leader, wherever a step or a condition names a node.
 pub const LEADER: NodeId = NodeId(30);
 
-/// Stands for the first running node that does not lead.
+/// Stands for a node that does not lead.
 pub const FOLLOWER: NodeId = NodeId(31);
 
 /// An action in a script.

@@ -17,6 +17,7 @@ pub mod library;
 pub mod link;
 mod link_v1;
 mod names;
+mod node_name;
 pub(crate) mod parse;
 pub mod recording;
 mod script;

@@ -2,10 +2,11 @@
 
 use super::condition;
 use super::fields::{Object, array, list, unexpected};
-use super::format::{Count, FOLLOWER, LEADER, Pattern, Step, Verb, bounds};
+use super::format::{Count, Pattern, Step, Verb, bounds};
 use super::json::Path;
 use super::json::unsigned;
 use super::names::Names;
+use super::node_name;
 use super::recording::{Action, Intervention};
 use crate::protocol::{NodeId, NodeSet};
 use serde_json::Value;
@@ -60,9 +61,6 @@ const VERBS: &[Syntax] = &[
 
 /// The verb that only scripts have.
 const EXPECT: &[Syntax] = &[verb("expect", &["that"])];
-
-/// The roles by which a step can name a node.
-pub(super) const ROLES: &[(&str, NodeId)] = &[("leader", LEADER), ("follower", FOLLOWER)];
 
 /// What a person can do to a message, or to the whole run, on top of the verbs.
 const ACTIONS: &[Syntax] = &[
@@ -229,7 +227,7 @@ impl Reader<'_> {
 
     fn node(&self, name: &str) -> Result<NodeId, String> {
         let nodes = self.context.nodes;
-        self.object.required(name, a_node(nodes), |json| node(json, nodes))
+        self.object.required(name, a_node(nodes), |json| node_name::read(json, nodes))
     }
 
     fn value(&self) -> Result<String, String> {
@@ -268,10 +266,10 @@ impl Reader<'_> {
             let mut group = NodeSet::default();
             for (j, json) in array(item, &path, "an array of nodes")?.iter().enumerate() {
                 let path = Path::Index(&path, j);
-                let node = node(json, self.context.nodes)
+                let node = node_name::read(json, self.context.nodes)
                     .ok_or_else(|| unexpected(&path, a_node(self.context.nodes), json))?;
                 if !named.insert(node) {
-                    return Err(format!("{path}: expected each node once, found {} again", node.0));
+                    return Err(format!("{path}: expected each node once, found {json} again"));
                 }
                 group.insert(node);
             }
@@ -286,7 +284,9 @@ impl Reader<'_> {
     fn link(&self, from: &'static str) -> Result<(NodeId, NodeId), String> {
         let (name, from, to) = (from, self.node(from)?, self.node("to")?);
         if from == to {
-            return Err(self.object.says("to", format_args!("expected another node than {name}, found {}", to.0)));
+            return Err(self
+                .object
+                .says("to", format_args!("expected another node than {name}, found {}", node_name::write(&to))));
         }
         Ok((from, to))
     }
@@ -308,8 +308,8 @@ impl Reader<'_> {
         let nodes = self.context.nodes;
         let kinds = &self.context.names.kinds;
         Ok(Pattern {
-            from: object.given("from", a_node(nodes), |json| node(json, nodes))?,
-            to: object.given("to", a_node(nodes), |json| node(json, nodes))?,
+            from: object.given("from", a_node(nodes), |json| node_name::read(json, nodes))?,
+            to: object.given("to", a_node(nodes), |json| node_name::read(json, nodes))?,
             kind: object.given("kind", format_args!("one of {}", list(kinds)), |json| index(json, kinds))?,
             skip: object.integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
         })
@@ -356,13 +356,6 @@ fn a_node(nodes: u8) -> impl std::fmt::Display {
         }
     }
     ANode(nodes)
-}
-
-fn node(json: &Value, nodes: u8) -> Option<NodeId> {
-    if let Some((_, role)) = ROLES.iter().find(|(name, _)| json.as_str() == Some(name)) {
-        return Some(*role);
-    }
-    unsigned(json, 0, u64::from(nodes).checked_sub(1)?).map(|node| NodeId(node as u8))
 }
 
 fn index(json: &Value, names: &[&str]) -> Option<u8> {

@@ -4,9 +4,9 @@
 use super::format::{Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, Verb};
 use super::json;
 use super::names::Names;
+use super::node_name;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES, as_probability, word};
 use super::recording::{Action, Intervention, Recording};
-use super::script::ROLES;
 use crate::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
 
@@ -176,8 +176,8 @@ fn put_action(fields: &mut Map<String, Value>, action: &Action, names: &Names) {
 }
 
 fn put_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
-    let node = |node: &NodeId| ("node", a_node(node));
-    let link = |from: &NodeId, to: &NodeId| vec![("from", a_node(from)), ("to", a_node(to))];
+    let node = |node: &NodeId| ("node", node_name::write(node));
+    let link = |from: &NodeId, to: &NodeId| vec![("from", node_name::write(from)), ("to", node_name::write(to))];
     let by = |us: u64| ("by_ms", json!(us / 1000));
     let matching = |pattern: &Pattern, count: Count| {
         let mut own = Vec::new();
@@ -204,7 +204,7 @@ fn put_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
             Verb::Pause { node: at } => ("pause", vec![node(at)]),
             Verb::Resume { node: at } => ("resume", vec![node(at)]),
             Verb::Partition { groups } => {
-                let group = |group: &NodeSet| group.iter().map(|node| a_node(&node)).collect::<Value>();
+                let group = |group: &NodeSet| group.iter().map(|node| node_name::write(&node)).collect::<Value>();
                 ("partition", vec![("groups", groups.iter().map(group).collect())])
             }
             Verb::Heal => ("heal", Vec::new()),
@@ -219,7 +219,7 @@ fn put_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
                 ("delay", own)
             }
             Verb::Slow { node: at, by_us } => ("slow", vec![node(at), by(*by_us)]),
-            Verb::SlowLink { from, to, by_us } => ("slow", vec![node(from), ("to", a_node(to)), by(*by_us)]),
+            Verb::SlowLink { from, to, by_us } => ("slow", vec![node(from), ("to", node_name::write(to)), by(*by_us)]),
             Verb::Skew { node: at, by_us, ppm } => {
                 ("skew", vec![node(at), ("by_ms", json!(by_us / 1000)), ("ppm", json!(ppm))])
             }
@@ -230,15 +230,10 @@ fn put_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
     );
 }
 
-/// A node by its number or its role.
-fn a_node(node: &NodeId) -> Value {
-    ROLES.iter().find(|(_, role)| role == node).map_or_else(|| json!(node), |(name, _)| json!(name))
-}
-
 fn matching(pattern: &Pattern, names: &Names) -> Value {
     let mut fields = Map::new();
-    fields.extend(pattern.from.map(|node| ("from".to_owned(), a_node(&node))));
-    fields.extend(pattern.to.map(|node| ("to".to_owned(), a_node(&node))));
+    fields.extend(pattern.from.map(|node| ("from".to_owned(), node_name::write(&node))));
+    fields.extend(pattern.to.map(|node| ("to".to_owned(), node_name::write(&node))));
     fields.extend(pattern.kind.map(|kind| ("kind".to_owned(), json!(name(&names.kinds, kind)))));
     fields.extend((pattern.skip > 0).then(|| ("skip".to_owned(), json!(pattern.skip))));
     fields.into()

@@ -7,7 +7,7 @@
 //! - Otherwise the connection breaks. It also breaks if the packets of one message are lost for so long, and if one of
 //!   its nodes crashes. All its messages in flight are lost. The next message opens a new connection.
 
-use super::network::{Network, Transmission};
+use super::network::{Network, Stopped, Transmission};
 use super::script::FollowUp;
 use super::world::World;
 use crate::protocol::NodeId;
@@ -16,21 +16,7 @@ use crate::scenario::Model;
 /// The time without acknowledgements after which a connection breaks, µs.
 pub const TIMEOUT_US: u64 = 1_000_000;
 
-/// A connection that a partition or a cut has stopped.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Stopped {
-    nodes: (NodeId, NodeId),
-    /// The time at which it breaks, µs.
-    breaks_at: u64,
-}
-
 impl Network {
-    /// Returns when the connection between two nodes breaks if the present cut lasts, µs.
-    pub(super) fn breaks_at(&self, from: NodeId, to: NodeId) -> Option<u64> {
-        let nodes = (from.min(to), from.max(to));
-        self.stopped.iter().find(|stopped| stopped.nodes == nodes).map(|stopped| stopped.breaks_at)
-    }
-
     /// Returns when a packet of a message that is sent now arrives, or `None` if all packets are lost.
     pub(super) fn first_packet(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
         let mut sent = now;

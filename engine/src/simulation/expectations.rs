@@ -1,12 +1,8 @@
-//! `expect` steps, and steps that name a node by its role.
+//! `expect` steps.
 
 use super::types::EndReason;
-use super::world::World;
-use crate::protocol::NodeId;
-use crate::scenario::{Condition, FOLLOWER, LEADER, Verb};
-
-/// Returns whether a condition holds. Conditions also speak of the diagnosis, which this module does not know.
-pub type Judge = fn(&Condition, &World) -> bool;
+use super::world::{Judge, World};
+use crate::scenario::{Condition, Verb};
 
 impl World {
     /// Sets the function that judges `expect` steps. Without one they are skipped.
@@ -56,26 +52,5 @@ impl World {
             }
             _ => ended,
         }
-    }
-
-    /// Returns `verb` with numbers in place of the roles that it names.
-    pub(super) fn with_numbers(&self, verb: &Verb) -> Result<Verb, String> {
-        verb.map_nodes(|node| match node {
-            LEADER => self.current_leader().ok_or("no node leads"),
-            FOLLOWER => self.first_follower().ok_or("no running node follows"),
-            node => Ok(node),
-        })
-        .map_err(str::to_owned)
-    }
-
-    /// Returns the node that leads in the highest epoch.
-    fn current_leader(&self) -> Option<NodeId> {
-        let leaders = self.up().iter().filter_map(|node| self.leadership(node));
-        leaders.max_by_key(|leadership| leadership.epoch).map(|leadership| leadership.node)
-    }
-
-    /// Returns the first running node that does not lead.
-    fn first_follower(&self) -> Option<NodeId> {
-        self.up().iter().find(|node| !self.paused(*node) && self.leadership(*node).is_none())
     }
 }

@@ -32,6 +32,7 @@ impl World {
         }
         let state = &mut self.nodes[node.index()];
         (state.up, state.paused, state.writing) = (false, false, None);
+        state.led_at_crash = state.leads;
         state.timers = Default::default();
         for (action, _) in state.outbox.drain(..) {
             if let Act::Send { slot, .. } = action {
@@ -110,6 +111,7 @@ impl World {
     }
 
     pub(super) fn skew(&mut self, node: NodeId, by_us: i64, ppm: i32) {
+        self.trace.details.push((self.events, format!("by {} ms and {ppm} ppm", by_us / 1000)));
         self.fault(EventKind::Skew, node, node, ppm as u32);
         if self.network.config().model == Model::Synchronous {
             self.break_assumption(Assumption::PerfectClocks, "skew");

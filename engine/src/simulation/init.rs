@@ -49,6 +49,7 @@ impl World {
                 writing: None,
                 inbox: Vec::new(),
                 leads: None,
+                led_at_crash: None,
             })
             .collect();
         let mut world = World {

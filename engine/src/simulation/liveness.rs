@@ -3,8 +3,9 @@
 //! A node is *correct* while it is up, not paused, and not recovering. Two nodes *reach each other* while the network
 //! cuts neither direction between them.
 //!
-//! - **Progress.** After GST, a quorum of correct nodes that all reach each other is enough: clients get their answers.
-//!   It does not matter what the other nodes do, nor which members of the quorum they reach.
+//! - **Progress.** After GST, a quorum of correct nodes that all reach each other is enough: a client that asks one of
+//!   them gets its answer. It does not matter what the other nodes do, nor which members of the quorum they reach.
+//!   Clients with `asks_all` find the quorum; others can keep asking an old leader and its followers.
 //! - **Delivery.** A member of this quorum delivers what other nodes have delivered if it reaches every node that can
 //!   lead: every correct node that reaches a quorum. If it does not reach the present leader, it can miss what that leader
 //!   commits with the others.

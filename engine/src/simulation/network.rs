@@ -1,6 +1,5 @@
 //! The three network models: whether a message arrives, and when.
 
-use super::connections::Stopped;
 use super::random::Random;
 use crate::protocol::{MAX_NODES, NodeId, NodeSet};
 use crate::scenario::{Links, Model, Network as NetworkConfig, Scheduler};
@@ -63,6 +62,14 @@ pub struct Network {
     arrived: Vec<u32>,
     /// The connections that a partition or a cut has stopped, if links are in order.
     pub(super) stopped: Vec<Stopped>,
+}
+
+/// A connection that a partition or a cut has stopped.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stopped {
+    pub nodes: (NodeId, NodeId),
+    /// The time at which it breaks, µs.
+    pub breaks_at: u64,
 }
 
 impl Network {
@@ -129,6 +136,12 @@ impl Network {
                 self.parted[node.index()] = NodeId::all(n).filter(|other| !group.contains(*other)).collect();
             }
         }
+    }
+
+    /// Returns when the connection between two nodes breaks if the present cut lasts, µs.
+    pub(super) fn breaks_at(&self, from: NodeId, to: NodeId) -> Option<u64> {
+        let nodes = (from.min(to), from.max(to));
+        self.stopped.iter().find(|stopped| stopped.nodes == nodes).map(|stopped| stopped.breaks_at)
     }
 
     /// Ends all partitions and cuts.

@@ -1,8 +1,7 @@
 //! Time travel: a run with checkpoints, a cursor, and a branch for each change in the past.
 
-use super::expectations::Judge;
 use super::types::Options;
-use super::world::{Adversary, World};
+use super::world::{Adversary, Judge, World};
 use crate::scenario::{Action, Intervention, Scenario};
 use std::rc::Rc;
 use std::sync::Arc;

@@ -155,7 +155,7 @@ pub struct Milestone {
     pub kind: MilestoneKind,
 }
 
-/// The trace of a run. Clones share memory. `hash` covers everything that was recorded.
+/// The trace of a run. Clones share memory. `hash` covers events, messages and deliveries.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     /// Events by number.
@@ -164,11 +164,13 @@ pub struct Trace {
     pub messages: PersistentVec<MessageRecord>,
     /// Milestones, in order.
     pub milestones: PersistentVec<Milestone>,
+    /// Words for faults whose details do not fit into an [`Event`], each after the number of its event.
+    pub details: PersistentVec<(u32, String)>,
     hash: Digest,
 }
 
 impl Trace {
-    /// Adds an event and returns its number.
+    /// Adds an event.
     pub fn record(&mut self, event: Event) {
         self.hash.mix(event.at);
         let packed = u64::from(event.kind as u8)

@@ -101,7 +101,10 @@ pub(super) struct Node {
     pub writing: Option<(usize, u64)>,
     /// Entries that were due while the node was paused.
     pub inbox: Vec<Entry>,
+    /// The number of its leadership, while it leads.
     pub leads: Option<usize>,
+    /// The leadership that its last crash has ended.
+    pub led_at_crash: Option<usize>,
 }
 
 /// The number of messages of one kind.

@@ -142,6 +142,7 @@ impl World {
                 let mut digest = Digest::default();
                 groups.iter().for_each(|group| digest.mix(u64::from(group.0)));
                 let data = std::hash::Hasher::finish(&digest) as u32;
+                self.trace.details.push((self.events, groups_in_words(groups, self.nodes.len())));
                 self.fault(EventKind::Partition, NodeId(0), NodeId(0), data);
                 self.network.partition(groups, self.script.nodes);
                 self.cut_links("partition");
@@ -414,4 +415,14 @@ fn fits(pattern: Pattern, flight: &InFlight) -> bool {
     pattern.from.is_none_or(|from| from == flight.from)
         && pattern.to.is_none_or(|to| to == flight.to)
         && pattern.kind.is_none_or(|kind| kind == flight.kind)
+}
+
+/// Names the groups of a partition. The nodes that it does not name are one more group.
+fn groups_in_words(groups: &[NodeSet], nodes: usize) -> String {
+    let rest: NodeSet = NodeId::all(nodes).filter(|node| groups.iter().all(|group| !group.contains(*node))).collect();
+    let mut words: Vec<String> = groups.iter().map(|group| format!("{group:?}")).collect();
+    if !rest.is_empty() {
+        words.push(format!("{rest:?}"));
+    }
+    format!("into {}", words.join(" and "))
 }

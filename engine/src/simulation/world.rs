@@ -2,7 +2,6 @@
 
 use super::application::Application;
 use super::clients::Clients;
-use super::expectations::Judge;
 use super::network::{InFlight, Network};
 use super::queue::{Due, Entry, Queue};
 use super::random::Random;
@@ -15,10 +14,13 @@ use crate::persistent_map::PersistentMap;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::protocol::*;
-use crate::scenario::{Action, Intervention, Model, Scenario};
+use crate::scenario::{Action, Condition, Intervention, Model, Scenario};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// Returns whether a condition holds. Conditions also speak of the diagnosis, which this module does not know.
+pub type Judge = fn(&Condition, &World) -> bool;
 
 /// An event that an adversary picks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

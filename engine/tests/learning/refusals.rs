@@ -37,7 +37,7 @@ fn a_challenge_with_a_mistake_names_its_field() {
         id,
         "goal",
         json!({ "leader": 3 }),
-        "goal.leader: expected a node from 0 to 2, \"any\" or \"every\", found 3",
+        "goal.leader: expected a node from 0 to 2, \"leader\", \"follower\", \"any\" or \"every\", found 3",
     );
     refused(id, "solution", Value::Null, "solution: expected either solution or impossible");
     refused(id, "twin", json!({ "node": 3, "script": [] }), "twin.node: expected a node from 0 to 2, found 3");
@@ -91,7 +91,7 @@ fn a_lesson_with_a_mistake_names_its_field() {
     );
     refused(
         with("right", json!({ "leader": "answers" })),
-        "steps[0].right.leader: expected a node from 0 to 4, \"any\" or \"every\", found \"answers\"",
+        "steps[0].right.leader: expected a node from 0 to 4, \"leader\", \"follower\", \"any\" or \"every\", found \"answers\"",
     );
     let sentence = "steps[0].scenario: missing; the first step and a step after tasks need a scenario of their own";
     refused(json!({ "text": "x", "ask": "x", "answer": "node", "until": { "leaders": 1 } }), sentence);

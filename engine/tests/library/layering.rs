@@ -1,13 +1,13 @@
-//! Who may know whom: the rooms of the house import only from those below them (see `src/lib.rs`).
+//! The layers of the engine: a module imports only from lower ones (see `src/lib.rs`).
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Beside the ground floor: they know nobody, and everybody may use them.
+/// These modules import nothing, and every module may use them.
 const CONTAINERS: &[&str] = &["persistent_vec", "persistent_map", "fingerprint"];
 
-/// Each room with all that it may import from the crate.
-const MAY_KNOW: &[(&str, &[&str])] = &[
+/// Each module with all that it may import from the crate.
+const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("persistent_vec", &[]),
     ("persistent_map", &[]),
     ("fingerprint", &[]),
@@ -40,14 +40,14 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// The names that follow `crate::` in the code of `text`, comments aside.
-fn imports(text: &str) -> BTreeSet<String> {
+/// The names that follow `prefix` in the code of `text`, comments aside.
+fn imports(text: &str, prefix: &str) -> BTreeSet<String> {
     let code = text.lines().map(|line| line.split("//").next().unwrap_or("")).collect::<Vec<_>>().join("\n");
-    let named = code.split("crate::").skip(1);
+    let named = code.split(prefix).skip(1);
     named.map(|rest| rest.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect()).collect()
 }
 
-fn room_of(path: &Path) -> String {
+fn module_of(path: &Path) -> String {
     let inside = path.strip_prefix(Path::new(env!("CARGO_MANIFEST_DIR")).join("src")).expect("a source");
     // The list of all protocols stands beside them, and none of them knows it.
     if inside == Path::new("protocols/registry.rs") {
@@ -58,16 +58,16 @@ fn room_of(path: &Path) -> String {
 }
 
 #[test]
-fn rooms_know_only_what_is_below_them() {
+fn modules_import_only_from_lower_layers() {
     let mut files = Vec::new();
     sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut files);
     let mut checked = 0;
     for file in files {
-        let room = room_of(&file);
-        let Some((_, allowed)) = MAY_KNOW.iter().find(|(name, _)| *name == room) else { continue };
-        for import in imports(&std::fs::read_to_string(&file).expect("a source")) {
-            let fine = import == room || CONTAINERS.contains(&import.as_str()) || allowed.contains(&import.as_str());
-            assert!(fine, "{}: {room} must not know {import}", file.display());
+        let module = module_of(&file);
+        let Some((_, allowed)) = MAY_IMPORT.iter().find(|(name, _)| *name == module) else { continue };
+        for import in imports(&std::fs::read_to_string(&file).expect("a source"), "crate::") {
+            let fine = import == module || CONTAINERS.contains(&import.as_str()) || allowed.contains(&import.as_str());
+            assert!(fine, "{}: {module} must not import {import}", file.display());
         }
         checked += 1;
     }
@@ -83,7 +83,7 @@ fn no_protocol_knows_another() {
         .filter(|path| path.join("mod.rs").exists())
         .map(|path| path.file_name().expect("a name").to_string_lossy().into_owned())
         .collect();
-    // What several protocols are built from is no protocol: it has no card in the registry.
+    // Folders with shared parts have no entry in the registry.
     let protocols: Vec<&String> = names
         .iter()
         .filter(|name| {
@@ -102,5 +102,23 @@ fn no_protocol_knows_another() {
                 assert!(!text.contains(&format!("super::super::{other}")), "{} knows {other}", file.display());
             }
         }
+    }
+}
+
+#[test]
+fn files_of_one_folder_do_not_import_each_other_in_a_circle() {
+    let mut files = Vec::new();
+    for module in ["properties", "checker", "simulation"] {
+        sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(module), &mut files);
+    }
+    // Removes files that import none of the remaining ones. A circle remains to the end.
+    while !files.is_empty() {
+        let before = files.clone();
+        files.retain(|file| {
+            let names = imports(&std::fs::read_to_string(file).expect("a source"), "super::");
+            let mut others = names.iter().map(|name| file.with_file_name(format!("{name}.rs")));
+            others.any(|other| other != *file && before.contains(&other))
+        });
+        assert!(files.len() < before.len(), "a circle among {files:#?}");
     }
 }

@@ -9,8 +9,9 @@ use consensus_engine::simulation::World;
 const CASES: [&str; 3] = ["quorum-loss", "constrained-election", "chained"];
 
 /// The rows of the table: the ends of the files' names, and the titles.
-const ROWS: [(&str, &str); 6] = [
+const ROWS: [(&str, &str); 7] = [
     ("raft", "Raft"),
+    ("raft-without-pre-vote", "Raft without PreVote"),
     ("raft-without-check-quorum", "Raft without CheckQuorum"),
     ("raft-without-both", "Raft without PreVote and CheckQuorum"),
     ("multi-paxos", "Multi-Paxos"),

@@ -169,6 +169,58 @@ fn a_step_can_name_a_node_by_its_role() {
 }
 
 #[test]
+fn a_condition_can_name_a_node_by_its_role() {
+    let mut session = raft();
+    session.seek_time(2_900_000);
+    check(&session, true, json!({ "node": "leader", "delivered": "y" }));
+    check(&session, true, json!({ "node": "follower", "is": "up" }));
+    check(&session, false, json!({ "leader": "follower" }));
+    check(&session, false, json!({ "node": "leader", "is": "crashed" }));
+    session.seek_time(3_001_000);
+    check(&session, false, json!({ "node": "leader", "is": "up" }));
+    check(&session, true, json!({ "node": "leader", "is": "crashed" }));
+    check(&session, false, json!({ "node": "follower", "is": "crashed" }));
+    session.seek_time(6_001_000);
+    check(&session, true, json!({ "node": "follower", "is": "paused" }));
+    let written = json!({ "node": "leader", "is": "up" });
+    assert_eq!(condition(written.clone()).to_value(), written);
+    assert_eq!(condition(written).in_words(), "the leader is up");
+}
+
+#[test]
+fn a_stopped_node_comes_back_by_the_role_that_it_had() {
+    for (stop, start) in [("crash", "restart"), ("pause", "resume")] {
+        let script = json!([
+            { "at_ms": 2000, "do": stop, "node": "follower" }, { "do": stop, "node": "leader" },
+            { "at_ms": 3000, "do": start, "node": "leader" }, { "at_ms": 4000, "do": start, "node": "follower" }
+        ]);
+        let session = run("raft", partially(), script, json!({}));
+        let faults = session.report().faults;
+        let nodes: Vec<_> =
+            faults.iter().map(|fault| session.world().trace().events[fault.event as usize].node).collect();
+        let leader = session.world().leaderships()[0].node;
+        let follower = NodeId(u8::from(leader.0 == 0));
+        assert_eq!(nodes, [follower, leader, leader, follower], "{stop}");
+    }
+}
+
+#[test]
+fn a_role_that_fits_no_node_or_repeats_one_is_refused() {
+    let leader = raft().world().leaderships()[0].node;
+    let twice = format!("the step names {leader} twice, by its number and by its role");
+    for (mut step, sentence) in [
+        (json!({ "do": "restart", "node": "follower" }), "no follower has crashed"),
+        (json!({ "do": "resume", "node": "leader" }), "no leader is paused"),
+        (json!({ "do": "cut", "from": "leader", "to": leader }), &twice),
+        (json!({ "do": "partition", "groups": [["leader"], [leader]] }), &twice),
+    ] {
+        step["at_ms"] = json!(2000);
+        let session = run("raft", partially(), json!([step]), json!({}));
+        assert_eq!(session.world().ended(), Some(&EndReason::Refused(format!("script[0]: {sentence}"))));
+    }
+}
+
+#[test]
 fn an_optional_step_may_be_impossible() {
     let ended = |optional: bool| {
         let script = json!([{ "do": "deliver", "match": { "to": "leader" }, "optional": optional }]);

@@ -200,7 +200,10 @@ fn a_run_can_stop_at_a_condition_or_a_step() {
     assert_eq!(stopped(&["--until", r#"{"crashes": 3}"#]).0, 4);
     assert_eq!(stopped(&["--at", "2"]).0, 4);
     let refused = bad(&["run", &path, "--until", r#"{"leader": 3}"#]);
-    assert_eq!(refused, "--until: leader: expected a node from 0 to 2, \"any\" or \"every\", found 3");
+    assert_eq!(
+        refused,
+        "--until: leader: expected a node from 0 to 2, \"leader\", \"follower\", \"any\" or \"every\", found 3"
+    );
 }
 
 #[test]
@@ -500,4 +503,12 @@ fn a_counterexample_is_written_so_that_it_can_be_watched() {
     assert!(session.world().now() >= 4000, "each of the four messages takes a while");
     let violated = session.properties().into_iter().find(|property| matches!(property.status, Status::Violated { .. }));
     assert_eq!(violated.map(|property| property.name), Some("Election Safety"));
+}
+
+#[test]
+fn a_file_from_a_link_opens_at_the_moment_of_the_link() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/scenarios/raft-first-run.json");
+    let link = good(&["link", path, "--at-ms", "1500"]);
+    let file: Value = good(&["scenario", link.trim()]).parse().unwrap();
+    assert_eq!(file["opens_at_ms"], 1500);
 }

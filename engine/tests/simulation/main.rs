@@ -20,6 +20,7 @@ mod links;
 mod liveness;
 mod manual;
 mod models;
+mod report;
 mod stop;
 mod travel;
 mod verbs;

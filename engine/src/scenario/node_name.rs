@@ -1,0 +1,26 @@
+//! How a file names a node: by its number or by its role.
+
+use super::format::{FOLLOWER, LEADER};
+use super::json::unsigned;
+use crate::protocol::NodeId;
+use serde_json::Value;
+
+const ROLES: &[(&str, NodeId)] = &[("leader", LEADER), ("follower", FOLLOWER)];
+
+/// Reads the name of one of `nodes` nodes.
+pub fn read(json: &Value, nodes: u8) -> Option<NodeId> {
+    if let Some((_, role)) = ROLES.iter().find(|(name, _)| json.as_str() == Some(name)) {
+        return Some(*role);
+    }
+    unsigned(json, 0, u64::from(nodes).checked_sub(1)?).map(|node| NodeId(node as u8))
+}
+
+/// Writes the name of a node.
+pub fn write(node: &NodeId) -> Value {
+    role(*node).map_or(node.0.into(), Value::from)
+}
+
+/// Returns the role for which `node` stands, or `None` if it is a number.
+pub fn role(node: NodeId) -> Option<&'static str> {
+    ROLES.iter().find(|(_, role)| *role == node).map(|(name, _)| *name)
+}
