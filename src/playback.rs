@@ -514,7 +514,7 @@ impl Playback {
 impl Inner {
     fn view(&mut self) -> View {
         let Inner { playing, speed, run_until, .. } = *self;
-        let quiet = playing && (self.pace.quiet() || self.hurries());
+        let quiet = playing && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown as u64, playing, speed, quiet, run_until };
         let mut view = View::of(&mut self.session, status, self.options, &mut self.cache);
         // An intervention is an event, too.

@@ -6,12 +6,12 @@ use crate::protocols::registry;
 use serde_json::{Value, json};
 
 fn entry(info: &AnyProtocol) -> Value {
-    let shape = match info.problem {
+    let problem = match info.problem {
         Problem::Consensus => "one value",
         Problem::Broadcast => "broadcast",
         Problem::Replication => "replicated",
     };
-    let habitat = match info.timing {
+    let timing = match info.timing {
         TimingModel::Synchronous => "synchronous",
         TimingModel::PartiallySynchronous => "partially-synchronous",
         TimingModel::Asynchronous => "asynchronous",
@@ -43,8 +43,8 @@ fn entry(info: &AnyProtocol) -> Value {
         "id": info.id,
         "title": info.title,
         "about": info.about,
-        "shape": shape,
-        "habitat": habitat,
+        "problem": problem,
+        "timing": timing,
         "values": info.values,
         "words": { "epoch": info.epoch_word.unwrap_or_default(), "position": info.position_word, "leader": info.leader_word.unwrap_or_default() },
         "variants": std::iter::once(correct).chain(variants).collect::<Vec<_>>(),

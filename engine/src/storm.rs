@@ -72,7 +72,7 @@ fn fits(setting: &Setting, value: SettingValue) -> bool {
 }
 
 /// Returns a scenario with everything that was done in `recording`, for runs of other protocols, networks and seeds. Where a
-/// person has crashed the leader for good, the leader crashes in each run, whichever node it is there.
+/// person has crashed the leader without a restart, the leader crashes in each run, whichever node it is there.
 pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
     let mut world = Session::start(recording.clone())?;
     let mut changed = recording.clone();

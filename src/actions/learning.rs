@@ -95,7 +95,7 @@ impl Actions {
         }
     }
 
-    /// Opens a challenge with the run of a link. If the link has none, the challenge begins anew; if the run belongs to another
+    /// Opens a challenge with the run of a link. If the link has none, the challenge begins again; if the run belongs to another
     /// scenario, it opens without the challenge.
     fn resume_challenge(&self, challenge: Rc<Challenge>, link: &str) {
         let recording = match address::read(link) {

@@ -11,7 +11,7 @@ pub struct DialogProps {
     pub children: Html,
 }
 
-/// The dialog. It is open for as long as it is rendered. Functions that return one give it a key, so that it opens anew when
+/// The dialog. It is open for as long as it is rendered. Functions that return one give it a key, so that it opens again when
 /// it follows another one.
 #[component]
 pub fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {

@@ -7,7 +7,7 @@ use crate::state::{Action, Notice, Tool};
 use crate::text::{self, act as words, dialog, learning};
 use crate::views::Details;
 use crate::views::headline::{Fact, Headline as Model, Suggestion};
-use consensus_engine::scenario::{Action as Deed, Verb};
+use consensus_engine::scenario::{Action as RunAction, Verb};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -59,7 +59,7 @@ fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
 
 /// Lets all messages arrive, where a person delivers them.
 pub fn settle(actions: &Actions, by_hand: bool) -> Html {
-    let allowed = actions.playback.refuses(&Deed::Step(Verb::Settle)).is_none();
+    let allowed = actions.playback.refuses(&RunAction::Step(Verb::Settle)).is_none();
     let onclick = actions.on(|actions| actions.perform(Verb::Settle));
     html! { if by_hand && allowed { <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button> } }
 }

@@ -35,7 +35,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, detail: Opti
     };
     html! {
         <>
-            <ul class="deeds">
+            <ul class="action-list">
                 { for verbs(actions, node, cluster).into_iter().map(perform) }
                 if cluster.nodes.len() > 1 {
                     <li><button type="button" onclick={links}>{ words::LINKS }</button></li>

@@ -32,7 +32,7 @@ pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
         html! {
             <li class="row">
                 <span>{ &name }</span>
-                <span class="deeds">
+                <span class="action-list">
                     { button(label, &name, cut, verb) }
                     { button(words::SLOW_LINK, &name, slow, Verb::SlowLink { from, to, by_us }) }
                 </span>

@@ -27,7 +27,7 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
                     </p>
                     <p class="fields">{ line.kind }{ ": " }{ paper(line) }</p>
                     { effect_of_delivery(lookahead, line.id) }
-                    <p class="deeds">
+                    <p class="action-list">
                         { for message_actions(actions, line, messages.inboxes).into_iter().map(|action| button(actions, line, action, None)) }
                     </p>
                 </li>
@@ -57,8 +57,8 @@ fn paper(line: &MessageLine) -> String {
 
 /// Returns a message with what can be done to it, and with its fields. Its sentence is the title of the panel.
 fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Found) -> Html {
-    let mut deeds = message_actions(actions, line, manual).into_iter();
-    let first = deeds.next();
+    let mut offered = message_actions(actions, line, manual).into_iter();
+    let first = offered.next();
     let field = |field: &Field| {
         let command = |(name, colour): &(String, Option<u8>)| {
             let own = colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
@@ -86,7 +86,7 @@ fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Foun
             { effect_of_delivery(lookahead, line.id) }
             <p class="try">
                 { for first.map(|action| button(actions, line, action, Some("button"))) }
-                { for deeds.map(|action| button(actions, line, action, Some("choice"))) }
+                { for offered.map(|action| button(actions, line, action, Some("choice"))) }
             </p>
             <dl class="box message-fields">{ for named.into_iter().chain(rest_of_fields).map(field) }</dl>
             <p class="soft">{ sentences::paper(line.kind) }</p>

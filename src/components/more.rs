@@ -67,7 +67,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
     };
     html! {
         <Dialog key="more" title={words::MORE}>
-            <ul class="deeds">
+            <ul class="action-list">
                 if state.view.clock.changes > 0 {
                     <li class="phone"><button type="button" onclick={undo}>{ clock::UNDO }</button></li>
                 }
@@ -86,7 +86,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 { open("keys", words::KEYS, Overlay::Keys) }
             </ul>
             <h3>{ words::UNTIL }</h3>
-            <ul class="deeds">{ for GOALS.into_iter().filter(offered).map(until) }</ul>
+            <ul class="action-list">{ for GOALS.into_iter().filter(offered).map(until) }</ul>
             if problem != Problem::Broadcast {
                 <label class="check">
                     <input type="checkbox" id="ahead" checked={state.lookahead.is_some()} onchange={on_lookahead} />{ words::LOOKAHEAD }

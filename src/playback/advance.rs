@@ -78,7 +78,7 @@ impl Inner {
     }
 
     /// Returns whether an adversary delivers messages much faster than at first.
-    pub(super) fn hurries(&self) -> bool {
+    pub(super) fn fast_forwards(&self) -> bool {
         let world = self.session.world();
         world.network().adversarial() && world.leaderships().len() > SLOW_ATTEMPTS
     }

@@ -45,7 +45,5 @@ pub fn valence(verdict: &str, reached: &[String]) -> String {
 
 pub fn progress(states: u64, depth: u32, rate: u64) -> String {
     let (states, rate, steps) = (thousands(states as usize), thousands(rate as usize), depth.saturating_sub(1));
-    format!(
-        "{states} different states, {rate} a second. Each column: those that are so many steps from the start, up to {steps}."
-    )
+    format!("{states} different states, {rate} a second. Each column: the states after one more step, up to {steps}.")
 }

@@ -1,7 +1,7 @@
 //! What the clients see.
 
 use super::{count, number, short_seconds, thousands, upper};
-use crate::views::clients::{Answers, Clients, Conflict, Deed, Operation, Outcome};
+use crate::views::clients::{Answers, Clients, Conflict, Operation, Outcome, Request};
 
 pub const NODES: &str = "Show the nodes";
 pub const OPEN: &str = "Open a history";
@@ -103,10 +103,10 @@ fn who(operation: &Operation) -> String {
 /// Why two answers do not fit together.
 pub fn between(clients: &Clients, Conflict { pair, apart, .. }: &Conflict) -> String {
     let [first, second] = pair.map(|place| &clients.operations[place]);
-    match (&first.deed, &second.deed) {
+    match (&first.request, &second.request) {
         _ if *apart && first.client == second.client => "it had this answer before it asked again".to_owned(),
         _ if *apart => format!("{} had its answer before {} asked", who(first), who(second)),
-        (Deed::Add(_, one), Deed::Add(_, other)) if one == other => "both were told the same number".to_owned(),
+        (Request::Add(_, one), Request::Add(_, other)) if one == other => "both were told the same number".to_owned(),
         _ => "these two do not fit together".to_owned(),
     }
 }
@@ -121,63 +121,63 @@ pub fn client(name: &str) -> String {
 }
 
 /// The present, the past and the participle of what a client does.
-fn verbs(deed: &Deed) -> [&'static str; 3] {
-    match deed {
-        Deed::Add(..) => ["adds", "added", "added"],
-        Deed::Read(_) => ["reads", "read", "read"],
-        Deed::Write(_) => ["writes", "wrote", "written"],
-        Deed::Append(_) => ["appends", "appended", "appended"],
-        Deed::Replace(..) => ["replaces", "replaced", "replaced"],
-        Deed::Miss(_) => ["finds no", "found no", "found no"],
+fn verbs(request: &Request) -> [&'static str; 3] {
+    match request {
+        Request::Add(..) => ["adds", "added", "added"],
+        Request::Read(_) => ["reads", "read", "read"],
+        Request::Write(_) => ["writes", "wrote", "written"],
+        Request::Append(_) => ["appends", "appended", "appended"],
+        Request::Replace(..) => ["replaces", "replaced", "replaced"],
+        Request::Miss(_) => ["finds no", "found no", "found no"],
     }
 }
 
 /// What it is done to.
 fn object(operation: &Operation) -> String {
-    match (&operation.deed, &operation.key) {
-        (Deed::Add(name, Some(place)), _) => format!(" {name} as no. {place}"),
-        (Deed::Read(None), None) => String::new(),
-        (Deed::Read(None), Some(key)) => format!(" {key}"),
-        (Deed::Read(Some(value)) | Deed::Write(value), Some(key)) => format!(" {key} = {value}"),
-        (Deed::Append(value), Some(key)) => format!(" {value} to {key}"),
-        (Deed::Miss(value), Some(key)) => format!(" {value} in {key}"),
-        (Deed::Replace(old, new), None) => format!(" {old} by {new}"),
-        (Deed::Replace(old, new), Some(key)) => format!(" {old} by {new} in {key}"),
+    match (&operation.request, &operation.key) {
+        (Request::Add(name, Some(place)), _) => format!(" {name} as no. {place}"),
+        (Request::Read(None), None) => String::new(),
+        (Request::Read(None), Some(key)) => format!(" {key}"),
+        (Request::Read(Some(value)) | Request::Write(value), Some(key)) => format!(" {key} = {value}"),
+        (Request::Append(value), Some(key)) => format!(" {value} to {key}"),
+        (Request::Miss(value), Some(key)) => format!(" {value} in {key}"),
+        (Request::Replace(old, new), None) => format!(" {old} by {new}"),
+        (Request::Replace(old, new), Some(key)) => format!(" {old} by {new} in {key}"),
         (
-            Deed::Add(value, None)
-            | Deed::Read(Some(value))
-            | Deed::Write(value)
-            | Deed::Append(value)
-            | Deed::Miss(value),
+            Request::Add(value, None)
+            | Request::Read(Some(value))
+            | Request::Write(value)
+            | Request::Append(value)
+            | Request::Miss(value),
             _,
         ) => format!(" {value}"),
     }
 }
 
 fn past(operation: &Operation, form: usize) -> String {
-    let misses = matches!(operation.deed, Deed::Miss(_));
+    let misses = matches!(operation.request, Request::Miss(_));
     let failed = if operation.outcome == Outcome::Failed && !misses { ", which failed" } else { "" };
-    format!("{}{}{failed}", verbs(&operation.deed)[form], object(operation))
+    format!("{}{}{failed}", verbs(&operation.request)[form], object(operation))
 }
 
 /// An operation in a few words.
 pub fn operation(operation: &Operation) -> String {
-    match &operation.deed {
-        Deed::Add(name, Some(place)) => format!("{name}: no. {place}"),
-        Deed::Add(name, None) => name.clone(),
-        deed => format!("{}{}", verbs(deed)[0], object(operation)),
+    match &operation.request {
+        Request::Add(name, Some(place)) => format!("{name}: no. {place}"),
+        Request::Add(name, None) => name.clone(),
+        request => format!("{}{}", verbs(request)[0], object(operation)),
     }
 }
 
 /// An operation in one word, if there is little room.
 pub fn short(operation: &Operation) -> &str {
-    match &operation.deed {
-        Deed::Add(value, _)
-        | Deed::Write(value)
-        | Deed::Append(value)
-        | Deed::Replace(_, value)
-        | Deed::Miss(value) => value,
-        Deed::Read(value) => value.as_deref().unwrap_or(UNKNOWN),
+    match &operation.request {
+        Request::Add(value, _)
+        | Request::Write(value)
+        | Request::Append(value)
+        | Request::Replace(_, value)
+        | Request::Miss(value) => value,
+        Request::Read(value) => value.as_deref().unwrap_or(UNKNOWN),
     }
 }
 

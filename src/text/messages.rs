@@ -5,7 +5,7 @@ use consensus_engine::protocol::{Problem, Purpose};
 
 /// What the sentence about a message needs to know.
 #[derive(Debug, Default)]
-pub struct Told {
+pub struct MessageFacts {
     /// The nodes, as in "the leader" or "n1".
     pub from: String,
     pub to: String,
@@ -22,8 +22,8 @@ pub struct Told {
 }
 
 /// Returns what a message says, in a sentence.
-pub fn sentence(problem: Problem, protocol: &str, purpose: Purpose, told: &Told) -> String {
-    let Told { from, to, commands, after, stored, confirmed, reply } = told;
+pub fn sentence(problem: Problem, protocol: &str, purpose: Purpose, facts: &MessageFacts) -> String {
+    let MessageFacts { from, to, commands, after, stored, confirmed, reply } = facts;
     // The names of nodes keep their small letters.
     let from = if from.starts_with("the ") { upper(from) } else { from.clone() };
     let carries = !commands.is_empty();

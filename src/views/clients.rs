@@ -31,7 +31,7 @@ const NO_VALUE: u8 = 5;
 
 /// What a client wants, with the answer if there is one. Values are as on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum Request {
     /// To add a command to the list; the answer is its number there.
     Add(String, Option<u64>),
     /// The answer is the value.
@@ -61,7 +61,7 @@ pub enum Outcome {
 pub struct Operation {
     /// The name of the client.
     pub client: String,
-    pub deed: Deed,
+    pub request: Request,
     /// The name of the value that it is about, if there are several.
     pub key: Option<String>,
     pub outcome: Outcome,
@@ -139,7 +139,7 @@ impl LastConflict {
 }
 
 impl Clients {
-    /// Returns what the clients of a run have seen at `now` µs. There is room for so many operations side by side.
+    /// Returns what the clients of a run have seen at `now` µs. There is room for a limited number of operations side by side.
     pub fn of_run(session: &Session, now: u64, room: usize, last: &mut LastConflict) -> Clients {
         let world = session.world();
         let history = world.clients().history();
@@ -325,24 +325,24 @@ fn operation(world: &World, operation: &ClientOperation, regular: u32, now: u64,
     let reply = answered.map(|(.., reply)| reply);
     let asked = values.operation(command.value, world.clients().machine());
     let numbered = world.scenario().protocol.problem == Problem::Replication;
-    let (deed, colour) = match (asked.action, reply) {
+    let (request, colour) = match (asked.action, reply) {
         (Action::Append(_), reply) => {
             let place = match reply {
                 Some(Reply::Length(place)) if numbered => Some(place),
                 _ => None,
             };
-            (Deed::Add(colour::name(command, values), place), colour::colour(command, values).unwrap_or(NO_VALUE))
+            (Request::Add(colour::name(command, values), place), colour::colour(command, values).unwrap_or(NO_VALUE))
         }
-        (Action::Read, Some(Reply::Read(value))) => (Deed::Read(Some(shown(value))), of_value(value.map(show))),
-        (Action::Read, _) => (Deed::Read(None), NO_VALUE),
-        (Action::Write(value), _) => (Deed::Write(show(value)), of_value(Some(show(value)))),
-        (Action::Cas(old, _), Some(Reply::Swapped(false))) => (Deed::Miss(shown(old)), NO_VALUE),
-        (Action::Cas(old, new), _) => (Deed::Replace(shown(old), show(new)), of_value(Some(show(new)))),
+        (Action::Read, Some(Reply::Read(value))) => (Request::Read(Some(shown(value))), of_value(value.map(show))),
+        (Action::Read, _) => (Request::Read(None), NO_VALUE),
+        (Action::Write(value), _) => (Request::Write(show(value)), of_value(Some(show(value)))),
+        (Action::Cas(old, _), Some(Reply::Swapped(false))) => (Request::Miss(shown(old)), NO_VALUE),
+        (Action::Cas(old, new), _) => (Request::Replace(shown(old), show(new)), of_value(Some(show(new)))),
     };
     let number = command.client.0;
     Operation {
         client: client(number.checked_sub(FIRST_ONE_SHOT).map_or(number, |place| regular + place)),
-        deed,
+        request,
         key: asked.key.map(show),
         outcome: match reply {
             Some(Reply::Swapped(false)) => Outcome::Failed,
@@ -374,19 +374,19 @@ fn told(lines: &[String]) -> Vec<Operation> {
     for (line, entry) in entries() {
         let value = entry.value.as_ref().map_or(words::NOTHING.to_owned(), show);
         if entry.kind == Kind::Invoke {
-            let deed = match (entry.f, &entry.value) {
-                (Some(Function::Write | Function::Put), _) => Deed::Write(value),
-                (Some(Function::Append), _) => Deed::Append(value),
+            let request = match (entry.f, &entry.value) {
+                (Some(Function::Write | Function::Put), _) => Request::Write(value),
+                (Some(Function::Append), _) => Request::Append(value),
                 (Some(Function::Cas), Some(serde_json::Value::Array(pair))) if pair.len() == 2 => {
-                    Deed::Replace(show(&pair[0]), show(&pair[1]))
+                    Request::Replace(show(&pair[0]), show(&pair[1]))
                 }
-                _ => Deed::Read(None),
+                _ => Request::Read(None),
             };
             open.insert(entry.process, operations.len());
             let (client, key, outcome) = (name(entry.process), entry.key, Outcome::Unknown);
             operations.push(Operation {
                 client,
-                deed,
+                request,
                 key,
                 outcome,
                 from: line,
@@ -406,9 +406,9 @@ fn told(lines: &[String]) -> Vec<Operation> {
             Kind::Info | Kind::Invoke => continue,
         };
         operation.to = Some(line);
-        match &operation.deed {
-            Deed::Replace(old, _) if entry.result == Some(false) => operation.deed = Deed::Miss(old.clone()),
-            Deed::Read(_) if entry.kind == Kind::Ok => operation.deed = Deed::Read(Some(value)),
+        match &operation.request {
+            Request::Replace(old, _) if entry.result == Some(false) => operation.request = Request::Miss(old.clone()),
+            Request::Read(_) if entry.kind == Kind::Ok => operation.request = Request::Read(Some(value)),
             _ => {}
         }
     }
@@ -419,8 +419,8 @@ fn told(lines: &[String]) -> Vec<Operation> {
 fn paint(operations: &mut [Operation]) {
     let mut known: Vec<String> = Vec::new();
     for operation in operations {
-        let (Deed::Read(Some(value)) | Deed::Write(value) | Deed::Append(value) | Deed::Replace(_, value)) =
-            &operation.deed
+        let (Request::Read(Some(value)) | Request::Write(value) | Request::Append(value) | Request::Replace(_, value)) =
+            &operation.request
         else {
             continue;
         };
@@ -449,7 +449,7 @@ fn show(value: &serde_json::Value) -> String {
     format!("{}…{}", String::from_iter(begin), String::from_iter(end))
 }
 
-/// Numbers the beginnings and ends of these operations anew, without gaps. Returns the first number that is free.
+/// Numbers the beginnings and ends of these operations again, without gaps. Returns the first number that is free.
 fn close_gaps(operations: &mut [Operation]) -> u64 {
     let times: Vec<u64> = operations.iter().flat_map(|it| [Some(it.from), it.to]).flatten().collect();
     let step = |time: u64| times.iter().filter(|earlier| **earlier < time).count() as u64;
@@ -474,7 +474,7 @@ mod tests {
         assert_eq!(clients.answers, Answers::Possible);
         assert!(clients.operations.len() >= 9 && clients.from < clients.until, "{clients:?}");
         for operation in &clients.operations {
-            let Deed::Add(name, place) = &operation.deed else { panic!("{operation:?}") };
+            let Request::Add(name, place) = &operation.request else { panic!("{operation:?}") };
             assert!(name.starts_with(&operation.client));
             assert_eq!(place.is_some(), operation.outcome == Outcome::Confirmed);
         }
@@ -487,11 +487,11 @@ mod tests {
             session.run();
             let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());
             let Answers::Impossible(Some(conflict)) = &clients.answers else { panic!("{clients:?}") };
-            (conflict.pair.map(|place| clients.operations[place].deed.clone()), conflict.apart)
+            (conflict.pair.map(|place| clients.operations[place].request.clone()), conflict.apart)
         };
-        let (written, nothing) = (Deed::Write("new".to_owned()), Deed::Read(Some(words::NOTHING.to_owned())));
+        let (written, nothing) = (Request::Write("new".to_owned()), Request::Read(Some(words::NOTHING.to_owned())));
         assert_eq!(pair("lease-ignores-drift"), ([written, nothing], true));
-        let first = |name: &str| Deed::Add(name.to_owned(), Some(1));
+        let first = |name: &str| Request::Add(name.to_owned(), Some(1));
         assert_eq!(pair("commit-older-term"), ([first("red"), first("blue")], false));
     }
 
@@ -501,8 +501,8 @@ mod tests {
         assert_eq!((clients.rows.join(""), clients.all, clients.unknown), ("ABC".to_owned(), 4, 0));
         let Answers::Impossible(Some(conflict)) = &clients.answers else { panic!("{clients:?}") };
         let [first, second] = conflict.pair.map(|place| &clients.operations[place]);
-        assert_eq!((first.client.as_str(), &first.deed), ("B", &Deed::Read(Some("2".to_owned()))));
-        assert_eq!((second.client.as_str(), &second.deed), ("C", &Deed::Read(Some("1".to_owned()))));
+        assert_eq!((first.client.as_str(), &first.request), ("B", &Request::Read(Some("2".to_owned()))));
+        assert_eq!((second.client.as_str(), &second.request), ("C", &Request::Read(Some("1".to_owned()))));
         assert!(conflict.apart);
         assert_eq!(conflict.order.len(), 4);
         assert_eq!(conflict.order.last(), Some(second));

@@ -372,7 +372,7 @@ mod tests {
 
     /// The old leader can have written the same command in the same place, in an earlier term.
     #[test]
-    fn what_follows_a_replaced_command_is_replaced_too() {
+    fn an_entry_after_a_replaced_command_is_replaced_too() {
         let cut = Verb::Partition { groups: vec![[2, 3].map(NodeId).into_iter().collect()] };
         for heal_at in (3_000_000..4_500_000).step_by(100_000) {
             let steps = [(2_216_000, cut.clone()), (heal_at, Verb::Heal)];

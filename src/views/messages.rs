@@ -2,7 +2,7 @@
 
 use super::colour;
 use super::event_detail::command_at;
-use crate::text::messages::{self as words, Meaning, Told};
+use crate::text::messages::{self as words, Meaning, MessageFacts};
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::{InFlight, World};
 
@@ -91,7 +91,7 @@ fn line(world: &World, shown: u64, slot: u32, flight: &InFlight) -> MessageLine 
     };
     let kind = protocol.message_kinds().get(usize::from(flight.kind));
     let first = contents.commands.iter().map(|(position, _)| *position).min().unwrap_or(0);
-    let told = Told {
+    let told = MessageFacts {
         from: node(flight.from, flight.to),
         to: node(flight.to, flight.from),
         reply: kind.is_some_and(|kind| kind.reply),

@@ -174,7 +174,7 @@ mod tests {
     use crate::setup;
 
     #[test]
-    fn what_the_last_event_changed_is_marked() {
+    fn changes_by_the_last_event_are_marked() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let leader = session.world().leaderships().last().unwrap().node;

@@ -7,7 +7,7 @@ use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, Milestone, MilestoneKind, World};
 
-/// The shortest time that the curve shows, µs. Longer runs double it, so that the curve is rarely drawn anew.
+/// The shortest time that the curve shows, µs. Longer runs double it, so that the curve is rarely drawn again.
 const SHORTEST_US: u64 = 2_400_000;
 /// The same for runs that take a few messages: towards a single decision, and by hand.
 const SHORTEST_FEW_US: u64 = 150_000;

@@ -231,7 +231,7 @@ test("the history says how a command was confirmed, names the rule in the paper,
   await page.context().close();
 });
 
-test("on a phone, a swipe that begins on the curve scrolls, and a deed shows what comes of it", async () => {
+test("on a phone, a swipe that begins on the curve scrolls, and an action shows its result", async () => {
   const page = await openPaused({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
   const there = await moment(page);
   const touch = await fingers(page);

@@ -40,7 +40,7 @@ pub fn run(record: bool) -> [u64; 2] {
     let mut world = World::new(Arc::new(scenario.clone()), Arc::default(), Options::default()).expect("a world");
     while world.leaderships().is_empty() && world.step() {}
     let leader = world.leaderships().get(0).expect("a leader").node;
-    // A scenario file may not have so many steps.
+    // A scenario file may not have this many steps.
     let times = (world.now()..END_US).step_by(PROPOSAL_US as usize);
     let verb = || Verb::Propose { node: leader, value: "x".to_owned() };
     let propose = |at| Step { at_us: Some(at), verb: verb(), optional: false };

@@ -113,10 +113,10 @@ impl Answer {
         }
         for (timer, name) in (0..).zip(Names::of(self.scenario.protocol).timers) {
             if bounds.of_timer(timer, None) < UNCOUNTED {
-                all.push((format!("{name} time-outs of a node"), u64::from(bounds.of_timer(timer, None))));
+                all.push((format!("{name} timeouts of a node"), u64::from(bounds.of_timer(timer, None))));
             }
             for (_, node, most) in bounds.timeouts_at.iter().filter(|(kind, ..)| *kind == timer) {
-                all.push((format!("{name} time-outs of {node}"), u64::from(*most)));
+                all.push((format!("{name} timeouts of {node}"), u64::from(*most)));
             }
         }
         if let Some(epochs) = bounds.epochs {

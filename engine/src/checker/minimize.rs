@@ -32,7 +32,7 @@ mod tests {
     use super::minimize;
 
     #[test]
-    fn what_nothing_rests_on_goes() {
+    fn unneeded_steps_are_removed() {
         let breaks = |steps: &[u8]| {
             let first = steps.iter().position(|step| *step == 3)?;
             steps[first..].iter().position(|step| *step == 7).map(|last| first + last + 1)

@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_told_in_a_sentence() {
+    fn an_error_is_one_sentence() {
         for (text, sentence) in [
             ("[]", "a question is a JSON object"),
             (r#"{ "crashes": 256 }"#, "crashes: expected a number from 0 to 255, not 256"),

@@ -55,7 +55,7 @@ pub fn outranked(world: &World) -> Option<Diagnosis> {
     }
     let word = info.epoch_word();
     let why = format!(
-        "{} have promised {word} {ballot} and refuse every lower one, and nobody who is up chooses a higher number.",
+        "{} have promised {word} {ballot} and refuse every lower one, and no running node chooses a higher number.",
         names(nodes)
     );
     let down = NodeId::all(usize::from(world.scenario().nodes)).filter(|node| !world.up().contains(*node));

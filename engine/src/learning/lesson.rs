@@ -88,7 +88,7 @@ pub struct Question {
 pub enum Answers {
     /// A node. `right` has a condition for each node, which holds if this node is right.
     Node { right: Vec<Condition>, if_right: String, if_wrong: String },
-    /// So many nodes, in the order in which their conditions come to hold.
+    /// This number of nodes, in the order in which their conditions come to hold.
     Order { count: usize, right: Vec<Condition>, if_right: String, if_wrong: String },
     /// A command in the lists. In `right`, the value `answer` stands for it.
     Command { right: Value, if_right: String, if_wrong: String },
@@ -107,7 +107,7 @@ pub enum Answer {
     Nodes(Vec<NodeId>),
     /// The command with this value.
     Command(String),
-    /// The moment after so many events.
+    /// The moment after this number of events.
     Moment(u32),
 }
 

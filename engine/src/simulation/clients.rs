@@ -45,7 +45,7 @@ pub(super) struct Client {
 #[derive(Clone, Debug)]
 pub struct Clients {
     pub(super) workload: Option<Workload>,
-    pub(super) shape: Problem,
+    pub(super) problem: Problem,
     pub(super) nodes: usize,
     pub(super) random: Random,
     pub(super) regular: Vec<Client>,
@@ -60,12 +60,12 @@ pub struct Clients {
 const TIMEOUT_US: u64 = 1_000_000;
 
 impl Clients {
-    pub(super) fn new(workload: Option<Workload>, seed: u64, shape: Problem, nodes: usize) -> Self {
+    pub(super) fn new(workload: Option<Workload>, seed: u64, problem: Problem, nodes: usize) -> Self {
         let count = workload.map_or(0, |workload| workload.count);
         let regular = (0..count).map(|client| Client::new(NodeId((usize::from(client) % nodes) as u8))).collect();
         Clients {
             workload,
-            shape,
+            problem,
             nodes,
             random: Random::stream(seed, 6),
             regular,
@@ -149,7 +149,7 @@ impl Clients {
 
     /// Whether clients try other nodes after a timeout. They do if all nodes replicate one log.
     pub(super) fn tries_other_nodes(&self) -> bool {
-        self.shape == Problem::Replication
+        self.problem == Problem::Replication
     }
 }
 

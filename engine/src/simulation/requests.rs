@@ -61,7 +61,7 @@ impl World {
             }
             return;
         }
-        if self.clients.shape == Problem::Broadcast && self.clients.client(id).is_some_and(|c| !c.asked.is_empty()) {
+        if self.clients.problem == Problem::Broadcast && self.clients.client(id).is_some_and(|c| !c.asked.is_empty()) {
             // A broadcast is sent to its node once.
             return;
         }
@@ -156,7 +156,7 @@ impl World {
             self.observe(&Observation::Request { node, command });
             let query = self.values.reads(command.value);
             self.run(node, if query { Input::Read(command) } else { Input::Request(command) }, event);
-            let decided = self.clients.shape == Problem::Consensus
+            let decided = self.clients.problem == Problem::Consensus
                 && self.applications[node.index()].position > 0
                 && self.reaches_client(node, id);
             if decided && self.clients.client(id).is_some_and(|client| client.waiting == Some(place)) {
@@ -198,7 +198,7 @@ impl World {
     /// `node` has delivered `command`, and answers if the client waits for it.
     pub(super) fn answer(&mut self, node: NodeId, command: Command, reply: Reply) {
         let id = command.client.0;
-        let one_value = self.clients.shape == Problem::Consensus;
+        let one_value = self.clients.problem == Problem::Consensus;
         if one_value {
             return self.decided(node, reply);
         }

@@ -153,7 +153,7 @@ mod tests {
     use crate::protocol::MAX_NODES;
 
     #[test]
-    fn what_is_parsed_prints_the_same() {
+    fn a_parsed_value_prints_the_same() {
         let mut values = Values::default();
         for text in [
             "read",

@@ -25,7 +25,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
         clients.asks_all = random.below(2) == 0;
     }
     let quorum = quorum(protocol, nodes, &scenario.settings, &mut random);
-    // A leader that crashes for good, or cuts: together, they could leave no quorum.
+    // A leader that never restarts, or cuts: together, they could leave no quorum.
     let crashes = protocol.problem == Problem::Replication && quorum.len() < nodes && random.below(4) == 0;
     if crashes {
         let at_us = Some(healed_at + random.below(3_000) * MS);

@@ -330,7 +330,7 @@ pub fn damaged(value: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn what_the_schema_refuses_the_parser_refuses() {
+fn the_parser_refuses_what_the_schema_refuses() {
     let schemas = Schemas::read();
     let steps = json!([
         { "at_ms": 1, "do": "propose", "node": 0, "value": "x" }, { "do": "restart", "node": 0, "disk": "lost" },

@@ -63,7 +63,7 @@ fn zab_orders_everything_in_its_first_epoch() {
 }
 
 #[test]
-fn who_comes_back_is_brought_in_line_by_trunc_and_by_diff() {
+fn a_node_that_comes_back_is_brought_in_line_by_trunc_and_by_diff() {
     let report = report("zab-epochs");
     let [old, new] = &report.leaders[..] else { panic!("two leaderships: {:?}", report.leaders) };
     assert_eq!((old.node, old.epoch, new.epoch), (4, 1, 2));

@@ -114,7 +114,7 @@ fn every_challenge_is_accepted_by_the_schema() {
 }
 
 #[test]
-fn what_the_schema_refuses_the_parser_refuses() {
+fn the_parser_refuses_what_the_schema_refuses() {
     let schemas = Schemas::read();
     let mut refused = 0;
     for example in examples() {

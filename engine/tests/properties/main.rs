@@ -162,7 +162,7 @@ impl Run {
     }
 }
 
-/// So many random histories.
+/// The number of random histories.
 pub fn cases(cases: u32) -> proptest::test_runner::Config {
     proptest::test_runner::Config { cases, failure_persistence: None, ..Default::default() }
 }

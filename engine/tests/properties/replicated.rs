@@ -128,7 +128,7 @@ fn only_what_was_asked_for_is_delivered() {
 }
 
 #[test]
-fn what_a_client_asks_for_is_owed_until_it_has_a_reply() {
+fn a_request_is_pending_until_it_has_a_reply() {
     let mut run = ordered(3, "ab");
     run.judge(50, good(&[0, 1, 2]));
     run.pending(Name::Validity, "no node has delivered a, asked for since 1 ms and last at n0");

@@ -118,7 +118,7 @@ fn not_once(world: &World) -> Option<String> {
         let wrong = match application.applied {
             _ if distinct.len() != taken.count() => "one of them twice",
             _ if !distinct.is_subset(&asked) => "one that nobody asked for",
-            applied if applied != asked.len() as u64 => "so many in all",
+            applied if applied != asked.len() as u64 => "the total differs",
             _ => return None,
         };
         Some(format!("{node} has taken {} of {} commands, {wrong}", application.applied, asked.len()))

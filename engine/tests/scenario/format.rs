@@ -78,7 +78,7 @@ fn the_documented_file_is_read_as_it_says() {
 }
 
 #[test]
-fn what_is_left_out_has_its_default() {
+fn a_missing_field_has_its_default() {
     let scenario = read(&smallest()).unwrap();
     assert_eq!((scenario.title.as_str(), scenario.variant, scenario.seed), ("", "correct", 1));
     assert_eq!((scenario.settings.len(), scenario.script.len(), scenario.clients), (0, 0, None));
@@ -222,7 +222,7 @@ fn values_at_their_bounds_are_accepted() {
 }
 
 #[test]
-fn what_is_written_reads_back_equal_and_is_written_the_same_again() {
+fn a_written_scenario_reads_back_equal_and_is_written_the_same_again() {
     let all_verbs = manual(json!([
         { "at_ms": 1, "do": "propose", "node": 0, "value": "\"q\"\n\u{2028}" },
         { "do": "crash", "node": 0 }, { "do": "restart", "node": 0, "disk": "lost" },

@@ -105,7 +105,7 @@ fn refused(text: &str, sentence: &str) {
 }
 
 #[test]
-fn what_is_not_a_link_is_refused() {
+fn text_that_is_not_a_link_is_refused() {
     let sentence = "this is not a link to a run, which begins with #v2.";
     for text in ["", "#", "#about", "https://example.org/", "v2.AAAA", "#V2.AAAA", "#v.", "#very", "#v1damaged", "#v2"]
     {
@@ -222,7 +222,7 @@ fn interventions_are_held_to_the_rules_of_the_script() {
 }
 
 #[test]
-fn what_no_link_may_hold_is_not_made_into_one() {
+fn an_invalid_recording_gets_no_link() {
     let mut fine = recording();
     fine.scenario.network.min_us = 5_500;
     assert_eq!(
@@ -263,7 +263,7 @@ fn a_link_past_64_kib_is_neither_made_nor_read() {
 
 /// What the page and its second program hand to each other may be as long as a file, and anything that a link may be.
 #[test]
-fn what_is_carried_may_be_longer_than_a_link() {
+fn a_carried_recording_may_be_longer_than_a_link() {
     let mut long = recording();
     long.scenario.script = random_proposals(250);
     let carried = link::carry(&long).unwrap();

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 // ---------------------------------------------------------------- what is refused: the text
 
 #[test]
-fn what_is_not_json_is_refused_with_its_place() {
+fn text_that_is_not_json_is_refused_with_its_place() {
     text_refused("", "not JSON: EOF while parsing a value at line 1 column 0");
     text_refused("{\n \"version\": 1,,", "not JSON: key must be a string at line 2 column 15");
     text_refused("{} {}", "not JSON: trailing characters at line 1 column 4");

@@ -161,7 +161,7 @@ fn kinds_and_timers_that_the_protocol_does_not_have_are_refused() {
 }
 
 #[test]
-fn what_only_the_manual_scheduler_can_do_is_refused_under_another() {
+fn manual_steps_are_refused_under_other_schedulers() {
     for step in
         [json!({ "do": "deliver" }), json!({ "do": "fire", "node": 0, "timer": "Election" }), json!({ "do": "settle" })]
     {

@@ -109,7 +109,7 @@ fn the_sequencer_is_down_paused_or_cut_off() {
     }
 }
 
-/// Zab under the hand: everybody follows n2, n0 comes anew, and then these steps.
+/// Zab under the hand: everybody follows n2, n0 comes again, and then these steps.
 fn joining(variant: &str, steps: &str) -> Session {
     let deliver = |kind: &str, from: u8, to: u8| {
         format!(r#"{{"do": "deliver", "match": {{"kind": "{kind}", "from": {from}, "to": {to}}}}},"#)
@@ -175,7 +175,7 @@ fn a_synchronisation_that_is_not_acknowledged() {
 }
 
 #[test]
-fn what_a_broadcast_waits_for_when_it_has_come_to_rest() {
+fn a_stopped_broadcast_says_what_it_waits_for() {
     let lost = |protocol: &str| {
         let scenario = format!(
             r#"{{"version": 1, "title": "t", "protocol": "{protocol}", "nodes": 2, "seed": 1,

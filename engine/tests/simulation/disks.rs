@@ -16,7 +16,7 @@ fn one_ms() -> Value {
 }
 
 #[test]
-fn what_is_behind_a_write_waits_for_it() {
+fn an_effect_after_a_write_waits_for_it() {
     let session = broadcast(1, json!([]), one_ms());
     let write = of(&session, EventKind::Write).into_iter().find(|event| event.node == NodeId(0)).unwrap();
     assert_eq!(write.at, 101_000);

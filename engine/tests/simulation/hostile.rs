@@ -42,7 +42,7 @@ fn random_recordings_run() {
 
 /// The same without a trace, or without properties: what happens does not depend on who looks.
 #[test]
-fn what_is_kept_changes_nothing() {
+fn recording_does_not_change_the_run() {
     let mut random = Random(4);
     for _ in 0..60 {
         let mut recording = random.recording();

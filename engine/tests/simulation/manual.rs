@@ -160,9 +160,9 @@ fn a_step_that_cannot_be_done_ends_the_run() {
     assert_eq!(refused("best-effort", down), "script[2]: fire: the Retransmit timer of n0 is not armed");
 }
 
-/// A run that is taken over in its midst goes on as one by hand: no message, timer, client or script moves it any more.
+/// A run that is taken over halfway goes on as one by hand: no message, timer, client or script moves it any more.
 #[test]
-fn what_is_taken_over_waits_for_a_hand() {
+fn a_run_that_is_taken_over_waits_for_manual_steps() {
     let script = json!([
         { "at_ms": 0, "do": "propose", "node": 0, "value": "x" },
         { "at_ms": 2000, "do": "crash", "node": 1 }

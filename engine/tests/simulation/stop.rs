@@ -74,7 +74,7 @@ fn elections_that_get_nowhere_keep_no_run_alive() {
 }
 
 #[test]
-fn what_takes_long_is_waited_for() {
+fn a_run_waits_for_slow_events() {
     let quiescent = || json!({ "quiescent": true });
     let slow = json!({ "model": "synchronous", "min_ms": 300_000, "delta_ms": 600_000 });
     let bare = json!({ "settings": { "retransmit": false } });

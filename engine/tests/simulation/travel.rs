@@ -251,7 +251,7 @@ fn undo_takes_back_one_thing_after_the_other() {
 }
 
 #[test]
-fn what_cannot_be_done_changes_nothing() {
+fn an_impossible_action_changes_nothing() {
     let mut session = raft();
     session.seek(600);
     let before = session.report().json();

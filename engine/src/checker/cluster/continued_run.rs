@@ -24,29 +24,29 @@ pub fn of(
     scenario.stop = Stop { at_us: None, events: None, quiescent: false };
     let scenario = Arc::new(scenario);
     let interventions = world.interventions().to_vec();
-    let mut hand =
+    let mut manual =
         ManualTimeline(Timeline::new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?);
-    hand.0.seek(world.events());
+    manual.0.seek(world.events());
     // A search has neither slow nodes nor partitions, and a pending write counts as done.
     for node in NodeId::all(scenario.nodes.into()).filter(|node| world.paused(*node)) {
-        hand.act(Verb::Resume { node })?;
+        manual.act(Verb::Resume { node })?;
     }
     if !world.network().whole() {
-        hand.act(Verb::Heal)?;
+        manual.act(Verb::Heal)?;
     }
-    hand.does(Action::TakeOver { seed: seed as u32 })?;
+    manual.does(Action::TakeOver { seed: seed as u32 })?;
     // If the first step delivers a message from a node to itself, the run does that without an intervention.
     if !trace.first().is_some_and(TraceStep::is_own_message) {
-        hand.settle();
+        manual.settle();
     }
     for (at, trace_step) in trace.iter().enumerate() {
         let again = trace[at + 1..].iter().any(|later| later.delivers_as(trace_step));
-        hand.describe(trace_step, again, restarts_at_once, value)?;
+        manual.describe(trace_step, again, restarts_at_once, value)?;
     }
-    let (last, violated) = manual_run::violated(hand.0.world());
+    let (last, violated) = manual_run::violated(manual.0.world());
     let mut scenario = scenario.as_ref().clone();
     scenario.stop.events = Some(u64::from(last) + 1);
-    let mut interventions = hand.0.branches()[hand.0.current()].interventions().to_vec();
+    let mut interventions = manual.0.branches()[manual.0.current()].interventions().to_vec();
     interventions.retain(|done| done.event <= u64::from(last));
     Ok(CounterexampleRun { scenario, interventions, file: None, violated })
 }

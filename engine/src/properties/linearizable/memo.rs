@@ -106,7 +106,7 @@ mod tests {
     use super::Memo;
 
     #[test]
-    fn what_spent_no_more_of_the_open_calls_stands_for_what_spent_more() {
+    fn a_configuration_covers_those_that_spent_more_open_calls() {
         let mut memo = Memo::new();
         assert!(!memo.seen(&[1, 2], &[3, 1, 5, 2]));
         assert!(memo.seen(&[1, 2], &[3, 1, 5, 2]));

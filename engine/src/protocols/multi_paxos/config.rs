@@ -4,7 +4,7 @@ use super::variant::{Broken, VARIANTS};
 use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority};
 use crate::protocols::backoff::Backoff;
 
-/// Cluster size, time-outs, bounds, and which rule is left out.
+/// Cluster size, timeouts, bounds, and which rule is left out.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// Nodes in the cluster.
@@ -93,7 +93,7 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default time-outs, with Δ well below them: a first leader came within 0.4 s in all of 800 clusters of up to
+    // For the default timeouts, with Δ well below them: a first leader came within 0.4 s in all of 800 clusters of up to
     // 25 nodes with Δ = 50 ms. Preempted nodes wait up to two seconds; clients' retries and what a replica lacks, a batch
     // with each heartbeat, come on top.
     liveness_bound: (10_000, 40),

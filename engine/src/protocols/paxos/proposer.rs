@@ -8,7 +8,7 @@ use super::variant::Broken;
 use super::{Paxos, Phase};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
-/// In the variant P7, the ballots of a node begin so many rounds above those of the node before it.
+/// In the variant P7, the ballots of a node begin this many rounds above those of the node before it.
 const ROUNDS_OF_A_NODE: u64 = 1000;
 
 impl Paxos {

@@ -64,7 +64,7 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default time-outs: with three of seven replicas down, three view changes in a row may fail, each after a
+    // For the default timeouts: with three of seven replicas down, three view changes in a row may fail, each after a
     // longer wait: six seconds. Recoveries and clients' retries come on top.
     liveness_bound: (20_000, 40),
 };

@@ -11,7 +11,7 @@ use super::{Body, Config, Election, Following, Leadership, Mode, Phase, State, V
 use crate::protocol::{Context, Fact, NodeId};
 use std::cmp::Reverse;
 
-/// A node that has repeated its vote so many times has lost an election if the vote is for itself, and begins a new round
+/// A node that has repeated its vote this many times has lost an election if the vote is for itself, and begins a new round
 /// if it is for another node.
 pub(super) const PATIENCE: u32 = 8;
 

@@ -6,7 +6,7 @@
 //!
 //! **Model.** Partially synchronous; crash and recovery with the disk kept; channels that keep order as long as they
 //! stand (see [`channel`]: here they may break, too). Safe always, live after GST while a majority is up and connected
-//! and message delays stay well below the time-outs. Tolerates f crashed nodes of 2f+1.
+//! and message delays stay well below the timeouts. Tolerates f crashed nodes of 2f+1.
 //!
 //! **States and phases.** LOOKING (the paper's ELECTION, §V): leader election, which the paper takes from an oracle.
 //! FOLLOWING or LEADING: Discovery, then Synchronization, then Broadcast; a leader in Broadcast is the primary of its
@@ -42,7 +42,7 @@
 //!   until a quorum agrees, and a node that hears from a leader follows it at once. Nodes that have lost fewer elections
 //!   come first: the best history is of no use at a node that does not reach a quorum.
 //! - Channels are no TCP connections: a channel numbers its messages, and a missing one breaks it. The follower's end
-//!   goes back to LOOKING, the leader's forgets the follower; both learn of a silent break by their time-outs.
+//!   goes back to LOOKING, the leader's forgets the follower; both learn of a silent break by their timeouts.
 //! - CEPOCH is sent again until the leader answers. Nothing else is sent twice.
 //! - f.p = e' is acknowledged, too (f.1.2 wants f.p < e'): as a promise if e' was promised to this leader, otherwise
 //!   without one, and the follower is synchronised nevertheless. Without that, a follower that lost its channel could
@@ -239,13 +239,13 @@ impl Zab {
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);
     }
 
-    /// A leader that does not hear from a quorum within the time-out, and a follower that does not hear from its
+    /// A leader that does not hear from a quorum within the timeout, and a follower that does not hear from its
     /// leader, begin a new iteration (§V).
     fn on_timeout(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let me = self.me;
         if let State::Leading(leadership) = &mut self.state {
             if leadership.phase != Phase::Broadcast {
-                // It could have repeated its vote so many times.
+                // It could have repeated its vote this many times.
                 self.repeats += (config.init_timeout / config.election.1.max(1)) as u32;
                 return self.look(config, ctx);
             }

@@ -23,7 +23,7 @@ fn a_node_without_an_input_takes_that_of_the_first_report() {
 
 /// Deviation 2: what may have been lost is said again, the same as before.
 #[test]
-fn what_was_said_in_a_round_is_said_again() {
+fn the_messages_of_a_round_are_repeated() {
     let mut c = ben_or(3, "correct");
     c.begin(&[ONE]);
     c.retry(0);
@@ -52,7 +52,7 @@ fn a_later_round_is_joined_with_its_estimate() {
 
 /// Deviation 4: whoever decides tells the others, and answers those that still count.
 #[test]
-fn who_has_decided_says_so() {
+fn a_node_that_has_decided_says_so() {
     let mut c = ben_or(3, "correct");
     c.begin(&[ONE]);
     c.receive(n(0), n(1), report(1, ONE));

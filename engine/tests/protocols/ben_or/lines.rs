@@ -138,7 +138,7 @@ fn equal_inputs_are_decided_in_round_1() {
     }
 }
 
-/// Any f others may be gone for good. Reference: f < n/2.
+/// Any f others may crash permanently. Reference: f < n/2.
 #[test]
 fn f_may_be_down_from_the_start() {
     let mut c = ben_or(5, "correct");

@@ -109,7 +109,7 @@ impl Run {
         Ok(())
     }
 
-    /// Up to f nodes stay down for good, the others come up; no message is lost from now on. How many rounds it takes
+    /// Up to f nodes never restart, the others come up; no message is lost from now on. How many rounds it takes
     /// until all of them have decided.
     fn kind(&mut self) -> Result<u64, &'static str> {
         let mut down: Vec<NodeId> = self.c.nodes().filter(|node| !self.c.up(*node)).collect();
@@ -176,7 +176,7 @@ fn chaos_finds_every_safety_variant() {
 
 /// And what breaks progress breaks nothing else.
 #[test]
-fn what_never_decides_decides_nothing_wrong() {
+fn a_run_without_a_decision_is_still_safe() {
     for card in VARIANTS.iter().filter(|card| card.breaks == "Termination") {
         for seed in 0..1_000 {
             let mut run = Run::new(card.id, seed);

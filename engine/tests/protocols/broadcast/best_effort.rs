@@ -12,7 +12,7 @@ fn cluster() -> Cluster<BestEffort> {
 /// Validity: if a correct process broadcasts a message m, then every correct process eventually delivers m.
 /// Reference: BEB1
 #[test]
-fn what_a_correct_node_broadcasts_everybody_delivers() {
+fn all_nodes_deliver_the_broadcast_of_a_correct_node() {
     let (mut c, mut referee) = (cluster(), Referee::default());
     referee.request(&mut c, n(0), say(1));
     assert_eq!(values(&c, 0), [1], "the sender at once");

@@ -127,7 +127,7 @@ fn each_node_has_a_back_off_of_its_own() {
 }
 
 #[test]
-fn what_was_sent_less_than_a_round_ago_is_not_repeated() {
+fn a_message_that_was_sent_less_than_a_round_ago_is_not_repeated() {
     let mut c = cluster(2);
     c.request(n(0), say(1));
     c.request(n(0), say(2)); // The timer runs already.

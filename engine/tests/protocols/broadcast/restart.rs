@@ -50,7 +50,7 @@ fn a_restarted_node_uses_no_number_twice() {
 
 /// Nobody has seen what was not on the disk, so its number may be used again; the client was not served.
 #[test]
-fn what_was_not_on_the_disk_was_never_sent() {
+fn a_message_that_was_not_on_the_disk_was_never_sent() {
     let mut c: Cluster<Fifo> = Cluster::new(3, "correct", &[]);
     c.hold_disk(n(0));
     c.request(n(0), say(1));
@@ -64,7 +64,7 @@ fn what_was_not_on_the_disk_was_never_sent() {
 
 /// The acknowledgement stands behind the write: who has it may forget the message.
 #[test]
-fn what_was_not_on_the_disk_was_never_acknowledged() {
+fn a_message_that_was_not_on_the_disk_was_never_acknowledged() {
     let mut c: Cluster<Reliable> = Cluster::new(2, "correct", &[]);
     c.hold_disk(n(1));
     c.request(n(0), say(1));
@@ -77,7 +77,7 @@ fn what_was_not_on_the_disk_was_never_acknowledged() {
 }
 
 #[test]
-fn what_waited_for_a_gap_still_waits_for_it() {
+fn a_message_that_waited_for_a_gap_still_waits_for_it() {
     let mut c: Cluster<Fifo> = Cluster::new(2, "correct", &[]);
     c.request(n(0), say(1));
     c.request(n(0), say(2));
@@ -127,7 +127,7 @@ fn a_restarted_node_owes_its_relays() {
 
 /// What everybody had acknowledged by the last write is not sent again after a restart.
 #[test]
-fn what_is_settled_on_the_disk_is_not_repeated() {
+fn a_message_that_is_settled_on_the_disk_is_not_repeated() {
     let mut c: Cluster<Reliable> = Cluster::new(3, "correct", &[]);
     for value in 1..=3 {
         c.request(n(0), say(value));

@@ -62,7 +62,7 @@ fn rounds_that_are_too_short_are_noticed() {
     assert_eq!(broken(&session), [late]);
 }
 
-/// Outside its habitat the promise stands and is broken, and the ledger says what was taken for granted.
+/// Outside its timing model the promise stands and is broken, and the ledger says what was taken for granted.
 #[test]
 fn elsewhere_the_ledger_says_what_was_assumed() {
     for (model, by) in [("partially-synchronous", "partial synchrony"), ("asynchronous", "the asynchronous model")] {

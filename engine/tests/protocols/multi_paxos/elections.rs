@@ -17,7 +17,7 @@ fn a_leader_that_is_heard_is_not_disturbed() {
     let before = set(&c);
     c.receive(n(1), n(0), heartbeat(3, 0));
     c.receive(n(1), n(0), accept(3, 1, A, 0));
-    assert_eq!(set(&c), before + 2, "each starts the wait anew");
+    assert_eq!(set(&c), before + 2, "each starts the wait again");
     c.receive(n(1), n(2), prepare(2, 1));
     assert_eq!(set(&c), before + 2, "a refused one does not");
 }
@@ -80,7 +80,7 @@ fn a_leader_gives_way_to_a_higher_ballot() {
 
 /// Old refusals and answers change nothing.
 #[test]
-fn what_answers_an_older_ballot_is_ignored() {
+fn a_message_that_answers_an_older_ballot_is_ignored() {
     let mut c = led(3);
     elect(&mut c, 1);
     elect(&mut c, 0);
@@ -115,7 +115,7 @@ fn waits_are_random_double_and_are_bounded() {
     assert_eq!(wait(&c), (150_000, 300_000));
 }
 
-/// A leader that hears from no majority for the longest time-out steps down; what waits at it is sent elsewhere.
+/// A leader that hears from no majority for the longest timeout steps down; what waits at it is sent elsewhere.
 /// Deviation 2
 #[test]
 fn a_leader_that_hears_no_majority_steps_down() {
@@ -143,7 +143,7 @@ fn answers_to_heartbeats_keep_an_idle_leader() {
     }
 }
 
-/// So many wait at a leader and no more; who comes then is sent elsewhere. Deviation 8
+/// The number of commands that wait at a leader is limited; later clients are redirected. Deviation 8
 #[test]
 fn the_queue_is_bounded() {
     let mut c = with(3, &[("window", SettingValue::Integer(1))]);
@@ -156,7 +156,7 @@ fn the_queue_is_bounded() {
     assert_eq!(c.delivered(n(0)).len(), QUEUE + 1);
 }
 
-/// One node is a majority of itself.
+/// A single node is a majority.
 #[test]
 fn a_cluster_of_one_leads_and_chooses_at_once() {
     let mut c = paxos(1);

@@ -25,7 +25,7 @@ fn the_watermark_travels_with_accept_and_heartbeat() {
 /// What a follower accepted in another ballot than the leader's may be something else than what was chosen: it asks, and
 /// is told. Deviation 7
 #[test]
-fn what_was_accepted_in_another_ballot_is_not_taken_for_chosen() {
+fn a_value_accepted_in_another_ballot_is_not_taken_for_chosen() {
     let mut c = paxos(5);
     start_from(&mut c, 4, with_log(5, 0, &[entry(1, 5, A)]));
     // B was chosen in slot 1 under ballot 6 by n1, n2 and n3; n1 knows, and leads on.
@@ -38,7 +38,7 @@ fn what_was_accepted_in_another_ballot_is_not_taken_for_chosen() {
     assert_eq!((c.delivered(n(4)), disk(&c, 4).log.get(1).map(|p| p.command)), (&[B][..], Some(B)));
 }
 
-/// A leader sends what a replica lacks, so many slots with each heartbeat. PMMC §4.2, state for replicas that lag
+/// A leader sends what a replica lacks, a limited number of slots with each heartbeat. PMMC §4.2, state for replicas that lag
 #[test]
 fn a_lagging_replica_is_brought_up_to_date_in_batches() {
     let mut c = with(3, &[("max_batch", SettingValue::Integer(4))]);
@@ -58,7 +58,7 @@ fn a_lagging_replica_is_brought_up_to_date_in_batches() {
 
 /// What is on the disk need not be sent: the rest of a batch is known by the watermark.
 #[test]
-fn what_was_accepted_behind_a_gap_is_executed_when_that_is_filled() {
+fn a_value_accepted_behind_a_gap_is_executed_when_that_is_filled() {
     let mut c = led(3);
     c.request(n(0), A);
     c.lose_where(|m| m.goes(0, 2));
@@ -87,7 +87,7 @@ fn a_promise_tells_what_is_chosen() {
     elect_by(&mut c, 2, &[1]);
     assert_eq!(c.delivered(n(2)), [A, B]);
     assert_eq!(between(&c, 2, 1), [heartbeat(5, 2), accept(5, 3, C, 2)]);
-    assert_eq!(disk(&c, 2).log.get(1).map(|p| p.ballot), Some(Ballot(3)), "learned, not accepted anew");
+    assert_eq!(disk(&c, 2).log.get(1).map(|p| p.ballot), Some(Ballot(3)), "learned, not accepted again");
 }
 
 /// Old news changes nothing, and an older leader's decisions reach no newer leader.

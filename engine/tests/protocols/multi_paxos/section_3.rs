@@ -190,7 +190,7 @@ fn a_later_command_may_be_chosen_first() {
 /// those messages": to those that did not answer, when they have had the time between two heartbeats for it.
 /// Reference: §3
 #[test]
-fn what_was_not_answered_is_sent_again() {
+fn a_message_that_was_not_answered_is_sent_again() {
     let mut c = led(5);
     c.request(n(0), A);
     pass(&mut c, "Accept", 0, 1);

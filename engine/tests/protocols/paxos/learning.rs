@@ -107,7 +107,7 @@ fn a_value_that_was_chosen_unseen_is_found_out() {
 /// "The assumption of non-Byzantine failures makes it easy for one learner to find out from another learner that a
 /// value has been accepted." Reference: §2.3; deviation 8.
 #[test]
-fn who_knows_the_decision_says_so() {
+fn a_node_that_knows_the_decision_says_so() {
     let mut c = paxos(3, "correct");
     c.receive(n(1), n(2), Decided { chosen: proposal(3, X), known: set(&[2]) });
     c.lose_all();

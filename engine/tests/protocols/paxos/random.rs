@@ -189,7 +189,7 @@ impl Run {
         Ok(())
     }
 
-    /// A majority comes up or stays up; the rest is down for good in half of the runs.
+    /// A majority comes up or stays up; the rest stays down in half of the runs.
     fn heal(&mut self) {
         let keep_down = if self.random.per_mille(500) { self.c.slots.len() - majority(self.c.slots.len()) } else { 0 };
         let mut down = self.c.nodes().filter(|&node| !self.c.up(node)).collect::<Vec<_>>();
@@ -261,7 +261,7 @@ impl Run {
     }
 }
 
-/// A node with something to do has its timer armed, whatever happened to it: nothing is ever waited for in vain.
+/// A node with something to do has its timer armed, whatever happened to it, so it never waits forever.
 fn nobody_is_stuck(c: &Cluster<Paxos>) -> bool {
     c.nodes().filter(|&node| c.up(node) && c.slots[node.index()].waiting.is_empty()).all(|node| {
         let disk = c.disk(node.0);
@@ -337,7 +337,7 @@ fn many_propose_at_once() {
     assert!(slowest < 20_000_000);
 }
 
-/// Delays far longer than the first time-outs: the doubling gets there.
+/// Delays far longer than the first timeouts: the doubling gets there.
 #[test]
 fn slow_networks_decide_too() {
     let slow = Bounds { delay: (100_000, 400_000), disk: (1_000, 20_000) };

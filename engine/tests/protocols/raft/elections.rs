@@ -201,7 +201,7 @@ fn a_candidate_without_a_result_starts_over() {
     assert_eq!(rafts.under_way(|m| m.is("RequestVote")).len(), 2);
 }
 
-/// Election timeouts are drawn anew from a fixed interval, 150 to 300 ms unless set otherwise, at the start of each
+/// Election timeouts are drawn again from a fixed interval, 150 to 300 ms unless set otherwise, at the start of each
 /// election too.
 /// Reference: §5.2
 #[test]

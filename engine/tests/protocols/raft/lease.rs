@@ -104,7 +104,7 @@ fn a_new_leader_that_has_committed_nothing_orders_the_read() {
 /// The lease rests on it: who acknowledged a heartbeat waits, whatever term it hears of.
 /// Reference: thesis §6.4.1 and §4.2.3
 #[test]
-fn who_acknowledged_a_heartbeat_does_not_vote_before_its_timer_fires() {
+fn a_node_that_acknowledged_a_heartbeat_does_not_vote_before_its_timer_fires() {
     let mut rafts = leased();
     let later = RaftMessage::RequestVote { term: 9, candidate_id: n(2), last_log_index: 7, last_log_term: 8 };
     rafts.receive(n(1), n(2), later.clone());

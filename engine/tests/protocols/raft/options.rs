@@ -163,7 +163,7 @@ fn a_leader_with_a_quorum_stays() {
 /// A node that hears a leader neither votes for a candidate of a later term nor takes that term over.
 /// Reference: thesis §4.2.3
 #[test]
-fn who_hears_a_leader_ignores_candidates() {
+fn a_node_that_hears_a_leader_ignores_candidates() {
     for node in [0, 1] {
         let mut rafts = defaults(3);
         elect(&mut rafts, 0);
@@ -226,7 +226,7 @@ fn a_single_node_commits_alone() {
 
 /// Who waits for what is told: a candidate for votes, a leader for acknowledgements, and nobody for nothing.
 #[test]
-fn what_is_waited_for() {
+fn a_node_says_what_it_waits_for() {
     let mut rafts = with(3, &[("pre_vote", OFF)]);
     assert_eq!(rafts.node(n(0)).waits(&rafts.config), []);
     rafts.fire(n(0), RaftTimer::Election);

@@ -135,7 +135,7 @@ fn one_message_at_a_time_until_the_logs_meet() {
 
 /// The answer that shows where the logs meet does not send again what is under way already.
 #[test]
-fn what_is_under_way_is_not_sent_twice() {
+fn a_message_that_is_under_way_is_not_sent_twice() {
     let (mut rafts, answers) = overtaken();
     let probe = on_the_way(&rafts);
     rafts.deliver(answers[1]);

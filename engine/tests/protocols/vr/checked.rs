@@ -1,4 +1,4 @@
-//! The exhaustive checker on Viewstamped Replication, within small bounds: one request, one time-out of each replica.
+//! The exhaustive checker on Viewstamped Replication, within small bounds: one request, one timeout of each replica.
 
 use consensus_engine::checker::answer::{Answer, ask};
 use consensus_engine::checker::cluster::Question;
@@ -6,7 +6,7 @@ use consensus_engine::checker::{Bounds, Order};
 use consensus_engine::properties::Name;
 use consensus_engine::scenario::Scenario;
 
-/// What is found from the start of three replicas with these crashes and views, within so many states.
+/// What is found from the start of three replicas with these crashes and views, within this number of states.
 fn checked(variant: &str, crashes: u8, views: u64, states: u64) -> Answer {
     let scenario = format!(
         "{{\"version\": 1, \"title\": \"t\", \"protocol\": \"vr\", \"variant\": \"{variant}\", \"nodes\": 3, \"seed\": 1,

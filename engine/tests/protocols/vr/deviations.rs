@@ -109,7 +109,7 @@ fn nothing_is_given_up_before_the_new_state_is_there() {
 /// The primary sends PREPARE of its last request again, in the place of COMMIT, to those that have not prepared it; who
 /// lacks more asks for it.
 #[test]
-fn what_is_not_prepared_is_sent_again() {
+fn an_unprepared_entry_is_sent_again() {
     let mut group = group(3);
     group.request(n(0), op(1));
     group.request(n(0), op(2));
@@ -126,7 +126,7 @@ fn what_is_not_prepared_is_sent_again() {
 
 /// In a view change, a recovery and a state transfer, what is not answered is asked again.
 #[test]
-fn what_is_not_answered_is_asked_again() {
+fn a_message_that_is_not_answered_is_asked_again() {
     let mut group = group(3);
     write(&mut group, 0, 1..=1);
     group.crash(n(0));
@@ -216,7 +216,7 @@ fn waits_grow_while_view_changes_fail() {
 /// A STARTVIEWCHANGE for a view that is past is answered with the view that is, so that its sender can ask for the
 /// state.
 #[test]
-fn who_calls_to_a_past_view_is_told_of_the_present_one() {
+fn a_node_that_calls_to_a_past_view_is_told_of_the_present_one() {
     let mut group = group(3);
     group.fire(n(2), VrTimer::ViewChange);
     group.lose_all();

@@ -42,7 +42,7 @@ fn a_replica_in_a_view_change_processes_no_requests() {
 /// A message of an earlier view is dropped.
 /// Reference: §4.1
 #[test]
-fn who_is_behind_is_not_heard() {
+fn a_node_that_is_behind_is_not_heard() {
     let mut group = group(3);
     super::rig::time_out(&mut group, 2, &[0, 1, 2]);
     let armed = group.slots[2].set[&VrTimer::ViewChange];
@@ -55,7 +55,7 @@ fn who_is_behind_is_not_heard() {
 /// A message of a later view makes the receiver ask for what it has missed before it processes the message.
 /// Reference: §4.1
 #[test]
-fn who_is_ahead_is_asked_for_the_state() {
+fn a_node_that_is_ahead_is_asked_for_the_state() {
     let mut group = group(3);
     group.receive(n(2), n(1), prepare(1, 1, 1, 0));
     assert!(serials(&group, 2).is_empty());
@@ -108,7 +108,7 @@ fn the_client_table_outlives_its_primary() {
 /// A request that a view change drops is forgotten by the client-table: it can be ordered again.
 /// Reference: §4.2, step 5
 #[test]
-fn what_leaves_the_log_leaves_the_client_table() {
+fn an_entry_that_leaves_the_log_leaves_the_client_table() {
     let mut group = group(3);
     group.request(n(0), op(1));
     group.lose_all();

@@ -194,7 +194,7 @@ fn no_message_makes_a_node_panic() {
 }
 
 /// A short walk made for what goes wrong in view changes and recoveries: messages stay under way for
-/// long, time-outs are frequent, and whoever crashes is mostly back at once. What is violated by then.
+/// long, timeouts are frequent, and whoever crashes is mostly back at once. What is violated by then.
 fn skirmish(variant: &str, nodes: u8, seed: u64) -> Vec<String> {
     let mut random = Random(seed);
     let mut group: Group = Cluster::new(nodes, variant, &[]);

@@ -59,7 +59,7 @@ fn a_recovering_replica_takes_no_part() {
 /// A replica answers only when its status is normal; only the primary of its view sends its log.
 /// Reference: §4.3, step 2
 #[test]
-fn who_is_normal_answers_and_the_primary_sends_its_log() {
+fn a_node_that_is_normal_answers_and_the_primary_sends_its_log() {
     let mut group = group(3);
     write(&mut group, 0, 1..=2);
     let ask = VrMessage::Recovery { i: n(2), x: 7, v: 0 };

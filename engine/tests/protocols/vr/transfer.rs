@@ -41,7 +41,7 @@ fn of_a_later_view_a_replica_asks_behind_its_commit_number() {
 /// A replica answers only in status normal and in the view that is asked for, with its log after n′.
 /// Reference: §5.2
 #[test]
-fn who_is_in_that_view_answers_with_the_log_behind() {
+fn a_node_that_is_in_that_view_answers_with_the_log_behind() {
     let mut group = group(3);
     write(&mut group, 0, 1..=3);
     group.receive(n(1), n(2), get_state(0, 1, 2));

@@ -7,7 +7,7 @@ use super::rig::{
 use crate::support::n;
 use consensus_engine::protocols::vr::{Report, VrMessage, VrTimer};
 
-/// A backup that does not hear from the primary for a time-out starts a view change: it advances its view-number and
+/// A backup that does not hear from the primary for a timeout starts a view change: it advances its view-number and
 /// tells all others.
 /// Reference: §4.2, step 1
 #[test]
@@ -21,7 +21,7 @@ fn silence_starts_a_view_change() {
 /// PREPARE and COMMIT are the primary's voice.
 /// Reference: §4.2
 #[test]
-fn whoever_hears_the_primary_waits_anew() {
+fn a_backup_that_hears_the_primary_restarts_its_timer() {
     let mut group = group(3);
     for message in [prepare(0, 1, 1, 0), VrMessage::Commit { v: 0, k: 0 }] {
         let armed = group.slots[1].set[&VrTimer::ViewChange];
@@ -151,7 +151,7 @@ fn uncommitted_requests_commit_in_the_new_view() {
 /// Every operation that was executed at one replica survives into the new view.
 /// Reference: §4.2 and §8.1
 #[test]
-fn what_was_executed_survives() {
+fn an_executed_command_survives() {
     let mut group = group(5);
     write(&mut group, 0, 1..=3);
     group.request(n(0), op(4));

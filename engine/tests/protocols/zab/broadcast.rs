@@ -119,7 +119,7 @@ fn a_client_is_sent_to_the_leader() {
     assert!(on_disk(&zabs, 2).is_empty());
 }
 
-/// A restarted node delivers nothing before its leader tells it what is committed, and then everything anew.
+/// A restarted node delivers nothing before its leader tells it what is committed, and then everything again.
 /// Reference: §IV, steps f.2.1 and f.2.2
 #[test]
 fn a_restarted_node_delivers_anew() {

@@ -36,7 +36,7 @@ fn a_ping_shows_what_is_missing() {
 }
 
 /// A message that is missing breaks the channel at the leader's end: it forgets the follower, which hears nothing more
-/// and comes anew after its time-out.
+/// and comes again after its timeout.
 /// Reference: §II, channels
 #[test]
 fn a_gap_makes_the_leader_forget_the_follower() {

@@ -66,7 +66,7 @@ fn a_leader_must_be_willing() {
 /// Votes of an earlier round do not count, and whoever sent one is told of the present round.
 /// Reference: §IV (the oracle); ZooKeeper, logical clock
 #[test]
-fn who_is_behind_catches_up_with_the_round() {
+fn a_node_that_is_behind_catches_up_with_the_round() {
     let mut zabs = started(3);
     elect(&mut zabs, 2, &[1, 2]);
     give_up(&mut zabs, 2);
@@ -84,7 +84,7 @@ fn who_is_behind_catches_up_with_the_round() {
 /// A LOOKING node that hears from a leader itself follows it, whatever the round.
 /// Reference: §IV (the oracle); deviation from ZooKeeper
 #[test]
-fn who_hears_a_leader_follows_it() {
+fn a_node_that_hears_a_leader_follows_it() {
     let mut zabs = led(3);
     zabs.crash(n(0));
     zabs.restart(n(0));

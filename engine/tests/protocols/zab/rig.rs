@@ -162,7 +162,7 @@ pub fn find(zabs: &mut Zabs, node: u8, leader: u8) {
     assert_eq!(role(zabs, node), "FOLLOWING");
 }
 
-/// `node` comes to `leader` anew, up to its ACK-E; NEWLEADER is under way to it.
+/// `node` comes to `leader` again, up to its ACK-E; NEWLEADER is under way to it.
 pub fn join(zabs: &mut Zabs, node: u8, leader: u8) {
     find(zabs, node, leader);
     step(zabs, "CEPOCH", node, leader);
