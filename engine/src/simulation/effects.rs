@@ -11,8 +11,8 @@ use crate::protocol::*;
 use crate::scenario::Model;
 
 impl World {
-    pub(super) fn execute(&mut self, node: NodeId, action: Action, event: u32) {
-        match action {
+    pub(super) fn execute(&mut self, node: NodeId, action: &Action, event: u32) {
+        match *action {
             Action::Send { to, slot, kind } => self.send(node, to, slot, kind),
             Action::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
             Action::CancelTimer(timer) => self.nodes[node.index()].timers[usize::from(timer)].on = false,
@@ -73,19 +73,20 @@ impl World {
         let (mut covered, _) = state.writing.take().expect("a write under way");
         let cause = state.outbox.front().map_or(0, |(_, event)| *event);
         self.event(EventKind::Write, node, node, 0, 0, cause);
-        while let Some((action, event)) = self.nodes[node.index()].outbox.front().copied() {
-            if let Action::Persist = action {
-                if covered == 0 {
-                    self.start_write(node);
-                    return;
-                }
-                self.cluster.written(node);
+        let mut outbox = std::mem::take(&mut self.nodes[node.index()].outbox);
+        while let Some((action, event)) = outbox.front() {
+            match action {
+                Action::Persist if covered == 0 => break,
+                Action::Persist => self.cluster.written(node),
+                _ => self.execute(node, action, *event),
             }
-            self.nodes[node.index()].outbox.pop_front();
+            outbox.pop_front();
             covered = covered.saturating_sub(1);
-            if !matches!(action, Action::Persist) {
-                self.execute(node, action, event);
-            }
+        }
+        let more_to_write = !outbox.is_empty();
+        self.nodes[node.index()].outbox = outbox;
+        if more_to_write {
+            self.start_write(node);
         }
     }
 

@@ -32,7 +32,6 @@ const WIDTH_BITS: u32 = 10;
 /// The number of buckets: they cover about a quarter of a second. Only timeouts are further away.
 const BUCKETS: u64 = 256;
 
-///
 /// The queue. The entries of the present millisecond are sorted, the entries of the next quarter of a second are in a
 /// bucket for each millisecond, and all others are in a heap. Most entries are messages that arrive within tens of
 /// milliseconds, so only few entries have to be sorted at a time.
@@ -74,6 +73,7 @@ impl Queue {
     }
 
     /// Adds an entry with a number from [`Queue::number`].
+    #[inline(always)]
     pub fn push(&mut self, entry: Entry) {
         let bucket = entry.at >> WIDTH_BITS;
         if bucket <= self.present {
@@ -112,6 +112,7 @@ impl Queue {
     }
 
     /// Removes and returns the next entry.
+    #[inline(always)]
     pub fn pop(&mut self) -> Option<Entry> {
         if self.near.is_empty() {
             self.advance();
@@ -132,7 +133,8 @@ impl Queue {
             let bucket = &mut self.soon[(next % BUCKETS) as usize];
             self.waiting -= bucket.len();
             bucket.sort_unstable_by_key(|entry| (entry.at, entry.seq));
-            self.near.extend(bucket.drain(..));
+            self.near.extend(&bucket[..]);
+            bucket.clear();
         }
         while let Some(&Reverse(entry)) = self.far.peek()
             && entry.at >> WIDTH_BITS <= next

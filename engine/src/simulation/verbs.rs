@@ -375,7 +375,7 @@ impl World {
     /// intervention.
     pub(super) fn end_settling(&mut self) {
         if self.script.settling && self.oldest_held().is_none() && !self.busy() {
-            let due = self.next_due().map(|entry| entry.at);
+            let due = self.next_due();
             self.script.settling = due == Some(self.now);
         }
     }

@@ -171,7 +171,7 @@ impl World {
 
     fn advance(&mut self) -> Advance {
         let due = self.next_due();
-        let step = self.script_due(due.map(|entry| entry.at));
+        let step = self.script_due(due);
         if self.adversary_picks(step, due) {
             let before = self.events;
             if self.follow_adversary() {
@@ -179,9 +179,8 @@ impl World {
             }
         }
         let at = match (step, due) {
-            (Some(step), Some(entry)) => step.min(entry.at),
-            (Some(step), None) => step,
-            (None, Some(entry)) => entry.at,
+            (Some(step), Some(due)) => step.min(due),
+            (Some(at), None) | (None, Some(at)) => at,
             (None, None) => {
                 self.end(match self.scenario.stop {
                     stop if stop.quiescent => EndReason::Quiescent,
@@ -204,7 +203,7 @@ impl World {
         }
         self.now = self.now.max(at);
         let before = self.events;
-        let others_first = self.step_follows_others() && due.is_some_and(|entry| entry.at <= at);
+        let others_first = self.step_follows_others() && due.is_some_and(|due| due <= at);
         if step == Some(at) && !others_first {
             self.script_step();
         } else {
@@ -221,17 +220,17 @@ impl World {
     }
 
     /// Whether the adversary picks the next event. It does if nothing else is due at this instant.
-    fn adversary_picks(&self, step: Option<u64>, due: Option<Entry>) -> bool {
+    fn adversary_picks(&self, step: Option<u64>, due: Option<u64>) -> bool {
         if self.adversary.is_none() || !self.network.adversarial() {
             return false;
         }
         let now = self.now;
-        let free = step.is_none_or(|at| at > now) && due.is_none_or(|entry| entry.at > now) && !self.busy();
+        let free = step.is_none_or(|at| at > now) && due.is_none_or(|at| at > now) && !self.busy();
         free && self.scenario.stop.at_us.is_none_or(|stop| now < stop)
     }
 
-    /// Returns the next entry of the queue that is not stale.
-    pub(super) fn next_due(&mut self) -> Option<Entry> {
+    /// Removes stale entries from the front of the queue, and returns the time of the next entry, µs.
+    pub(super) fn next_due(&mut self) -> Option<u64> {
         loop {
             let entry = self.queue.peek()?;
             let live = match entry.due {
@@ -245,7 +244,7 @@ impl World {
                 Due::Timer { node, timer } => self.timer_due(entry, node, timer),
             };
             if live {
-                return Some(entry);
+                return Some(entry.at);
             }
             self.queue.pop();
         }
@@ -292,10 +291,9 @@ impl World {
             return Some(self.now);
         }
         let due = self.next_due();
-        if self.adversary_picks(self.script_due(due.map(|entry| entry.at)), due) {
+        if self.adversary_picks(self.script_due(due), due) {
             return Some(self.now);
         }
-        let due = due.map(|entry| entry.at);
         let at = self.script_due(due).into_iter().chain(due).min()?.max(self.now);
         self.scenario.stop.at_us.is_none_or(|stop| at <= stop).then_some(at)
     }
@@ -384,13 +382,14 @@ impl World {
             _ => self.nodes[node.index()].clock.local(self.now),
         };
         self.cluster.run(node, input, local, &mut self.choose_random, self.options.properties, &mut actions);
-        for action in actions.drain(..) {
+        for action in &actions {
             if self.nodes[node.index()].writing.is_none() {
                 self.execute(node, action, event);
             } else {
-                self.nodes[node.index()].outbox.push_back((action, event));
+                self.nodes[node.index()].outbox.push_back((*action, event));
             }
         }
+        actions.clear();
         self.scratch = actions;
     }
 

@@ -41,17 +41,18 @@ impl OperationRecord {
 #[derive(Clone, Debug, Default)]
 pub struct Operations {
     records: PersistentVec<OperationRecord>,
-    index: PersistentMap<(ClientId, u32), u32>,
+    /// By serial number first: then recent operations lie together at the end, where the map is fastest.
+    index: PersistentMap<(u32, ClientId), u32>,
 }
 
 impl Operations {
     /// Returns the number of the operation, which is added if it is new.
     pub fn open(&mut self, client: ClientId, serial: u32) -> u32 {
-        if let Some(id) = self.index.get(&(client, serial)) {
+        if let Some(id) = self.index.get(&(serial, client)) {
             return *id;
         }
         let id = self.len();
-        self.index.insert((client, serial), id);
+        self.index.insert((serial, client), id);
         self.records.push(OperationRecord {
             client,
             serial,
@@ -80,7 +81,7 @@ impl Operations {
 
     /// Returns the number of the operation that asked for `command`.
     pub fn requested(&self, command: Command) -> Option<u32> {
-        let id = self.index.get(&(command.client, command.serial)).copied();
+        let id = self.index.get(&(command.serial, command.client)).copied();
         id.filter(|id| self.get(*id).value == Some(command.value))
     }
 
