@@ -5,9 +5,9 @@ use consensus_engine::learning::class::Submission;
 use consensus_engine::learning::collection::{Group, Item};
 use consensus_engine::learning::{Challenge, Collection, Grade, Lesson, class};
 use gloo::utils::window;
+use indexmap::IndexSet;
 use js_sys::Promise;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -157,9 +157,9 @@ const DONE: &str = "progress";
 #[serde(default)]
 pub struct Done {
     /// The ids of the lessons that were finished.
-    pub lessons: BTreeSet<String>,
+    pub lessons: IndexSet<String>,
     /// The ids of the challenges that were met.
-    pub challenges: BTreeSet<String>,
+    pub challenges: IndexSet<String>,
 }
 
 impl Done {

@@ -27,7 +27,7 @@ impl<T> Default for PersistentVec<T> {
 
 impl<T> PersistentVec<T> {
     /// Returns the number of items.
-    #[inline]
+    #[inline(always)]
     pub fn len(&self) -> usize {
         self.full.len() * SIZE + self.tail.len()
     }
@@ -38,7 +38,7 @@ impl<T> PersistentVec<T> {
     }
 
     /// Returns the item at `index`.
-    #[inline]
+    #[inline(always)]
     pub fn get(&self, index: usize) -> Option<&T> {
         match self.full.get(index / SIZE) {
             Some(chunk) => chunk.get(index % SIZE),

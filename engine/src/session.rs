@@ -144,7 +144,7 @@ impl Session {
 
     /// Plays to the end of the run.
     pub fn run(&mut self) {
-        while self.step() {}
+        self.timeline.seek(u32::MAX);
     }
 
     /// Moves to the next milestone: an election, a delivery, a fault or a violation. Returns false if there is none

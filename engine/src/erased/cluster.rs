@@ -4,35 +4,6 @@ use crate::fingerprint::Digest;
 use crate::protocol::*;
 use std::collections::VecDeque;
 
-/// An effect without its types: messages and writes are numbers. See [`Context`].
-#[derive(Clone, Copy, Debug)]
-pub enum Action {
-    /// The node has one more pending write.
-    Persist,
-    /// Send the message in `slot`.
-    Send { to: NodeId, slot: u32, kind: u8 },
-    /// Arm a timer, in local microseconds from now.
-    SetTimer { timer: u8, min: u64, max: u64 },
-    /// Disarm a timer.
-    CancelTimer(u8),
-    /// Hand a command to the application.
-    Deliver { position: u64, command: Command },
-    /// Hand a command to the application, which does not check whether it is a repeat.
-    DeliverUnchecked { position: u64, command: Command },
-    /// Send a client to another node.
-    Redirect { command: Command, to: Option<NodeId> },
-    /// Answer a client from the application's present state.
-    Answer(Command),
-    /// Take a snapshot of the application.
-    TakeSnapshot(u64),
-    /// Repeat the answer to a client.
-    Reply(Command),
-    /// Replace the application's state.
-    InstallSnapshot(SnapshotRef),
-    /// Tell the properties a fact.
-    Observe(Fact),
-}
-
 /// The input of a handler.
 #[derive(Clone, Copy, Debug)]
 pub enum Input {
@@ -50,16 +21,8 @@ pub enum Input {
 
 /// A cluster of nodes that run one protocol.
 pub trait Cluster {
-    /// Runs a handler of a node that is up, and appends its effects to `out`; facts only if `observe` is set.
-    fn run(
-        &mut self,
-        node: NodeId,
-        input: Input,
-        now: u64,
-        chooser: &mut dyn Chooser,
-        observe: bool,
-        out: &mut Vec<Action>,
-    );
+    /// Runs a handler of a node that is up, and appends its effects to `out`.
+    fn run(&mut self, node: NodeId, input: Input, now: u64, chooser: &mut dyn Chooser, out: &mut Vec<Effect>);
     /// Makes the oldest pending write of `node` durable.
     fn written(&mut self, node: NodeId);
     /// Crashes `node`: only its disk remains.
@@ -108,7 +71,7 @@ impl Clone for Box<dyn Cluster> {
 pub struct Member<P: Inspect> {
     pub state: Option<P>,
     pub disk: P::Stable,
-    pub writes: VecDeque<<P::Stable as Stable>::Write>,
+    pub writes: Writes<P>,
 }
 
 impl<P: Inspect> Clone for Member<P> {
@@ -121,9 +84,7 @@ impl<P: Inspect> Clone for Member<P> {
 pub struct Nodes<P: Inspect> {
     config: P::Config,
     pub members: Vec<Member<P>>,
-    messages: Vec<Option<P::Message>>,
-    free: Vec<u32>,
-    effects: Vec<Effect<P>>,
+    messages: Messages<P>,
 }
 
 /// Creates a cluster of `setup.nodes` nodes, none of them started. An error is the protocol's own sentence.
@@ -132,7 +93,7 @@ pub fn build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> 
     let config = P::configure(setup)?;
     let member = || Member { state: None, disk: P::Stable::default(), writes: VecDeque::new() };
     let members = (0..setup.nodes).map(|_| member()).collect();
-    Ok(Box::new(Nodes::<P> { config, members, messages: Vec::new(), free: Vec::new(), effects: Vec::new() }))
+    Ok(Box::new(Nodes::<P> { config, members, messages: Messages::<P>::new() }))
 }
 
 /// Chooses the first possibility: for a state that only shows what is on a disk.
@@ -150,77 +111,29 @@ impl<P: Inspect> Nodes<P> {
         self.members[node.index()].state.as_ref()
     }
 
-    fn put(messages: &mut Vec<Option<P::Message>>, free: &mut Vec<u32>, message: P::Message) -> u32 {
-        if let Some(slot) = free.pop() {
-            messages[slot as usize] = Some(message);
-            return slot;
-        }
-        messages.push(Some(message));
-        (messages.len() - 1) as u32
-    }
-
     /// Returns the message in `slot`.
+    #[inline]
     pub fn message(&self, slot: u32) -> &P::Message {
-        self.messages[slot as usize].as_ref().expect("a message in flight")
+        &self.messages[slot as usize]
     }
 }
 
 impl<P: Inspect> Cluster for Nodes<P> {
-    fn run(
-        &mut self,
-        node: NodeId,
-        input: Input,
-        now: u64,
-        chooser: &mut dyn Chooser,
-        observe: bool,
-        out: &mut Vec<Action>,
-    ) {
-        let Nodes { config, members, messages, free, effects } = self;
-        let member = &mut members[node.index()];
-        let mut ctx = Context::new(effects, chooser, now);
+    fn run(&mut self, node: NodeId, input: Input, now: u64, chooser: &mut dyn Chooser, out: &mut Vec<Effect>) {
+        let Nodes { config, members, messages } = self;
+        let Member { state, disk, writes } = &mut members[node.index()];
+        let mut ctx = Context::new(out, messages, writes, chooser, now);
+        let Some(state) = state else {
+            assert!(matches!(input, Input::Start), "a node that is down handles nothing");
+            *state = Some(P::start(config, node, disk, &mut ctx));
+            return;
+        };
         match input {
-            Input::Start => {
-                assert!(member.state.is_none() && member.writes.is_empty(), "a node starts once");
-                member.state = Some(P::start(config, node, &member.disk, &mut ctx));
-            }
-            Input::Message { from, slot } => {
-                let message = messages[slot as usize].take().expect("a message arrives once");
-                free.push(slot);
-                member.state.as_mut().expect("up").on_message(config, from, message, &mut ctx);
-            }
-            Input::Timer(timer) => {
-                let (timer, _) = P::Timer::ALL[usize::from(timer)];
-                member.state.as_mut().expect("up").on_timer(config, timer, &mut ctx);
-            }
-            Input::Request(command) => member.state.as_mut().expect("up").on_request(config, command, &mut ctx),
-            Input::Read(command) => member.state.as_mut().expect("up").on_read(config, command, &mut ctx),
-        }
-        for effect in effects.drain(..) {
-            out.push(match effect {
-                Effect::Persist(write) => {
-                    member.writes.push_back(write);
-                    Action::Persist
-                }
-                Effect::Send(to, message) => {
-                    let kind = message.kind();
-                    Action::Send { to, slot: Self::put(messages, free, message), kind }
-                }
-                Effect::SetTimer(timer, min, max) => Action::SetTimer { timer: timer.index(), min, max },
-                Effect::CancelTimer(timer) => Action::CancelTimer(timer.index()),
-                Effect::Deliver(position, command) => Action::Deliver { position, command },
-                Effect::DeliverUnchecked(position, command) => Action::DeliverUnchecked { position, command },
-                Effect::Redirect(command, to) => Action::Redirect { command, to },
-                Effect::Reply(command) => Action::Reply(command),
-                Effect::Answer(command) => Action::Answer(command),
-                Effect::TakeSnapshot(position) => Action::TakeSnapshot(position),
-                Effect::InstallSnapshot(snapshot) => Action::InstallSnapshot(snapshot),
-                Effect::Observe(fact) => {
-                    if !observe && !fact.is_about_leader() {
-                        continue;
-                    }
-                    Action::Observe(fact)
-                }
-            });
+            Input::Start => panic!("a node starts once"),
+            Input::Message { from, slot } => state.on_message(config, from, ctx.take_message(slot), &mut ctx),
+            Input::Timer(timer) => state.on_timer(config, P::Timer::ALL[usize::from(timer)].0, &mut ctx),
+            Input::Request(command) => state.on_request(config, command, &mut ctx),
+            Input::Read(command) => state.on_read(config, command, &mut ctx),
         }
     }
 
@@ -242,12 +155,11 @@ impl<P: Inspect> Cluster for Nodes<P> {
 
     fn duplicate(&mut self, slot: u32) -> u32 {
         let copy = self.message(slot).clone();
-        Self::put(&mut self.messages, &mut self.free, copy)
+        self.messages.insert(copy) as u32
     }
 
     fn discard(&mut self, slot: u32) {
-        self.messages[slot as usize].take().expect("a message in flight");
-        self.free.push(slot);
+        self.messages.remove(slot as usize);
     }
 
     fn digest(&self, slot: u32) -> u64 {
@@ -276,9 +188,9 @@ impl<P: Inspect> Cluster for Nodes<P> {
     }
 
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry> {
-        let (mut effects, mut chooser) = (Vec::new(), NoChance);
+        let (effects, messages, writes) = &mut Default::default();
         let disk = &self.members[node.index()].disk;
-        let state = P::start(&self.config, node, disk, &mut Context::new(&mut effects, &mut chooser, 0));
+        let state = P::start(&self.config, node, disk, &mut Context::new(effects, messages, writes, &mut NoChance, 0));
         let last = state.summary(&self.config).last;
         (position + 1..=last).map_while(|position| state.log_entry(position)).collect()
     }
@@ -304,8 +216,6 @@ impl<P: Inspect> Cluster for Nodes<P> {
             config: self.config.clone(),
             members: self.members.clone(),
             messages: self.messages.clone(),
-            free: self.free.clone(),
-            effects: Vec::new(),
         })
     }
 

@@ -20,23 +20,15 @@ pub enum Input {
     Request(Command),
 }
 
-/// An effect of a handler that matters to the checker.
+/// An effect of a handler, with the checker's numbers for disks and messages.
 #[derive(Clone, Copy, Debug)]
-pub enum Act {
+pub enum NumberedEffect {
     /// A write. This is the number of the disk after it.
     Persist(u32),
     /// Send a message.
     Send { to: NodeId, message: u32 },
-    /// Arm a timer.
-    SetTimer { timer: u8, min: u64, max: u64 },
-    /// Disarm a timer.
-    CancelTimer(u8),
-    /// Hand a command to the application. `deduplicated`: the application ignores a repeat.
-    Deliver { position: u64, command: Command, deduplicated: bool },
-    /// Replace the application's state by a snapshot of this position.
-    Install(u64),
-    /// Tell the properties a fact.
-    Observe(Fact),
+    /// Any other effect.
+    Other(Effect),
 }
 
 /// The reductions that are applied while a handler runs.
@@ -77,7 +69,7 @@ pub trait ErasedProtocol: Send + Sync {
         disk: u32,
         input: Input,
         chooser: &mut dyn Chooser,
-        out: &mut Vec<Act>,
+        out: &mut Vec<NumberedEffect>,
     ) -> u32;
     /// Returns the number of the empty disk.
     fn empty_disk(&mut self) -> u32;
@@ -134,7 +126,6 @@ struct Handlers<P: Protocol> {
     states: Table<P>,
     disks: Table<P::Stable>,
     messages: Table<P::Message>,
-    effects: Vec<Effect<P>>,
 }
 
 /// Creates the handlers of `P`. An error is the protocol's own sentence.
@@ -146,7 +137,6 @@ pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn Erase
         states: Table::default(),
         disks: Table::default(),
         messages: Table::default(),
-        effects: Vec::new(),
     }))
 }
 
@@ -163,11 +153,12 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         disk: u32,
         input: Input,
         chooser: &mut dyn Chooser,
-        out: &mut Vec<Act>,
+        out: &mut Vec<NumberedEffect>,
     ) -> u32 {
-        let Handlers { config, states, disks, messages, effects, .. } = self;
+        let Handlers { config, states, disks, messages, .. } = self;
+        let (effects, sent, writes) = &mut Default::default();
         // A clock says nothing here: timers are steps.
-        let mut ctx = Context::new(effects, chooser, 0);
+        let mut ctx = Context::new(effects, sent, writes, chooser, 0);
         let mut after = if let Input::Start = input {
             P::start(config, node, disks.get(disk), &mut ctx)
         } else {
@@ -183,31 +174,26 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
             after
         };
         let mut durable = None;
-        for effect in effects.drain(..) {
+        for &effect in effects.iter() {
             out.push(match effect {
-                Effect::Persist(write) => {
+                Effect::Persist => {
                     let mut written = disks.get(durable.unwrap_or(disk)).clone();
-                    written.apply(&write);
+                    written.apply(&writes.pop_front().expect("a write under way"));
                     let id = disks.put(written);
                     durable = Some(id);
-                    Act::Persist(id)
+                    NumberedEffect::Persist(id)
                 }
-                Effect::Send(to, message) => {
+                Effect::Send { to, slot, .. } => {
+                    let message = sent.remove(slot as usize);
                     let shortcut = || P::delivery_effect(config, &message) == DeliveryEffect::Shortcut;
                     if !options.send_shortcuts && to != node && shortcut() {
                         continue;
                     }
                     let message = if options.omit_learning { P::without_learning(message) } else { Some(message) };
                     let Some(message) = message else { continue };
-                    Act::Send { to, message: messages.put(message) }
+                    NumberedEffect::Send { to, message: messages.put(message) }
                 }
-                Effect::SetTimer(timer, min, max) => Act::SetTimer { timer: timer.index(), min, max },
-                Effect::CancelTimer(timer) => Act::CancelTimer(timer.index()),
-                Effect::Deliver(position, command) => Act::Deliver { position, command, deduplicated: true },
-                Effect::DeliverUnchecked(position, command) => Act::Deliver { position, command, deduplicated: false },
-                Effect::InstallSnapshot(snapshot) => Act::Install(snapshot.position),
-                Effect::Observe(fact) => Act::Observe(fact),
-                Effect::Redirect(..) | Effect::Reply(_) | Effect::Answer(_) | Effect::TakeSnapshot(_) => continue,
+                other => NumberedEffect::Other(other),
             });
         }
         if options.canonicalize {

@@ -10,8 +10,8 @@ use crate::scenario::json::Path;
 use crate::scenario::{Condition, Scenario, Step, bounds, condition, parse};
 use crate::session::Session;
 use crate::simulation::{Event, EventKind, World};
+use indexmap::IndexSet;
 use serde_json::Value;
-use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::RangeInclusive;
 
@@ -218,7 +218,7 @@ fn order(conditions: &[Condition], world: &World) -> Vec<NodeId> {
 }
 
 /// Returns the values in the lists of all nodes.
-fn commands(world: &World) -> BTreeSet<String> {
+fn commands(world: &World) -> IndexSet<String> {
     let cluster = world.cluster();
     let list = |node| {
         let positions = cluster.summary(node).into_iter().flat_map(|summary| summary.first..=summary.last);

@@ -22,6 +22,8 @@ pub use inspect::*;
 pub use reductions::*;
 pub use types::*;
 
+use slab::Slab;
+use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -67,21 +69,24 @@ impl Fact {
 
 /// Something that a handler asks for. Effects happen in the order in which they were asked for. A crash may end the list
 /// before any [`Effect::Persist`]. The methods of [`Context`] describe the effects.
-pub enum Effect<P: Protocol> {
-    /// See [`Context::persist`].
-    Persist(<P::Stable as Stable>::Write),
-    /// See [`Context::send`].
-    Send(NodeId, P::Message),
-    /// See [`Context::set_timer`].
-    SetTimer(P::Timer, u64, u64),
+///
+/// An effect only refers to its message or its write, so that the effects of all protocols have the same type.
+#[derive(Clone, Copy, Debug)]
+pub enum Effect {
+    /// See [`Context::persist`]. It stands for the next one of the node's [`Writes`].
+    Persist,
+    /// See [`Context::send`]. `slot` is the place of the message in [`Messages`].
+    Send { to: NodeId, slot: u32, kind: u8 },
+    /// See [`Context::set_timer`]. `timer` is a [`Timer::index`].
+    SetTimer { timer: u8, min: u64, max: u64 },
     /// See [`Context::cancel_timer`].
-    CancelTimer(P::Timer),
+    CancelTimer(u8),
     /// See [`Context::deliver`].
-    Deliver(u64, Command),
+    Deliver { position: u64, command: Command },
     /// See [`Context::deliver_unchecked`].
-    DeliverUnchecked(u64, Command),
+    DeliverUnchecked { position: u64, command: Command },
     /// See [`Context::redirect`].
-    Redirect(Command, Option<NodeId>),
+    Redirect { command: Command, to: Option<NodeId> },
     /// See [`Context::reply`].
     Reply(Command),
     /// See [`Context::answer`].
@@ -94,6 +99,12 @@ pub enum Effect<P: Protocol> {
     Observe(Fact),
 }
 
+/// The messages that were sent and have not arrived, by slot.
+pub type Messages<P> = Slab<<P as Protocol>::Message>;
+
+/// The writes of one node that are not durable yet, the oldest first.
+pub type Writes<P> = VecDeque<<<P as Protocol>::Stable as Stable>::Write>;
+
 /// Answers the random choices of a protocol: the simulator with a seeded generator, the checker with every answer in turn.
 pub trait Chooser {
     /// Returns a number in `0..bound`. `bound` is at least 1.
@@ -102,37 +113,53 @@ pub trait Chooser {
 
 /// What a handler can do besides changing its own state. Collects the effects in their order.
 pub struct Context<'a, P: Protocol> {
-    effects: &'a mut Vec<Effect<P>>,
+    effects: &'a mut Vec<Effect>,
+    messages: &'a mut Messages<P>,
+    writes: &'a mut Writes<P>,
     chooser: &'a mut dyn Chooser,
     local_now: u64,
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
-    /// Creates a context that appends to `effects`. `local_now` is the node's own clock in microseconds.
-    pub fn new(effects: &'a mut Vec<Effect<P>>, chooser: &'a mut dyn Chooser, local_now: u64) -> Self {
-        Context { effects, chooser, local_now }
+    /// Creates a context that adds to `effects`, `messages` and `writes`. `local_now` is the node's own clock, µs.
+    pub fn new(
+        effects: &'a mut Vec<Effect>,
+        messages: &'a mut Messages<P>,
+        writes: &'a mut Writes<P>,
+        chooser: &'a mut dyn Chooser,
+        local_now: u64,
+    ) -> Self {
+        Context { effects, messages, writes, chooser, local_now }
+    }
+
+    /// Removes and returns the message that the handler is about to receive.
+    pub(crate) fn take_message(&mut self, slot: u32) -> P::Message {
+        self.messages.remove(slot as usize)
     }
 
     /// Writes to the disk of the node. All effects after it wait until the write is durable.
     pub fn persist(&mut self, write: <P::Stable as Stable>::Write) {
-        self.effects.push(Effect::Persist(write));
+        self.writes.push_back(write);
+        self.effects.push(Effect::Persist);
     }
 
     /// Sends `message` to `to`. A message that a node sends to itself arrives at once and is never lost.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
-        self.effects.push(Effect::Send(to, message));
+        let kind = message.kind();
+        let slot = self.messages.insert(message) as u32;
+        self.effects.push(Effect::Send { to, slot, kind });
     }
 
     /// Arms `timer`, which fires after `min` to `max` microseconds of the node's own clock. Replaces a pending timer of the
     /// same kind.
     pub fn set_timer(&mut self, timer: P::Timer, min: u64, max: u64) {
         debug_assert!(min <= max);
-        self.effects.push(Effect::SetTimer(timer, min, max));
+        self.effects.push(Effect::SetTimer { timer: timer.index(), min, max });
     }
 
     /// Disarms `timer`.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
-        self.effects.push(Effect::CancelTimer(timer));
+        self.effects.push(Effect::CancelTimer(timer.index()));
     }
 
     /// Hands `command` to the application at `position`, and answers its client if the client has asked this node.
@@ -140,17 +167,17 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// A node delivers positions 1, 2, 3, … without a gap. In consensus on one value, delivery at position 1 is the decision.
     /// In broadcasts, each node counts its own deliveries.
     pub fn deliver(&mut self, position: u64, command: Command) {
-        self.effects.push(Effect::Deliver(position, command));
+        self.effects.push(Effect::Deliver { position, command });
     }
 
     /// Delivers `command` to an application that does not notice repeated commands. Only for broken variants.
     pub fn deliver_unchecked(&mut self, position: u64, command: Command) {
-        self.effects.push(Effect::DeliverUnchecked(position, command));
+        self.effects.push(Effect::DeliverUnchecked { position, command });
     }
 
     /// Sends the client of `command` to another node: to `to`, if the node knows the leader.
     pub fn redirect(&mut self, command: Command, to: Option<NodeId>) {
-        self.effects.push(Effect::Redirect(command, to));
+        self.effects.push(Effect::Redirect { command, to });
     }
 
     /// Answers the client of a command that this node has already delivered. The application keeps the last result of each

@@ -59,6 +59,7 @@ impl Application {
 
     /// Delivers `command`, and applies it unless it is a repeat (`known`). Returns the reply and whether the command
     /// was a repeat. A repeat gets the reply of the first delivery.
+    #[inline(always)]
     pub fn deliver(
         &mut self,
         event: u32,
@@ -102,6 +103,7 @@ impl Application {
         Reply::Read(self.cells.get(&key).copied())
     }
 
+    #[inline(always)]
     fn apply(&mut self, operation: Operation) -> Reply {
         let Operation { key, action } = operation;
         match action {
@@ -122,6 +124,7 @@ impl Application {
     }
 
     /// Whether `command` was delivered before.
+    #[inline]
     pub fn knows(&self, command: Command) -> bool {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {

@@ -117,6 +117,7 @@ impl Clients {
         self.history.len() - self.answered as usize
     }
 
+    #[inline]
     pub(super) fn client(&self, id: u32) -> Option<&Client> {
         match id.checked_sub(FIRST_ONE_SHOT) {
             Some(place) => self.one_shot.get(place as usize),
@@ -169,6 +170,7 @@ impl Client {
     }
 
     /// The index in the history of `command`, if the client waits for the reply of `node` to it.
+    #[inline]
     pub(super) fn awaits(
         &self,
         node: NodeId,

@@ -22,6 +22,7 @@ impl Clock {
     }
 
     /// The local time at `now`, µs.
+    #[inline]
     pub fn local(self, now: u64) -> u64 {
         let elapsed = now - self.true_base;
         if self.ppm == 0 {

@@ -5,37 +5,37 @@ use super::queue::Due;
 use super::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
 use super::types::{Armed, LeadershipInterval};
 use super::world::World;
-use crate::erased::cluster::{Action, Input};
+use crate::erased::cluster::Input;
 use crate::properties::{Assumption, Observation};
 use crate::protocol::*;
 use crate::scenario::Model;
 
 impl World {
-    pub(super) fn execute(&mut self, node: NodeId, action: &Action, event: u32) {
-        match *action {
-            Action::Send { to, slot, kind } => self.send(node, to, slot, kind),
-            Action::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
-            Action::CancelTimer(timer) => self.nodes[node.index()].timers[usize::from(timer)].on = false,
-            Action::Persist => self.persist(node, event),
-            Action::Deliver { position, command } => self.deliver(node, position, command, true),
-            Action::DeliverUnchecked { position, command } => self.deliver(node, position, command, false),
-            Action::Observe(fact) => self.fact(node, fact),
-            Action::Redirect { command, to } => self.redirect(node, command, to),
-            Action::Reply(command) => {
+    pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {
+        match *effect {
+            Effect::Send { to, slot, kind } => self.send(node, to, slot, kind),
+            Effect::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
+            Effect::CancelTimer(timer) => self.nodes[node.index()].timers[usize::from(timer)].on = false,
+            Effect::Persist => self.persist(node, event),
+            Effect::Deliver { position, command } => self.deliver(node, position, command, true),
+            Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, false),
+            Effect::Observe(fact) => self.fact(node, fact),
+            Effect::Redirect { command, to } => self.redirect(node, command, to),
+            Effect::Reply(command) => {
                 if let Some(reply) = self.applications[node.index()].replied(command) {
                     self.answer(node, command, reply);
                 }
             }
-            Action::Answer(command) => {
+            Effect::Answer(command) => {
                 let reply = self.applications[node.index()].read(command, &self.values);
                 self.answer(node, command, reply);
             }
-            Action::TakeSnapshot(position) => {
+            Effect::TakeSnapshot(position) => {
                 let application = self.applications[node.index()].clone();
                 debug_assert_eq!(application.position, position, "{node} takes a snapshot of what it delivered");
                 self.snapshots.push((SnapshotRef { taken_by: node, position }, application));
             }
-            Action::InstallSnapshot(snapshot) => {
+            Effect::InstallSnapshot(snapshot) => {
                 let kept = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
                 let (_, application) = kept.expect("a snapshot that was taken");
                 self.applications[node.index()] = application.clone();
@@ -50,7 +50,7 @@ impl World {
             self.cluster.written(node);
             return;
         }
-        self.nodes[node.index()].outbox.push_front((Action::Persist, event));
+        self.nodes[node.index()].outbox.push_front((Effect::Persist, event));
         self.start_write(node);
     }
 
@@ -73,20 +73,14 @@ impl World {
         let (mut covered, _) = state.writing.take().expect("a write under way");
         let cause = state.outbox.front().map_or(0, |(_, event)| *event);
         self.event(EventKind::Write, node, node, 0, 0, cause);
-        let mut outbox = std::mem::take(&mut self.nodes[node.index()].outbox);
-        while let Some((action, event)) = outbox.front() {
-            match action {
-                Action::Persist if covered == 0 => break,
-                Action::Persist => self.cluster.written(node),
-                _ => self.execute(node, action, *event),
+        while let Some(&(effect, event)) = self.nodes[node.index()].outbox.front() {
+            match effect {
+                Effect::Persist if covered == 0 => return self.start_write(node),
+                Effect::Persist => self.cluster.written(node),
+                _ => self.execute(node, &effect, event),
             }
-            outbox.pop_front();
+            self.nodes[node.index()].outbox.pop_front();
             covered = covered.saturating_sub(1);
-        }
-        let more_to_write = !outbox.is_empty();
-        self.nodes[node.index()].outbox = outbox;
-        if more_to_write {
-            self.start_write(node);
         }
     }
 
@@ -123,6 +117,7 @@ impl World {
     }
 
     /// Adds a message to the trace and returns its id.
+    #[inline(always)]
     pub(super) fn record_message(
         &mut self,
         from: NodeId,
@@ -143,6 +138,7 @@ impl World {
     }
 
     /// Sends a message that arrives at `at`. Under a manual scheduler it is held until it is delivered.
+    #[inline(always)]
     pub(super) fn put_in_flight(&mut self, id: u32, from: NodeId, to: NodeId, slot: u32, kind: u8, at: u64) {
         let held = self.network.manual() && from != to;
         let seq = if held { 0 } else { self.queue.add(at, Due::Arrival { slot }) };

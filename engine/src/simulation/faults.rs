@@ -5,7 +5,6 @@ use super::queue::Due;
 use super::script::FollowUp;
 use super::trace::{EventKind, MilestoneKind};
 use super::world::World;
-use crate::erased::cluster::Action as Act;
 use crate::properties::{Assumption, Observation};
 use crate::protocol::*;
 use crate::scenario::{Model, Network as NetworkConfig};
@@ -34,8 +33,8 @@ impl World {
         (state.up, state.paused, state.writing) = (false, false, None);
         state.led_at_crash = state.leads;
         state.timers = Default::default();
-        for (action, _) in state.outbox.drain(..) {
-            if let Act::Send { slot, .. } = action {
+        for (effect, _) in state.outbox.drain(..) {
+            if let Effect::Send { slot, .. } = effect {
                 self.cluster.discard(slot);
             }
         }
@@ -101,12 +100,11 @@ impl World {
         self.fault(EventKind::Resume, node, node, 0);
         self.nodes[node.index()].paused = false;
         self.observe(&Observation::Resumed { node });
-        for mut entry in std::mem::take(&mut self.nodes[node.index()].inbox) {
-            entry.at = self.now;
+        for entry in std::mem::take(&mut self.nodes[node.index()].inbox) {
             if let Due::Timer { timer, .. } = entry.due {
                 self.nodes[node.index()].timers[usize::from(timer)].queued_at = self.now;
             }
-            self.queue.push(entry);
+            self.queue.push(self.now, entry.seq, entry.due);
         }
     }
 

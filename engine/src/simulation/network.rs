@@ -117,6 +117,7 @@ impl Network {
     }
 
     /// Whether messages from `from` to `to` are lost.
+    #[inline]
     pub fn blocked(&self, from: NodeId, to: NodeId) -> bool {
         let cut = |from: NodeId, to| self.parted[from.index()].contains(to) || self.cut[from.index()].contains(to);
         from != to && (cut(from, to) || self.in_order() && cut(to, from))
@@ -178,6 +179,7 @@ impl Network {
     }
 
     /// The additional delay of messages from `from` to `to`, µs.
+    #[inline]
     pub fn slowness(&self, from: NodeId, to: NodeId) -> u64 {
         let link = self.slow_links.iter().find(|link| (link.0, link.1) == (from, to));
         self.slow[from.index()] + self.slow[to.index()] + link.map_or(0, |link| link.2)
@@ -222,6 +224,7 @@ impl Network {
     }
 
     /// Draws the time of arrival of a message that is sent now.
+    #[inline]
     pub fn arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
         let arrival = self.draw_arrival(now) + self.slowness(from, to);
         self.in_turn(from, to, arrival)
@@ -252,6 +255,7 @@ impl Network {
 
     /// Returns when a message arrives that could arrive at `arrival`. On a first-in, first-out link, it waits for the
     /// messages before it.
+    #[inline]
     pub(super) fn in_turn(&mut self, from: NodeId, to: NodeId, arrival: u64) -> u64 {
         let Some(latest) = &mut self.latest else { return arrival };
         let latest = &mut latest[from.index() * MAX_NODES + to.index()];

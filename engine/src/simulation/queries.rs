@@ -7,7 +7,7 @@ use super::trace::Trace;
 use super::types::{EndReason, LeadershipInterval, MessageCounts};
 use super::values::{Values, letters};
 use super::world::World;
-use crate::erased::cluster::{Action as Effect, Cluster};
+use crate::erased::cluster::Cluster;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{Assumption, AssumptionLedger, Conditions, Moment, Monitor, Property, Words};
 use crate::protocol::*;
@@ -261,7 +261,7 @@ impl World {
 
     /// The effects of `node` that wait for its disk, in order.
     pub fn outbox(&self, node: NodeId) -> impl Iterator<Item = &Effect> {
-        self.nodes[node.index()].outbox.iter().map(|(action, _)| action)
+        self.nodes[node.index()].outbox.iter().map(|(effect, _)| effect)
     }
 
     /// The index of the next step of the script.

@@ -73,16 +73,17 @@ impl Queue {
     }
 
     /// Adds an entry with a number from [`Queue::number`].
-    #[inline(always)]
-    pub fn push(&mut self, entry: Entry) {
-        let bucket = entry.at >> WIDTH_BITS;
+    #[inline]
+    pub fn push(&mut self, at: u64, seq: u64, due: Due) {
+        let entry = || Entry { at, seq, due };
+        let bucket = at >> WIDTH_BITS;
         if bucket <= self.present {
-            self.insert(entry);
+            self.insert(entry());
         } else if bucket - self.present < BUCKETS {
-            self.soon[(bucket % BUCKETS) as usize].push(entry);
+            self.soon[(bucket % BUCKETS) as usize].push(entry());
             self.waiting += 1;
         } else {
-            self.far.push(Reverse(entry));
+            self.far.push(Reverse(entry()));
         }
     }
 
@@ -99,25 +100,25 @@ impl Queue {
     /// Adds an entry and returns its number.
     pub fn add(&mut self, at: u64, due: Due) -> u64 {
         let seq = self.number();
-        self.push(Entry { at, seq, due });
+        self.push(at, seq, due);
         seq
     }
 
     /// The next entry.
+    #[inline(always)]
     pub fn peek(&mut self) -> Option<Entry> {
         if self.near.is_empty() {
             self.advance();
         }
-        self.near.front().copied()
+        (!self.near.is_empty()).then(|| self.near[0])
     }
 
     /// Removes and returns the next entry.
     #[inline(always)]
     pub fn pop(&mut self) -> Option<Entry> {
-        if self.near.is_empty() {
-            self.advance();
-        }
-        self.near.pop_front()
+        let entry = self.peek()?;
+        self.near.pop_front();
+        Some(entry)
     }
 
     /// Advances to the next bucket with an entry.

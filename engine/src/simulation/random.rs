@@ -29,11 +29,16 @@ impl Random {
     #[inline(always)]
     pub fn below(&mut self, bound: u64) -> u64 {
         debug_assert!(bound > 0);
-        ((u128::from(self.word()) * u128::from(bound)) >> 64) as u64
+        let word = self.word();
+        if bound >> 32 == 0 {
+            // The same product in two halves: WebAssembly has no multiplication of 128 bits.
+            return ((word >> 32) * bound + (((word & 0xffff_ffff) * bound) >> 32)) >> 32;
+        }
+        ((u128::from(word) * u128::from(bound)) >> 64) as u64
     }
 
     /// A number in `low..=high`.
-    #[inline(always)]
+    #[inline]
     pub fn within(&mut self, low: u64, high: u64) -> u64 {
         debug_assert!(low <= high);
         low + self.below(high - low + 1)
@@ -53,5 +58,19 @@ impl Random {
 impl Chooser for Random {
     fn choose(&mut self, bound: u32) -> u32 {
         self.below(u64::from(bound)) as u32
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_below_a_bound_is_the_upper_half_of_the_product() {
+        let mut random = Random::stream(1, 1);
+        for bound in [1, 2, 25_001, 1 << 31, (1 << 32) - 1, 1 << 32, 3 << 32, u64::MAX].repeat(100) {
+            let product = u128::from(random.clone().word()) * u128::from(bound);
+            assert_eq!(u128::from(random.below(bound)), product >> 64, "below {bound}");
+        }
     }
 }

@@ -46,21 +46,28 @@ impl Branch {
     }
 
     /// Computes the next event. Returns false if the run has ended.
+    #[inline(always)]
     fn grow(&mut self) -> bool {
         let last = self.checkpoints.last().map_or(0, |world| world.events());
         if self.head.events() >= last + self.interval {
-            self.checkpoints.push(Rc::new(self.head.clone()));
-            let messages: usize = self.checkpoints.iter().map(|world| world.in_flight.len()).sum();
-            if self.checkpoints.len() > CHECKPOINTS || messages > MESSAGES {
-                let mut keep = false;
-                self.checkpoints.retain(|_| {
-                    keep = !keep;
-                    keep
-                });
-                self.interval *= 2;
-            }
+            self.add_checkpoint();
         }
         self.head.step()
+    }
+
+    /// Keeps a copy of the head. If there are too many copies then, every second one is dropped.
+    #[inline(never)]
+    fn add_checkpoint(&mut self) {
+        self.checkpoints.push(Rc::new(self.head.clone()));
+        let messages: usize = self.checkpoints.iter().map(|world| world.in_flight.len()).sum();
+        if self.checkpoints.len() > CHECKPOINTS || messages > MESSAGES {
+            let mut keep = false;
+            self.checkpoints.retain(|_| {
+                keep = !keep;
+                keep
+            });
+            self.interval *= 2;
+        }
     }
 
     /// The world after `event` events, or the head if it has fewer. The result does not know yet whether the run has

@@ -9,7 +9,7 @@ use super::script::{FollowUp, Script};
 use super::trace::{Event, EventKind, Milestone, MilestoneKind, Trace};
 use super::types::{EndReason, LeadershipInterval, MessageCounts, Node, Options};
 use super::values::Values;
-use crate::erased::cluster::{Action as Act, Cluster, Input};
+use crate::erased::cluster::{Cluster, Input};
 use crate::persistent_map::PersistentMap;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
@@ -97,7 +97,7 @@ pub struct World {
     /// Whether a promised property was violated.
     pub(super) violated: bool,
     /// An empty list that is reused for the effects of handlers.
-    pub(super) scratch: Vec<Act>,
+    pub(super) scratch: Vec<Effect>,
 }
 
 impl World {
@@ -230,6 +230,7 @@ impl World {
     }
 
     /// Removes stale entries from the front of the queue, and returns the time of the next entry, µs.
+    #[inline(always)]
     pub(super) fn next_due(&mut self) -> Option<u64> {
         loop {
             let entry = self.queue.peek()?;
@@ -275,7 +276,7 @@ impl World {
         let armed = &mut self.nodes[node.index()].timers[usize::from(timer)];
         if armed.queued == 0 || armed.queued_at > armed.at {
             (armed.queued, armed.queued_at) = (armed.seq, armed.at);
-            self.queue.push(Entry { at: armed.at, seq: armed.seq, due: Due::Timer { node: node.0, timer } });
+            self.queue.push(armed.at, armed.seq, Due::Timer { node: node.0, timer });
         }
     }
 
@@ -348,6 +349,7 @@ impl World {
     }
 
     /// Passes an observation to the properties, and marks the first violation.
+    #[inline]
     pub(super) fn observe(&mut self, observation: &Observation) {
         if !self.options.properties {
             return;
@@ -375,22 +377,25 @@ impl World {
 
     /// Runs a handler and executes its effects.
     pub(super) fn run(&mut self, node: NodeId, input: Input, event: u32) {
-        let mut actions = std::mem::take(&mut self.scratch);
+        let mut effects = std::mem::take(&mut self.scratch);
         let local = match self.network.config().model {
             // There are no clocks: the local time only increases.
             Model::Asynchronous => u64::from(event),
             _ => self.nodes[node.index()].clock.local(self.now),
         };
-        self.cluster.run(node, input, local, &mut self.choose_random, self.options.properties, &mut actions);
-        for action in &actions {
+        self.cluster.run(node, input, local, &mut self.choose_random, &mut effects);
+        for effect in &effects {
+            if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
+                continue;
+            }
             if self.nodes[node.index()].writing.is_none() {
-                self.execute(node, action, event);
+                self.execute(node, effect, event);
             } else {
-                self.nodes[node.index()].outbox.push_back((*action, event));
+                self.nodes[node.index()].outbox.push_back((*effect, event));
             }
         }
-        actions.clear();
-        self.scratch = actions;
+        effects.clear();
+        self.scratch = effects;
     }
 
     /// Executes `action` now, as the last one of `interventions`. Returns false if it has no effect, and then nothing

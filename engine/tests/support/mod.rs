@@ -7,8 +7,8 @@
 #![allow(dead_code)] // Each test binary uses its part.
 
 use consensus_engine::protocol::{
-    Chooser, ClientId, Command, Context, Effect, Fact, Inspect, Message, NodeId, NodeSummary, Protocol, SettingValue,
-    Setup, SnapshotRef, Stable, Value,
+    Chooser, ClientId, Command, Context, Effect, Fact, Inspect, Message, Messages, NodeId, NodeSummary, Protocol,
+    SettingValue, Setup, SnapshotRef, Stable, Timer, Value, Writes,
 };
 use std::collections::{BTreeMap, VecDeque};
 
@@ -59,7 +59,10 @@ pub struct Slot<P: Protocol> {
     /// What is on the disk.
     pub disk: P::Stable,
     /// Effects that have yet to happen.
-    pub waiting: VecDeque<Effect<P>>,
+    pub waiting: VecDeque<Effect>,
+    /// The messages and the writes of these effects.
+    messages: Messages<P>,
+    writes: Writes<P>,
     /// Whether effects stop before a write.
     pub slow: bool,
     /// Armed timers with their ranges.
@@ -131,6 +134,8 @@ impl<P: Protocol> Cluster<P> {
                 node: None,
                 disk: P::Stable::default(),
                 waiting: VecDeque::new(),
+                messages: Default::default(),
+                writes: VecDeque::new(),
                 slow: false,
                 timers: BTreeMap::new(),
                 set: BTreeMap::new(),
@@ -183,7 +188,11 @@ impl<P: Protocol> Cluster<P> {
         let slot = &mut self.slots[node.index()];
         let Some(state) = &mut slot.node else { return };
         let mut effects = Vec::new();
-        input(state, &self.config, &mut Context::new(&mut effects, &mut self.random, self.now));
+        input(
+            state,
+            &self.config,
+            &mut Context::new(&mut effects, &mut slot.messages, &mut slot.writes, &mut self.random, self.now),
+        );
         slot.waiting.extend(effects);
         self.run(node);
     }
@@ -215,6 +224,8 @@ impl<P: Protocol> Cluster<P> {
         let slot = &mut self.slots[node.index()];
         slot.node = None;
         slot.waiting.clear();
+        slot.messages.clear();
+        slot.writes.clear();
         slot.timers.clear();
         slot.delivered.clear();
         slot.delivered_from = 1;
@@ -225,7 +236,7 @@ impl<P: Protocol> Cluster<P> {
         let slot = &mut self.slots[node.index()];
         assert!(slot.node.is_none(), "{node} is up");
         let mut effects = Vec::new();
-        let mut ctx = Context::new(&mut effects, &mut self.random, self.now);
+        let mut ctx = Context::new(&mut effects, &mut slot.messages, &mut slot.writes, &mut self.random, self.now);
         slot.node = Some(P::start(&self.config, node, &slot.disk, &mut ctx));
         slot.waiting.extend(effects);
         self.run(node);
@@ -247,9 +258,9 @@ impl<P: Protocol> Cluster<P> {
     /// Lets one write be done, and what stands behind it up to the next. False when none waits.
     pub fn write_one(&mut self, node: NodeId) -> bool {
         let slot = &mut self.slots[node.index()];
-        let Some(Effect::Persist(write)) = slot.waiting.front() else { return false };
-        slot.disk.apply(write);
+        let Some(Effect::Persist) = slot.waiting.front() else { return false };
         slot.waiting.pop_front();
+        self.happen(node, Effect::Persist);
         self.run(node);
         true
     }
@@ -264,7 +275,7 @@ impl<P: Protocol> Cluster<P> {
     fn run(&mut self, node: NodeId) {
         loop {
             let slot = &mut self.slots[node.index()];
-            if slot.slow && matches!(slot.waiting.front(), Some(Effect::Persist(_))) {
+            if slot.slow && matches!(slot.waiting.front(), Some(Effect::Persist)) {
                 return;
             }
             let Some(effect) = slot.waiting.pop_front() else { return };
@@ -272,25 +283,27 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    fn happen(&mut self, node: NodeId, effect: Effect<P>) {
+    fn happen(&mut self, node: NodeId, effect: Effect) {
         let slot = &mut self.slots[node.index()];
         match effect {
-            Effect::Persist(write) => slot.disk.apply(&write),
-            Effect::Send(to, message) if to == node => {
-                self.receive(node, node, message);
-            }
-            Effect::Send(to, message) => {
+            Effect::Persist => slot.disk.apply(&slot.writes.pop_front().expect("a write")),
+            Effect::Send { to, slot: place, .. } => {
+                let message = slot.messages.remove(place as usize);
+                if to == node {
+                    return self.receive(node, node, message);
+                }
                 self.network.push(Envelope { id: self.next_id, from: node, to, message });
                 self.next_id += 1;
             }
-            Effect::SetTimer(timer, min, max) => {
+            Effect::SetTimer { timer, min, max } => {
+                let (timer, _) = P::Timer::ALL[usize::from(timer)];
                 slot.timers.insert(timer, (min, max));
                 *slot.set.entry(timer).or_default() += 1;
             }
             Effect::CancelTimer(timer) => {
-                slot.timers.remove(&timer);
+                slot.timers.remove(&P::Timer::ALL[usize::from(timer)].0);
             }
-            Effect::Deliver(position, command) | Effect::DeliverUnchecked(position, command) => {
+            Effect::Deliver { position, command } | Effect::DeliverUnchecked { position, command } => {
                 if position != slot.delivered_from + slot.delivered.len() as u64 {
                     let gap = format!("{node} delivers {position} behind {} entries", slot.delivered.len());
                     self.disorder.get_or_insert(gap);
@@ -302,7 +315,7 @@ impl<P: Protocol> Cluster<P> {
                     self.disorder.get_or_insert(differs);
                 }
             }
-            Effect::Redirect(command, to) => slot.redirects.push((command, to)),
+            Effect::Redirect { command, to } => slot.redirects.push((command, to)),
             Effect::Reply(command) => slot.replies.push(command),
             Effect::Answer(command) => slot.answers.push(command),
             Effect::TakeSnapshot(position) => {

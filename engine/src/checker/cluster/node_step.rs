@@ -2,7 +2,7 @@
 //! point at which a crash may cut it short.
 
 use super::history_events::HistoryEvent;
-use crate::erased::handlers::{Act, ErasedProtocol, HandlerOptions, Input};
+use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input, NumberedEffect};
 use crate::properties::rules::leader_append_only;
 use crate::protocol::*;
 
@@ -228,12 +228,12 @@ impl StepExecution {
         let view = (!matches!(input, Input::Start)).then(|| handlers.summary(before));
         // The epoch that it leads after each fact.
         let mut leads = view.filter(|view| view.leads).map(|view| view.epoch);
-        let mut acts = Vec::new();
-        let after = handlers.handle(self.request.options, node, before, self.member.disk, input, answers, &mut acts);
+        let mut effects = Vec::new();
+        let after = handlers.handle(self.request.options, node, before, self.member.disk, input, answers, &mut effects);
         self.member.state = Some(after);
-        for act in acts {
-            match act {
-                Act::Persist(disk) => {
+        for effect in effects {
+            match effect {
+                NumberedEffect::Persist(disk) => {
                     if self.visible && self.reaches_cut() {
                         return;
                     }
@@ -241,7 +241,7 @@ impl StepExecution {
                     self.writes += 1;
                     self.visible = true;
                 }
-                Act::Send { to, message } => {
+                NumberedEffect::Send { to, message } => {
                     if to == node && self.request.own_messages {
                         self.own.push_back(message);
                     } else {
@@ -249,13 +249,7 @@ impl StepExecution {
                     }
                     self.visible = true;
                 }
-                Act::SetTimer { timer, min, max } => self.arm(timer, (min, max)),
-                Act::CancelTimer(timer) => self.member.timers.retain(|armed| armed.timer != timer),
-                Act::Deliver { position, command, deduplicated } => {
-                    self.history_events.push(HistoryEvent::Delivered { position, command, deduplicated });
-                }
-                Act::Install(position) => self.history_events.push(HistoryEvent::Installed { position }),
-                Act::Observe(fact) => {
+                NumberedEffect::Other(Effect::Observe(fact)) => {
                     match fact {
                         Fact::Leads { epoch } => leads = Some(epoch),
                         Fact::StepsDown => leads = None,
@@ -264,7 +258,24 @@ impl StepExecution {
                     }
                     self.observe(handlers, after, leads, fact);
                 }
+                NumberedEffect::Other(effect) => self.execute(effect),
             }
+        }
+    }
+
+    /// Executes an effect on a timer or on the application. Answers to clients do not matter to a search.
+    fn execute(&mut self, effect: Effect) {
+        match effect {
+            Effect::SetTimer { timer, min, max } => self.arm(timer, (min, max)),
+            Effect::CancelTimer(timer) => self.member.timers.retain(|armed| armed.timer != timer),
+            Effect::Deliver { position, command } | Effect::DeliverUnchecked { position, command } => {
+                let deduplicated = matches!(effect, Effect::Deliver { .. });
+                self.history_events.push(HistoryEvent::Delivered { position, command, deduplicated });
+            }
+            Effect::InstallSnapshot(SnapshotRef { position, .. }) => {
+                self.history_events.push(HistoryEvent::Installed { position })
+            }
+            _ => {}
         }
     }
 

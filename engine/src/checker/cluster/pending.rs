@@ -1,6 +1,6 @@
 //! Messages in flight and armed timers of a run. Effects that wait for a disk write count as done.
 
-use crate::erased::cluster::Action;
+use crate::protocol::Effect;
 use crate::protocol::NodeId;
 use crate::simulation::World;
 
@@ -26,11 +26,11 @@ pub fn pending(world: &World) -> (Vec<PendingMessage>, Vec<Vec<u8>>) {
     let mut timers = Vec::new();
     for node in NodeId::all(world.scenario().nodes.into()) {
         let mut armed: Vec<u8> = world.timers(node).map(|(timer, ..)| timer).collect();
-        for action in world.outbox(node) {
-            match *action {
-                Action::Send { to, slot, .. } => envelopes.push(PendingMessage { from: node, to, slot, id: None }),
-                Action::SetTimer { timer, .. } if !armed.contains(&timer) => armed.push(timer),
-                Action::CancelTimer(timer) => armed.retain(|other| *other != timer),
+        for effect in world.outbox(node) {
+            match *effect {
+                Effect::Send { to, slot, .. } => envelopes.push(PendingMessage { from: node, to, slot, id: None }),
+                Effect::SetTimer { timer, .. } if !armed.contains(&timer) => armed.push(timer),
+                Effect::CancelTimer(timer) => armed.retain(|other| *other != timer),
                 _ => {}
             }
         }

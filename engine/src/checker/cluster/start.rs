@@ -9,7 +9,6 @@ use super::node_step::{ArmedTimer, Member};
 use super::pending::{PendingMessage, pending};
 use super::state::{self, State};
 use super::transition_cache::{Envelope, NodeEvent, TransitionCache};
-use crate::erased::cluster::Action;
 use crate::properties::history::Entry;
 use crate::properties::rules::leader_completeness;
 use crate::properties::{HistorySnapshot, Name};
@@ -199,30 +198,30 @@ fn history(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVa
         .zip(&snapshot.promised)
         .map(|(node, ballot)| (node, HistoryEvent::Promises { ballot: *ballot }));
     history_events.extend(proposed.chain(accepted).chain(promised).map(|(node, event)| (0, node, event)));
-    for (node, action) in
-        NodeId::all(checked.nodes).flat_map(|node| world.outbox(node).map(move |action| (node, action)))
+    for (node, effect) in
+        NodeId::all(checked.nodes).flat_map(|node| world.outbox(node).map(move |effect| (node, effect)))
     {
         let delivered = |position, command, deduplicated| HistoryEvent::Delivered { position, command, deduplicated };
-        let done = match *action {
-            Action::Deliver { position, command } => delivered(position, command, true),
-            Action::DeliverUnchecked { position, command } => delivered(position, command, false),
-            Action::InstallSnapshot(snapshot) => HistoryEvent::Installed { position: snapshot.position },
-            Action::Observe(Fact::Leads { epoch }) => {
+        let done = match *effect {
+            Effect::Deliver { position, command } => delivered(position, command, true),
+            Effect::DeliverUnchecked { position, command } => delivered(position, command, false),
+            Effect::InstallSnapshot(snapshot) => HistoryEvent::Installed { position: snapshot.position },
+            Effect::Observe(Fact::Leads { epoch }) => {
                 leaderships.push((node, epoch));
                 continue;
             }
-            Action::Observe(Fact::Proposes { position, ballot, command }) => {
+            Effect::Observe(Fact::Proposes { position, ballot, command }) => {
                 HistoryEvent::Proposes { position, ballot, command }
             }
-            Action::Observe(Fact::Accepts { position, ballot, command }) => {
+            Effect::Observe(Fact::Accepts { position, ballot, command }) => {
                 HistoryEvent::Accepts { position, ballot, command }
             }
-            Action::Observe(Fact::Epoch { epoch }) => HistoryEvent::Promises { ballot: epoch },
+            Effect::Observe(Fact::Epoch { epoch }) => HistoryEvent::Promises { ballot: epoch },
             _ => continue,
         };
         history_events.push((u32::MAX, node, done));
     }
-    history_events.sort_by_key(|(number, ..)| *number);
+    history_events.sort_by_cached_key(|(number, ..)| *number);
     for (_, node, event) in history_events.iter().filter(|(.., event)| cache.records(event)) {
         history.record(checked, *node, event);
     }

@@ -71,6 +71,7 @@ impl Findings {
     }
 
     /// Returns the first violation of a promised property.
+    #[inline]
     pub fn violated(&self) -> Option<&Violation> {
         self.found.iter().find(|(name, _)| self.promised.has(*name)).map(|(_, violation)| violation)
     }

@@ -36,6 +36,7 @@ impl Deliveries {
     }
 
     /// Returns the first delivery at `position`.
+    #[inline]
     pub fn get(&self, position: u64) -> Option<&FirstDelivery> {
         self.positions.get(usize::try_from(position).ok()?.checked_sub(1)?)
     }
@@ -56,6 +57,7 @@ impl DeliveryHistory for Deliveries {
         self.last[node.index()]
     }
 
+    #[inline]
     fn delivered_at(&self, position: u64) -> Option<Command> {
         self.get(position).map(|delivery| delivery.command)
     }

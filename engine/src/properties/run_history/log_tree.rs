@@ -77,6 +77,7 @@ impl LogTree {
     }
 
     /// Returns the entries after position `known` on the path to `last`, in their order.
+    #[inline]
     pub fn after(&self, last: EntryId, known: u64) -> Vec<EntryId> {
         let mut entries = Vec::with_capacity(u64::from(self.entry(last).position).saturating_sub(known) as usize);
         let mut id = last;
@@ -131,6 +132,7 @@ impl LogTree {
     }
 
     /// Returns the entry at `position` on the path to `id`, or `id` itself if it stands before `position`.
+    #[inline]
     pub fn at(&self, id: EntryId, position: u64) -> EntryId {
         let mut id = id;
         loop {

@@ -50,6 +50,7 @@ impl Entries {
 
 impl Deref for Entries {
     type Target = [Entry];
+    #[inline]
     fn deref(&self) -> &[Entry] {
         match self {
             Entries::None => &[],

@@ -337,6 +337,7 @@ impl Raft {
     }
 }
 
+#[inline]
 fn observe_append(index: Index, entry: Entry, ctx: &mut Context<Raft>) {
     ctx.observe(Fact::Appends { position: index.into(), epoch: entry.term.into(), command: entry.command });
 }

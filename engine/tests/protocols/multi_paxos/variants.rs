@@ -136,14 +136,15 @@ fn a_variant_executes_without_asking_for_repeats() {
     for (variant, checked) in [("executes-twice", false), ("correct", true)] {
         let setup = Setup { nodes: 1, variant, given: &[], declared: MultiPaxos::INFO.settings, delta: None };
         let config = MultiPaxos::configure(&setup).unwrap();
-        let (mut effects, mut random) = (Vec::new(), crate::support::Random(1));
-        let mut ctx = Context::new(&mut effects, &mut random, 0);
+        let (effects, messages, writes) = &mut Default::default();
+        let mut random = crate::support::Random(1);
+        let mut ctx = Context::new(effects, messages, writes, &mut random, 0);
         let mut node = MultiPaxos::start(&config, NodeId(0), &Default::default(), &mut ctx);
         node.on_timer(&config, MultiPaxosTimer::Election, &mut ctx);
         node.on_request(&config, A, &mut ctx);
         let executed = effects.iter().any(|effect| match effect {
-            Effect::Deliver(1, command) => checked && *command == A,
-            Effect::DeliverUnchecked(1, command) => !checked && *command == A,
+            Effect::Deliver { position: 1, command } => checked && *command == A,
+            Effect::DeliverUnchecked { position: 1, command } => !checked && *command == A,
             _ => false,
         });
         assert!(executed, "{variant}");

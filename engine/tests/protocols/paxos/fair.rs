@@ -57,7 +57,7 @@ impl<P: Protocol> Agenda<P> {
         }
         for node in cluster.nodes() {
             let slot = &mut cluster.slots[node.index()];
-            if matches!(slot.waiting.front(), Some(Effect::Persist(_))) && !self.writing[node.index()] {
+            if matches!(slot.waiting.front(), Some(Effect::Persist)) && !self.writing[node.index()] {
                 self.writing[node.index()] = true;
                 self.add(self.bounds.disk, Due::Disk(node));
             }
