@@ -121,7 +121,7 @@ impl<T: Clone> PersistentVec<T> {
 impl<T> Index<usize> for PersistentVec<T> {
     type Output = T;
 
-    #[inline]
+    #[inline(always)]
     fn index(&self, index: usize) -> &T {
         self.get(index).expect("an index within the list")
     }

@@ -398,7 +398,7 @@ impl Planner<'_> {
         idle: &mut u32,
     ) -> Vec<(NodeId, NodeEvent)> {
         let within = |message: &&InFlightMessage| {
-            let Envelope { from, to, .. } = self.cache.envelope(message.envelope);
+            let Envelope { from, to, .. } = *self.cache.envelope(message.envelope);
             majority.group.contains(from) && majority.group.contains(to) && Some(**message) != not
         };
         let mut envelopes = config.in_flight.iter().filter(within);

@@ -134,6 +134,7 @@ impl Application {
         self.sessions.get(client as usize).is_some_and(|(serial, _)| *serial >= command.serial)
     }
 
+    #[inline(always)]
     fn remember(&mut self, command: Command, reply: Reply) {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {

@@ -98,6 +98,7 @@ impl Queue {
     }
 
     /// Adds an entry and returns its number.
+    #[inline(always)]
     pub fn add(&mut self, at: u64, due: Due) -> u64 {
         let seq = self.number();
         self.push(at, seq, due);

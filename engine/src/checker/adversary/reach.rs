@@ -56,7 +56,7 @@ impl ReachByMajorities {
                         && self.cache.handlers.digests(envelope.message).0 == digest
                 };
                 let mut envelopes = self.config.in_flight.iter().map(|message| message.envelope);
-                let Some(envelope) = envelopes.find(|envelope| is(self.cache.envelope(*envelope))) else {
+                let Some(envelope) = envelopes.find(|envelope| is(*self.cache.envelope(*envelope))) else {
                     return Vec::new();
                 };
                 (to, NodeEvent::Deliver(envelope))

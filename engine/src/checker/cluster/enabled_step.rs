@@ -13,6 +13,8 @@ pub struct EnabledStep<'a> {
     before: &'a State,
     /// The node that takes the step.
     node: usize,
+    /// The number of its member before the step.
+    member: u32,
     transition: &'a Transition,
     /// The place of the delivered message if it is taken out.
     taken: Option<usize>,
@@ -51,7 +53,8 @@ impl<'a> EnabledStep<'a> {
             }
             _ => {}
         }
-        Some(EnabledStep { cache, before, node, transition, taken, history, used, marks })
+        let member = before.members.as_slice()[node];
+        Some(EnabledStep { cache, before, node, member, transition, taken, history, used, marks })
     }
 
     /// Returns whether the step changes nothing but a count of timeouts or crashes.
@@ -79,7 +82,7 @@ impl<'a> EnabledStep<'a> {
             }
         }
         let to = cache.envelope(envelope).to.index();
-        let receiver = if to == self.node { self.transition.member } else { before.members[to] };
+        let receiver = if to == self.node { self.transition.member } else { before.members.as_slice()[to] };
         !(cache.drops_obsolete() && cache.is_obsolete(receiver, envelope))
     }
 
@@ -88,8 +91,8 @@ impl<'a> EnabledStep<'a> {
     fn for_each_removed(&self, mut act: impl FnMut(usize, u32)) {
         let EnabledStep { cache, before, node, taken, .. } = *self;
         let member = self.transition.member;
-        let may_be_obsolete = cache.drops_obsolete() && member != before.members[node];
-        let in_flight = &before.in_flight[..];
+        let may_be_obsolete = cache.drops_obsolete() && member != self.member;
+        let in_flight = before.in_flight.as_slice();
         if !may_be_obsolete {
             return taken.into_iter().for_each(|place| act(place, in_flight[place]));
         }
@@ -122,7 +125,9 @@ impl<'a> EnabledStep<'a> {
     /// `sums` is room for as many words.
     pub fn print(&self, prints: &[u64], sums: &mut [u64]) -> u64 {
         let EnabledStep { cache, before, transition, history, used, .. } = *self;
-        let (old, new) = (cache.member_prints(before.members[self.node]), cache.member_prints(transition.member));
+        let (old, new) = (cache.member_prints(self.member), cache.member_prints(transition.member));
+        // With equal lengths, the loops below check no bounds.
+        let (prints, sums) = (&prints[..old.len()], &mut sums[..old.len()]);
         for at in 0..sums.len() {
             sums[at] = prints[at].wrapping_sub(old[at]).wrapping_add(new[at]);
         }

@@ -24,7 +24,7 @@ pub struct State {
 }
 
 /// The messages in flight in a state. Most lists need no allocation, which threads would slow each other down by.
-pub type InFlight = SmallVec<[u32; 16]>;
+pub type InFlight = SmallVec<[u32; 24]>;
 
 impl State {
     /// Returns a configuration in which nothing has happened yet. Its fingerprint is still to be computed.

@@ -136,6 +136,7 @@ impl TransitionCache {
     }
 
     /// Returns the node with this number.
+    #[inline(always)]
     pub fn member(&self, id: u32) -> &Member {
         self.members.get(id)
     }
@@ -148,8 +149,8 @@ impl TransitionCache {
 
     /// Returns the message with this number.
     #[inline(always)]
-    pub fn envelope(&self, id: u32) -> Envelope {
-        *self.envelopes.get(id)
+    pub fn envelope(&self, id: u32) -> &Envelope {
+        self.envelopes.get(id)
     }
 
     /// Returns the fingerprint of a message under a permutation.
@@ -172,7 +173,7 @@ impl TransitionCache {
     /// Returns whether a message can never change anything again at its receiver, which is `member`.
     #[inline(always)]
     pub fn is_obsolete(&self, member: u32, envelope: u32) -> bool {
-        let Envelope { from, to, message } = self.envelope(envelope);
+        let Envelope { from, to, message } = *self.envelope(envelope);
         match self.member(member).state {
             // Without its disk a node forgets what it had outgrown.
             Some(_) if self.bounds.lost_disks > 0 && self.bounds.crashes_at(to) => false,
@@ -195,7 +196,7 @@ impl TransitionCache {
     /// Returns whether a message from a node to itself must be delivered before anything else happens.
     #[inline(always)]
     pub fn is_own(&self, envelope: u32) -> bool {
-        let Envelope { from, to, .. } = self.envelope(envelope);
+        let Envelope { from, to, .. } = *self.envelope(envelope);
         self.begins_with_own_message && from == to
     }
 
@@ -340,7 +341,7 @@ impl TransitionCache {
             NodeEvent::Restart => Input::Start,
             _ if !up => return Vec::new(),
             NodeEvent::Deliver(envelope) => {
-                let Envelope { from, message, .. } = self.envelope(envelope);
+                let Envelope { from, message, .. } = *self.envelope(envelope);
                 Input::Message { from, message }
             }
             NodeEvent::Fire(timer) => {

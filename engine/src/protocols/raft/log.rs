@@ -89,6 +89,7 @@ impl Log {
     }
 
     /// Appends one entry.
+    #[inline(always)]
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
         self.last += 1;
