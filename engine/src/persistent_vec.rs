@@ -89,7 +89,7 @@ impl<T: Clone> PersistentVec<T> {
     }
 
     /// Returns the item at `index` for a change. A chunk that a clone shares is copied first.
-    #[inline]
+    #[inline(always)]
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         let full = self.full.len() * SIZE;
         if index >= full {

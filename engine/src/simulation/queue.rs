@@ -27,6 +27,13 @@ pub struct Entry {
     pub due: Due,
 }
 
+impl Entry {
+    #[inline(always)]
+    fn is_before(&self, other: &Entry) -> bool {
+        (self.at, self.seq) < (other.at, other.seq)
+    }
+}
+
 /// The width of a bucket in bits: 2¹⁰ µs are about a millisecond.
 const WIDTH_BITS: u32 = 10;
 /// The number of buckets: they cover about a quarter of a second. Only timeouts are further away.
@@ -89,10 +96,10 @@ impl Queue {
 
     /// Inserts an entry of the present millisecond. Nearly always it is the last one.
     fn insert(&mut self, entry: Entry) {
-        if self.near.back().is_none_or(|last| *last < entry) {
+        if self.near.back().is_none_or(|last| last.is_before(&entry)) {
             self.near.push_back(entry);
         } else {
-            let place = self.near.partition_point(|other| *other < entry);
+            let place = self.near.partition_point(|other| other.is_before(&entry));
             self.near.insert(place, entry);
         }
     }
@@ -135,7 +142,7 @@ impl Queue {
             let bucket = &mut self.soon[(next % BUCKETS) as usize];
             self.waiting -= bucket.len();
             bucket.sort_unstable_by_key(|entry| (entry.at, entry.seq));
-            self.near.extend(&bucket[..]);
+            bucket.iter().for_each(|entry| self.near.push_back(*entry));
             bucket.clear();
         }
         while let Some(&Reverse(entry)) = self.far.peek()

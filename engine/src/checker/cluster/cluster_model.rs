@@ -11,6 +11,7 @@ use crate::protocol::*;
 use crossbeam_utils::sync::{
     ShardedLock as CacheLock, ShardedLockReadGuard as CacheReadGuard, ShardedLockWriteGuard as CacheWriteGuard,
 };
+use std::cell::Cell;
 use std::hint;
 use std::sync::PoisonError;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -42,6 +43,11 @@ impl PossibleEvent {
     fn new(member: u32, event: NodeEvent) -> Self {
         PossibleEvent { member, event, transitions: 0 }
     }
+}
+
+thread_local! {
+    /// An empty list that is reused for the events of each state.
+    static EVENTS: Cell<Vec<PossibleEvent>> = const { Cell::new(Vec::new()) };
 }
 
 /// How often a thread tries to lock the cache before it sleeps. Other threads hold the lock for microseconds, and it takes
@@ -98,7 +104,7 @@ impl ClusterModel {
 
     /// Lists every event that may happen in `state`. The content of the state determines the order.
     fn events(&self, cache: &TransitionCache, state: &State, out: &mut Vec<PossibleEvent>) {
-        let members = &state.members[..];
+        let members = state.members.as_slice();
         if cache.begins_with_own_message
             && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope))
         {
@@ -123,8 +129,10 @@ impl ClusterModel {
         }
         let commands = cache.checked.commands.len() as u8;
         for (node, &member) in members.iter().enumerate() {
-            for timer in (0..self.timers).filter(|_| round.fires(cache.member(member).fired)) {
-                out.push(PossibleEvent::new(member, NodeEvent::Fire(timer)));
+            if round.fires(cache, member) {
+                for timer in 0..self.timers {
+                    out.push(PossibleEvent::new(member, NodeEvent::Fire(timer)));
+                }
             }
             for command in (0..commands).filter(|command| round.asks() && self.may_ask(cache, state, *command)) {
                 if state.used.has_asked(command)
@@ -185,7 +193,7 @@ impl ClusterModel {
 
     /// Calls `act` with every step that can be taken from `state`, and with the fingerprint of the state after it.
     fn for_each_step(&self, state: &State, mut act: impl FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
-        let mut events = Vec::with_capacity(64);
+        let mut events = EVENTS.take();
         let cache = self.cache();
         self.events(&cache, state, &mut events);
         let cache = self.prepare(cache, state, &mut events);
@@ -201,6 +209,8 @@ impl ClusterModel {
                 }
             }
         }
+        events.clear();
+        EVENTS.set(events);
     }
 
     /// Takes `step` from `state`. Returns the state after it and its marks, or `None` if it cannot be taken.
@@ -336,8 +346,9 @@ impl RoundProgress {
     }
 
     #[inline]
-    fn fires(&self, fired: u32) -> bool {
-        !self.lockstep || fired == self.fired.0 && (self.fired.0 < self.fired.1 || self.receiver.is_none())
+    fn fires(&self, cache: &TransitionCache, member: u32) -> bool {
+        !self.lockstep
+            || cache.member(member).fired == self.fired.0 && (self.fired.0 < self.fired.1 || self.receiver.is_none())
     }
 
     #[inline]

@@ -106,7 +106,7 @@ pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
     let print = cache.envelope_print(envelope, 0);
     // The list is short, so one step of insertion sort is faster than a binary search and a move.
     in_flight.push(envelope);
-    let in_flight = &mut in_flight[..];
+    let in_flight = in_flight.as_mut_slice();
     let mut place = in_flight.len() - 1;
     while place > 0 && cache.envelope_print(in_flight[place - 1], 0) > print {
         in_flight[place] = in_flight[place - 1];
