@@ -24,11 +24,9 @@ pub fn opening(n: usize) -> String {
 
 /// What the leader does.
 pub fn leads(leader: NodeId, need: usize, n: usize) -> (String, String) {
-    let rest = format!(
-        "It passes every command on, and confirms a command once {} of the {} say they have it.",
-        number(need),
-        number(n)
-    );
+    let who =
+        if need == n && n > 1 { "all nodes".to_owned() } else { format!("{} of the {}", number(need), number(n)) };
+    let rest = format!("It passes every command on, and confirms a command once {who} say they have it.");
     (format!("{leader} leads."), rest)
 }
 

@@ -32,7 +32,7 @@ pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], 
         TraceAction::Wipe => format!("{node} crashes, and restarts without its disk"),
     };
     if step.cut.is_some() {
-        words += &format!(", and {crash} before all writes are done");
+        words += &format!(", and {node} {crash} before all writes are done");
     }
     if !step.answers.is_empty() {
         let answers: Vec<String> = step.answers.iter().map(|(answer, _)| answer.to_string()).collect();

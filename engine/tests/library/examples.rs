@@ -66,7 +66,9 @@ fn the_guide_shows_the_code_of_the_examples() {
     let blocks: Vec<&str> = guide.split("```rust\n").skip(1).map(|rest| rest.split("```").next().unwrap()).collect();
     assert!(blocks.len() > 10);
     for block in blocks {
-        for part in unindented(block).split("// …\n") {
+        // The reader's protocol is part of the library; the example is not.
+        let block = block.replace("use consensus_engine::protocols::primary_backup::PrimaryBackup;", "// …");
+        for part in unindented(&block).split("// …\n") {
             assert!(examples.contains(part), "no example contains this code of the guide:\n{part}");
         }
     }
