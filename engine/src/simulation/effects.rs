@@ -50,7 +50,7 @@ impl World {
             self.cluster.written(node);
             return;
         }
-        self.nodes[node.index()].outbox.push_front((Effect::Persist, event));
+        self.nodes[node.index()].outbox.push((Effect::Persist, event));
         self.start_write(node);
     }
 
@@ -70,18 +70,23 @@ impl World {
     /// The disk of `node` has finished a write: executes the effects that waited for it.
     pub(super) fn written(&mut self, node: NodeId) {
         let state = &mut self.nodes[node.index()];
-        let (mut covered, _) = state.writing.take().expect("a write under way");
-        let cause = state.outbox.front().map_or(0, |(_, event)| *event);
+        let (covered, _) = state.writing.take().expect("a write under way");
+        let mut outbox = std::mem::take(&mut state.outbox);
+        let cause = outbox.first().map_or(0, |(_, event)| *event);
         self.event(EventKind::Write, node, node, 0, 0, cause);
-        while let Some(&(effect, event)) = self.nodes[node.index()].outbox.front() {
+        for (done, (effect, event)) in outbox.iter().enumerate() {
             match effect {
-                Effect::Persist if covered == 0 => return self.start_write(node),
+                Effect::Persist if done >= covered => {
+                    outbox.drain(..done);
+                    self.nodes[node.index()].outbox = outbox;
+                    return self.start_write(node);
+                }
                 Effect::Persist => self.cluster.written(node),
-                _ => self.execute(node, &effect, event),
+                _ => self.execute(node, effect, *event),
             }
-            self.nodes[node.index()].outbox.pop_front();
-            covered = covered.saturating_sub(1);
         }
+        outbox.clear();
+        self.nodes[node.index()].outbox = outbox;
     }
 
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8) {

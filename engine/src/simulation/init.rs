@@ -45,7 +45,7 @@ impl World {
                     Clock::new(0, 0)
                 },
                 timers: [Armed::default(); TIMERS],
-                outbox: VecDeque::new(),
+                outbox: Vec::new(),
                 writing: None,
                 inbox: Vec::new(),
                 leads: None,

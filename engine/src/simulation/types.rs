@@ -5,7 +5,6 @@ use super::queue::Entry;
 use crate::protocol::Effect;
 use crate::protocol::NodeId;
 use serde::Serialize;
-use std::collections::VecDeque;
 
 /// What a run records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +95,7 @@ pub(super) struct Node {
     pub clock: Clock,
     pub timers: [Armed; TIMERS],
     /// Effects that wait for the disk, each with the event that caused it.
-    pub outbox: VecDeque<(Effect, u32)>,
+    pub outbox: Vec<(Effect, u32)>,
     /// The number of outbox entries that the present write covers, and the write's number in the queue.
     pub writing: Option<(usize, u64)>,
     /// Entries that were due while the node was paused.

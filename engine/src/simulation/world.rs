@@ -203,8 +203,8 @@ impl World {
         }
         self.now = self.now.max(at);
         let before = self.events;
-        let others_first = self.step_follows_others() && due.is_some_and(|due| due <= at);
-        if step == Some(at) && !others_first {
+        let others_first = || self.step_follows_others() && due.is_some_and(|due| due <= at);
+        if step == Some(at) && !others_first() {
             self.script_step();
         } else {
             let entry = self.queue.pop().expect("the entry that was peeked at");
@@ -388,10 +388,11 @@ impl World {
             if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
                 continue;
             }
-            if self.nodes[node.index()].writing.is_none() {
+            let state = &mut self.nodes[node.index()];
+            if state.writing.is_none() {
                 self.execute(node, effect, event);
             } else {
-                self.nodes[node.index()].outbox.push_back((*effect, event));
+                state.outbox.push((*effect, event));
             }
         }
         effects.clear();
