@@ -122,6 +122,7 @@ impl<P: Inspect> Cluster for Nodes<P> {
     fn run(&mut self, node: NodeId, input: Input, now: u64, chooser: &mut dyn Chooser, out: &mut Vec<Effect>) {
         let Nodes { config, members, messages } = self;
         let Member { state, disk, writes } = &mut members[node.index()];
+        assert!(state.is_some() || writes.is_empty(), "a node that is down has no pending write");
         let mut ctx = Context::new(out, messages, writes, chooser, now);
         let Some(state) = state else {
             assert!(matches!(input, Input::Start), "a node that is down handles nothing");

@@ -82,6 +82,7 @@ impl Queue {
     /// Adds an entry with a number from [`Queue::number`].
     #[inline]
     pub fn push(&mut self, at: u64, seq: u64, due: Due) {
+        // Each branch builds the entry in its place: a copy is slow in the browser.
         let entry = || Entry { at, seq, due };
         let bucket = at >> WIDTH_BITS;
         if bucket <= self.present {

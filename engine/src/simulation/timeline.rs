@@ -55,7 +55,7 @@ impl Branch {
         self.head.step()
     }
 
-    /// Keeps a copy of the head. If there are too many copies then, every second one is dropped.
+    /// Keeps a copy of the head. Drops every second copy when there are too many.
     #[inline(never)]
     fn add_checkpoint(&mut self) {
         self.checkpoints.push(Rc::new(self.head.clone()));

@@ -2,8 +2,7 @@
 
 use super::clock::Clock;
 use super::queue::Entry;
-use crate::protocol::Effect;
-use crate::protocol::NodeId;
+use crate::protocol::{Effect, NodeId};
 use serde::Serialize;
 
 /// What a run records.

@@ -275,7 +275,8 @@ impl StepExecution {
             Effect::InstallSnapshot(SnapshotRef { position, .. }) => {
                 self.history_events.push(HistoryEvent::Installed { position })
             }
-            _ => {}
+            Effect::Redirect { .. } | Effect::Reply(_) | Effect::Answer(_) | Effect::TakeSnapshot(_) => {}
+            Effect::Persist | Effect::Send { .. } | Effect::Observe(_) => unreachable!("`handle` executes these"),
         }
     }
 

@@ -1,7 +1,6 @@
 //! Messages in flight and armed timers of a run. Effects that wait for a disk write count as done.
 
-use crate::protocol::Effect;
-use crate::protocol::NodeId;
+use crate::protocol::{Effect, NodeId};
 use crate::simulation::World;
 
 /// A message in flight.

@@ -21,7 +21,7 @@ pub fn violation_by_broadcast<'a, H: PrimaryHistory>(
 /// transaction that was committed before has been compared before.
 pub fn violation_by_delivery<'a, H: PrimaryHistory>(history: &'a H, log: H::Log<'a>) -> Option<u64> {
     let (epoch, _) = log.entry(log.last())?;
-    let is_new = || history.committed(log.last()).first_missing(log).is_some();
-    let mut later = history.primaries_after(epoch).filter(|_| is_new());
+    let is_new = std::cell::LazyCell::new(|| history.committed(log.last()).first_missing(log).is_some());
+    let mut later = history.primaries_after(epoch).filter(|_| *is_new);
     later.find(|(_, delivered)| !delivered.has_last_of(log)).map(|(later, _)| later)
 }
