@@ -18,7 +18,7 @@ use slices::Slices;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Url, Worker, WorkerOptions, WorkerType};
+use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
 use yew::Callback;
 
 /// A question to the checker. `source` is a scenario file or a link; a link is examined at its cursor.
@@ -244,10 +244,7 @@ struct WorkerHandle {
 impl WorkerHandle {
     /// Returns `None` if the browser refuses: a sandboxed frame has no workers.
     fn start(inner: &Rc<RefCell<Inner>>) -> Option<WorkerHandle> {
-        let address = Url::new_with_base("worker.js", &program_address()).ok()?.href();
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(&address, &options).ok()?;
+        let worker = crate::files::worker()?;
         let (weak, starting) = (Rc::downgrade(inner), worker.clone());
         let message = EventListener::new(&worker, "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
@@ -333,20 +330,4 @@ fn write(message: &impl Serialize) -> JsValue {
 
 fn read<T: for<'a> Deserialize<'a>>(message: &JsValue) -> Option<T> {
     postcard::from_bytes(&message.dyn_ref::<Uint8Array>()?.to_vec()).ok()
-}
-
-#[wasm_bindgen]
-extern "C" {
-    type ImportMeta;
-
-    #[wasm_bindgen(method, getter)]
-    fn url(this: &ImportMeta) -> String;
-
-    #[wasm_bindgen(thread_local_v2, js_namespace = import, js_name = meta)]
-    static IMPORT_META: ImportMeta;
-}
-
-/// Returns the address of the program's JavaScript; `worker.js` lies beside it.
-fn program_address() -> String {
-    IMPORT_META.with(ImportMeta::url)
 }

@@ -1,12 +1,11 @@
 //! All lessons and challenges: their files, and what the visitor has done so far.
 
-use crate::dom;
+use crate::{dom, files};
 use consensus_engine::input;
 use consensus_engine::learning::collection::{Group, Item};
 use consensus_engine::learning::document::Progress;
 use consensus_engine::learning::{Challenge, Collection, Lesson};
 use consensus_engine::scenario::bounds;
-use gloo::utils::window;
 use indexmap::IndexSet;
 use js_sys::{Promise, Uint8Array};
 use serde::{Deserialize, Serialize};
@@ -44,7 +43,7 @@ impl Courses {
 /// Loads the collection that the address names, or else the one that comes with the playground. An error is one sentence.
 pub async fn load() -> Result<Courses, String> {
     let address = dom::parameter("lessons").unwrap_or_else(|| OWN.to_owned());
-    let text = text(&address, request(&address)).await?;
+    let text = text(&address, files::file(&address)).await?;
     let folder = address.rsplit_once('/').map_or("", |(folder, _)| folder);
     let in_file = |sentence| format!("{address}: {sentence}");
     complete(Collection::from_json(&text).map_err(in_file)?, folder).await.map_err(in_file)
@@ -70,7 +69,7 @@ async fn groups<T>(
     let address = |id: &str| format!("{folder}/{id}.json");
     let requested = |item| match item {
         Item::Own(own) => Ok(*own),
-        Item::Id(id) => Err((address(&id), request(&address(&id)))),
+        Item::Id(id) => Err((address(&id), files::file(&address(&id)))),
     };
     let requested: Vec<_> = groups
         .into_iter()
@@ -91,10 +90,6 @@ async fn groups<T>(
         loaded.push((title, own));
     }
     Ok(loaded)
-}
-
-fn request(address: &str) -> Promise {
-    window().fetch_with_str(address)
 }
 
 /// Waits for the answer to a request.

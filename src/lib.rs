@@ -5,6 +5,7 @@
 //! - `courses`: all lessons and challenges, with their files.
 //! - `components`, `canvas`: what a person sees; canvases are drawn outside the virtual DOM.
 //! - `checker`: searches, in a worker or in slices on the page.
+//! - `files`: the site's own files and bundles, loaded on demand.
 //! - `js`: the engine for the JavaScript of other pages.
 //!
 //! These modules exist in the browser only.
@@ -29,6 +30,8 @@ mod components;
 mod courses;
 #[cfg(target_arch = "wasm32")]
 mod dom;
+#[cfg(target_arch = "wasm32")]
+pub mod files;
 #[cfg(target_arch = "wasm32")]
 pub mod js;
 #[cfg(target_arch = "wasm32")]

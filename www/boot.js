@@ -1,4 +1,6 @@
 // Starts the page: its content-security policy refuses inline scripts.
+import "./files.js";
+
 try {
   const { default: start } = await import("./consensus-playground.js");
   await start();

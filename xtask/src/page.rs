@@ -34,7 +34,7 @@ pub fn build(optimise: Optimise) -> Result<()> {
     let mut esbuild = command("esbuild");
     esbuild.args(["--minify", "--format=esm", "--log-level=warning", "--allow-overwrite"]);
     esbuild.arg(format!("--outdir={}", folder.display()));
-    run(esbuild.args(["consensus-playground.js", "boot.js", "style.css"].map(|file| folder.join(file))))
+    run(esbuild.args(["consensus-playground.js", "style.css"].map(|file| folder.join(file))))
 }
 
 /// Builds the page again whenever one of its sources has changed.

@@ -122,7 +122,8 @@ fn formatted() -> Result<()> {
 /// ESLint on all JavaScript, and `tsc` on all of it but the tests. Both leave out the older files that they list.
 fn javascript() -> Result<()> {
     run(command("node").args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))?;
-    run(command("node").arg("node_modules/typescript/bin/tsc"))
+    run(command("node").arg("node_modules/typescript/bin/tsc"))?;
+    run(command("node").args(["node_modules/typescript/bin/tsc", "--project", "xtask/site"]))
 }
 
 /// The documentation of the libraries builds, and its links lead somewhere.

@@ -41,7 +41,7 @@ pub enum Tool {
 
 impl Tool {
     pub const FOR_PAGE: &[Tool] =
-        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::WasmOpt, Tool::Esbuild];
+        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::WasmOpt, Tool::Esbuild, Tool::Linters];
     pub const FOR_END_TO_END: &[Tool] = &[
         Tool::WasmTarget,
         Tool::Node,
@@ -49,6 +49,7 @@ impl Tool {
         Tool::Trunk,
         Tool::WasmOpt,
         Tool::Esbuild,
+        Tool::Linters,
         Tool::Browser,
         Tool::EndToEnd,
     ];

@@ -1,0 +1,13 @@
+// What the site holds beside the program and the bundles.
+
+/** The bundles that a plain `<script src>` loads. All others are ES modules. */
+export const CLASSIC_SCRIPTS = ["embed"];
+
+/** The folders of `www/` that are copied as they are. */
+export const FOLDERS = ["schemas", "lessons", "challenges", "exercises"];
+
+/**
+ * Files that are derived at build time: the path in the site, and a function that returns the content.
+ * @type {Record<string, () => Uint8Array | string | Promise<Uint8Array | string>>}
+ */
+export const DERIVED = {};
