@@ -6,7 +6,7 @@
 use crate::checker;
 use crate::checker::{Finding, Job, Question, Update};
 use consensus_engine::properties::linearizable;
-use consensus_engine::scenario::{ENGINE, Scenario, link};
+use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
 use consensus_engine::{catalogue, input};
@@ -18,6 +18,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = include_str!("js/types.d.ts");
 
 /// A run of a cluster, with a cursor that moves in both directions.
 #[wasm_bindgen]
@@ -67,6 +70,29 @@ impl Run {
         self.session.run();
     }
 
+    /// Goes forward until a condition holds, such as `{ leader: "any" }`. Returns false if the run ends first.
+    #[wasm_bindgen(js_name = runUntil)]
+    pub fn run_until(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "string | object")] condition: &JsValue,
+    ) -> Result<bool, JsError> {
+        let condition = text_or_object(condition, "runUntil expects a condition as an object")?;
+        let condition = Condition::from_json(&condition, self.session.scenario().nodes).map_err(error)?;
+        Ok(self.session.run_until(condition))
+    }
+
+    /// Intervenes at the cursor, as in `{ do: "crash", node: "leader" }`. This replaces the events after the cursor. Returns
+    /// false if the intervention has no effect here.
+    pub fn intervene(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "Intervention | string")] intervention: &JsValue,
+    ) -> Result<bool, JsError> {
+        let intervention = text_or_object(intervention, "intervene expects an intervention as an object")?;
+        let manual = self.session.world().network().manual();
+        let action = Action::from_json(&intervention, self.session.scenario(), manual).map_err(error)?;
+        Ok(self.session.act(action))
+    }
+
     /// The number of events up to the cursor.
     #[wasm_bindgen(getter)]
     pub fn event(&self) -> u32 {
@@ -92,6 +118,7 @@ impl Run {
     }
 
     /// Returns the report at the cursor: the object that `headless run` prints.
+    #[wasm_bindgen(unchecked_return_type = "Report")]
     pub fn report(&self) -> Result<JsValue, JsError> {
         JSON::parse(&self.session.report().json()).map_err(|_| JsError::new("the report cannot be read"))
     }
@@ -110,7 +137,7 @@ pub fn engine() -> u32 {
 
 /// Checks whether a history is linearizable. Takes the text of a history file and returns the object that
 /// `headless linearize` prints. `linearizable` is null if the search is inconclusive after some seconds.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "Linearizability")]
 pub fn linearize(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] history: &JsValue,
 ) -> Result<JsValue, JsError> {
@@ -120,7 +147,7 @@ pub fn linearize(
 }
 
 /// Returns the protocols with their variants, settings, messages and properties: the object that `headless list` prints.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "Catalogue")]
 pub fn list() -> Result<JsValue, JsError> {
     JSON::parse(&catalogue::json()).map_err(|_| JsError::new("the list cannot be read"))
 }
@@ -133,7 +160,11 @@ pub struct Check(Rc<RefCell<Option<checker::Checker>>>);
 /// fields of a check request, as an object or as JSON. `tell` is called with `{ progress }` many times, and at the end with
 /// `{ answer }` or `{ error }`.
 #[wasm_bindgen]
-pub fn check(source: String, question: &JsValue, tell: Function) -> Result<Check, JsError> {
+pub fn check(
+    source: String,
+    #[wasm_bindgen(unchecked_param_type = "Question | string")] question: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "(update: CheckUpdate) => void")] tell: Function,
+) -> Result<Check, JsError> {
     let request = text_or_object(question, "check expects a question as an object")?;
     let search = Rc::new(RefCell::new(None));
     // The callback owns the search: a page need not keep the result of this function.

@@ -6,8 +6,9 @@ fn main() {
     if let Ok(worker) = js_sys::global().dyn_into::<web_sys::DedicatedWorkerGlobalScope>() {
         return consensus_playground::checker::serve(worker);
     }
-    // Another page that imports `playground.js` has no such element: it uses the JavaScript interface only.
-    if gloo::utils::document().get_element_by_id("app").is_some() {
+    // Node, or another page that imports `playground.js`, uses the JavaScript interface only. That page may have an `#app` too.
+    let document = web_sys::window().and_then(|window| window.document());
+    if document.is_some_and(|document| matches!(document.query_selector("#app[data-playground]"), Ok(Some(_)))) {
         consensus_playground::start();
     }
 }

@@ -5,7 +5,7 @@ use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, S
 use super::json::Path;
 use super::json::{self, unsigned};
 use super::names::Names;
-use super::recording::Recording;
+use super::recording::{Action, Recording};
 use super::script;
 use crate::protocol::{MAX_NODES, ProtocolInfo, SettingKind, SettingValue};
 use crate::protocols::registry;
@@ -49,6 +49,17 @@ impl Scenario {
         let text = text.as_ref();
         crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
         scenario(&json::parse(text)?)
+    }
+}
+
+impl Action {
+    /// Reads an intervention in a run of `scenario`, such as `{"do": "crash", "node": 0}`. `manual` says whether messages
+    /// wait for a manual delivery at this point of the run. The error is one sentence.
+    pub fn from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, String> {
+        let names = Names::of(scenario.protocol);
+        let context =
+            script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
+        script::action(&json::parse(text.as_bytes())?, &Path::Root("the intervention"), &context)
     }
 }
 

@@ -119,6 +119,12 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
     Ok(interventions)
 }
 
+/// Reads one intervention without its event.
+pub fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, String> {
+    let (object, syntax) = open(json, path, &[], &[VERBS, ACTIONS])?;
+    Reader { object, path, context }.action(syntax)
+}
+
 /// The time of a step in milliseconds, as µs. It has at most three decimal places.
 fn time(json: &Value, earliest: u64) -> Option<u64> {
     let us = match json.as_u64() {
@@ -161,9 +167,8 @@ fn open<'a>(
             return object.required("do", format_args!("one of {}", list(&names)), |_| None);
         }
     };
-    let mut known = vec![common[0], "do"];
-    known.extend(syntax.fields);
-    known.extend(&common[1..]);
+    let (first, last) = common.split_at(common.len().min(1));
+    let known = [first, &["do"], syntax.fields, last].concat();
     object.check(&known, || format!("unknown field; {} has {}", syntax.name, list(&known)))?;
     Ok((object, syntax))
 }

@@ -1,0 +1,172 @@
+/** A node by its number, or by the role that it has when the intervention takes place. */
+export type NodeName = number | `n${number}` | "leader" | "follower";
+
+/** Selects messages, the oldest first. `count` is 1 by default. */
+export interface MessageSelection {
+  match?: { from?: NodeName; to?: NodeName; kind?: string; skip?: number };
+  count?: number | "all";
+}
+
+/** A verb of a script, or an action on the message with the number `id`. See docs/scenario-format.md. */
+export type Intervention =
+  | { do: "propose"; node: NodeName; value: string; retry?: boolean }
+  | { do: "crash" | "pause" | "resume"; node: NodeName }
+  | { do: "restart"; node: NodeName; disk?: "kept" | "lost" }
+  | { do: "partition"; groups: NodeName[][] }
+  | { do: "cut" | "join"; from: NodeName; to: NodeName }
+  | ({ do: "drop" | "duplicate" | "deliver" } & MessageSelection)
+  | ({ do: "delay"; by_ms: number } & MessageSelection)
+  | { do: "slow"; node: NodeName; to?: NodeName; by_ms: number }
+  | { do: "skew"; node: NodeName; by_ms?: number; ppm?: number }
+  | { do: "destabilize"; min_ms: number; max_ms: number; share?: number }
+  | { do: "fire"; node: NodeName; timer: string }
+  | { do: "heal" | "stabilize" | "start-adversary" | "stop-adversary" | "settle" }
+  | { do: "deliver-message" | "hold-message" | "release-message" | "duplicate-message" | "drop-message"; id: number }
+  | { do: "delay-message"; id: number; by_ms: number }
+  | { do: "take-over"; seed: number };
+
+/** The report of a run. docs/scenario-format.md describes its fields. */
+export interface Report {
+  scenario: string;
+  protocol: string;
+  variant: string;
+  settings: Record<string, boolean | number | number[]>;
+  engine: number;
+  ended: { at_ms: number; because: string };
+  events: number;
+  interventions: (Intervention & { event: number })[];
+  faults: { event: number; at_ms: number; what: string }[];
+  nodes: NodeReport[];
+  leaders: { node: number; epoch: number; from_ms: number; to_ms: number | null }[];
+  messages: Record<string, { sent: number; delivered: number; dropped: number }>;
+  in_flight: { id: number; kind: string; from: number; to: number; sent_ms: number; arrives_ms: number | null }[];
+  totals: { interventions: number; faults: number; leaders: number; in_flight: number };
+  properties: PropertyReport[];
+  assumptions: { broken: string; at_ms: number; by: string }[];
+  stalled: { cause: string; why: string; nodes: number[] } | null;
+  trace_hash: string;
+}
+
+/** A node in a report. */
+export interface NodeReport {
+  id: number;
+  up: boolean;
+  role: string;
+  epoch: number;
+  committed: number;
+  timers: { timer: string; at_ms: number | null }[];
+  variables: Record<string, unknown>;
+  applied: number;
+  delivered: string[];
+  log: { position: number; epoch: number; value: string; committed: boolean }[];
+  state: string;
+}
+
+/** A property in a report, with the event that decided its status. */
+export interface PropertyReport {
+  name: string;
+  status: "holds" | "violated" | "pending" | "stalled" | "not promised";
+  event: number | null;
+  why: string | null;
+}
+
+/** The bounds of a search. See docs/model-checking.md. */
+export interface Question {
+  order?: "breadth" | "depth";
+  crashes?: number;
+  /** The nodes that may crash. */
+  crashes_at?: number[];
+  lost_disks?: number;
+  restarts?: boolean;
+  /** How often each timer of each node may fire, or that number by timer: `{ Election: 2, "Heartbeat@0": 1 }`. */
+  timeouts?: number | Record<string, number>;
+  epochs?: number;
+  commands?: number;
+  retries?: number;
+  clients_stay?: boolean;
+  /** The reductions to switch off. */
+  without?: string[];
+  /** The properties to judge; by default all that the protocol promises. */
+  properties?: string[];
+  states?: number;
+  depth?: number;
+  megabytes?: number;
+}
+
+/** What a search tells: `progress` many times, then `answer` or `error`. */
+export interface CheckUpdate {
+  progress?: CheckProgress;
+  answer?: CheckAnswer;
+  error?: string;
+}
+
+/** How far a search has come. `levels` holds the number of distinct states at each complete depth. */
+export interface CheckProgress {
+  generated: number;
+  distinct: number;
+  depth: number;
+  waiting: number;
+  bytes: number;
+  rate: number;
+  ms: number;
+  levels: number[];
+}
+
+/** The answer of a search. It has `steps`, `link`, `scenario` and `no_run` only if a property is violated. */
+export interface CheckAnswer {
+  protocol: string;
+  variant: string;
+  nodes: number;
+  verdict: string;
+  exhausted: boolean;
+  inconclusive: boolean;
+  violated: string | null;
+  generated: number;
+  distinct: number;
+  depth: number;
+  bounds: Record<string, number>;
+  goals: string[];
+  epochs_left_out: boolean;
+  clients_left_out: boolean;
+  commands_left_out: number;
+  reductions: string[];
+  heuristics: string[];
+  judged: string[];
+  seen: Record<string, number>;
+  steps?: string[];
+  link?: string | null;
+  scenario?: object | null;
+  no_run?: string | null;
+}
+
+/** The verdict on a history, with what proves it. See docs/histories.md. */
+export type Linearizability = { operations: number } & (
+  | { linearizable: true; witness: number[] }
+  | { linearizable: false; witness: { prefix: number; key: string | null; operations: number[]; why: string } }
+  | { linearizable: null; witness: { unsettled: string } }
+);
+
+/** All protocols. */
+export interface Catalogue {
+  protocols: {
+    id: string;
+    title: string;
+    about: string;
+    problem: "one value" | "broadcast" | "replicated";
+    timing: "synchronous" | "partially-synchronous" | "asynchronous";
+    values: string[];
+    words: { epoch: string; position: string; leader: string };
+    variants: { id: string; title: string; code?: string; rule?: string; source?: string; breaks?: string }[];
+    properties: string[];
+    messages: string[];
+    timers: string[];
+    settings: {
+      name: string;
+      type: "flag" | "integer" | "range";
+      default: boolean | number | number[];
+      min?: number;
+      max?: number;
+      about: string;
+    }[];
+  }[];
+}
