@@ -34,7 +34,7 @@ export default [
   js.configs.recommended,
   { rules: { eqeqeq: ["error", "smart"], "no-var": "error", "prefer-const": "error" } },
   { files: ["www/**", "src/**"], languageOptions: { globals: globals.browser } },
-  { files: ["xtask/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["xtask/**", "npm/**"], languageOptions: { globals: globals.nodeBuiltin } },
   // Tests run in Node, and pass functions to the browser.
   { files: ["tests/**"], languageOptions: { globals: { ...globals.nodeBuiltin, ...globals.browser } } },
 ];

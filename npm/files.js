@@ -5,7 +5,13 @@ import { readFileSync } from "node:fs";
 export const SITE = new URL("site/", import.meta.url);
 
 /**
- * Imports a module of the site, such as "playground.js".
+ * Starts the engine and returns its functions. They are typed only in a built package.
+ * @returns {Promise<any>}
+ */
+export const engine = () => import(new URL("index.js", import.meta.url).href);
+
+/**
+ * Imports a module of the site, such as "scorm.js".
  * @param {string} name
  */
 export const load = (name) => import(new URL(name, SITE).href);

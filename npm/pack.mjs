@@ -1,6 +1,6 @@
 // Makes the npm package from a built site: `node npm/pack.mjs DIST OUT` writes the tarball into the folder OUT and prints its path.
 import { execSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { argv, exit } from "node:process";
@@ -17,6 +17,9 @@ const folder = mkdtempSync(join(tmpdir(), "consensus-playground-"));
 try {
   cpSync(sources, folder, { recursive: true });
   cpSync(dist, join(folder, "site"), { recursive: true });
+  // The functions that start the program end the file. They are not exported, and need the types of a browser.
+  const types = join(folder, "site/consensus-playground.d.ts");
+  writeFileSync(types, readFileSync(types, "utf8").split("export type InitInput")[0]);
   for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(sources, "..", licence), join(folder, licence));
   // Through the shell, because npm is a script on Windows.
   execSync("npm pack --loglevel=error", { cwd: folder, stdio: ["ignore", "ignore", "inherit"] });

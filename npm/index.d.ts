@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" />
 export { Run, check, engine, linearize, list } from "./site/consensus-playground.js";
 export type {
   Catalogue,

@@ -1,0 +1,179 @@
+// The npm package: in Node, in TypeScript, in Vite and on a static host.
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { assertQuiet, headless, open, says, setUp } from "./lib.mjs";
+import { install } from "./npm.mjs";
+
+const path = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
+const json = (name) => JSON.parse(readFileSync(path(name), "utf8"));
+
+const SCENARIO = {
+  version: 1,
+  protocol: "vr",
+  nodes: 3,
+  network: { model: "partially-synchronous" },
+  clients: { count: 1, operations: 5 },
+  stop: { at_ms: 2000 },
+};
+const INPUTS = { scenario: SCENARIO, wrong: readFileSync(path("www/scenarios/bugs/paxos-any-value.json"), "utf8") };
+
+/** Uses each part of the interface once, wherever it runs. */
+async function tour({ Run, check, linearize, list }, { scenario, wrong }) {
+  const run = new Run(scenario);
+  run.runUntil({ commands_delivered: 2 });
+  const effects = [run.intervene({ do: "crash", node: "leader" }), run.intervene({ do: "resume", node: 2 })];
+  run.runToEnd();
+  const answer = await new Promise((done, fail) =>
+    check(wrong, { timeouts: 1 }, ({ answer, error }) => (error ? fail(error) : answer && done(answer))),
+  );
+  const operations = [
+    { process: 0, type: "invoke", f: "write", value: 1 },
+    { process: 0, type: "ok", f: "write", value: 1 },
+    { process: 1, type: "invoke", f: "read", value: null },
+    { process: 1, type: "ok", f: "read", value: 2 },
+  ];
+  const history = linearize(operations.map((operation) => JSON.stringify(operation)).join("\n"));
+  return { effects, link: run.link(), report: run.report(), answer, history, catalogue: list() };
+}
+
+let project, inNode;
+
+/** Runs a module in Node, and returns the JSON that it prints. */
+function script(source) {
+  project.write("script.mjs", source);
+  const { status, stdout, stderr } = project.node("script.mjs");
+  assert.deepEqual({ status, stderr }, { status: 0, stderr: "" });
+  return JSON.parse(stdout);
+}
+
+before(() => {
+  project = install();
+  inNode = script(`import * as playground from "consensus-playground";
+    console.log(JSON.stringify(await (${tour})(playground, ${JSON.stringify(INPUTS)})));`);
+});
+after(() => project?.remove());
+
+test("20 seeds in Node have the hashes of the command line", () => {
+  const scenarios = Array.from({ length: 20 }, (_, seed) => ({ ...SCENARIO, seed }));
+  const hashes = script(`import { Run } from "consensus-playground";
+    const runs = ${JSON.stringify(scenarios)}.map((scenario) => new Run(scenario));
+    runs.forEach((run) => run.runToEnd());
+    console.log(JSON.stringify(runs.map((run) => run.hash)));`);
+  assert.equal(new Set(hashes).size, 20);
+  for (const [seed, scenario] of scenarios.entries()) {
+    project.write("scenario.json", JSON.stringify(scenario));
+    assert.equal(hashes[seed], JSON.parse(headless("run", join(project.folder, "scenario.json"))).trace_hash);
+  }
+});
+
+test("Node intervenes, checks and linearizes", () => {
+  const { effects, link, report, answer, history } = inNode;
+  assert.deepEqual(effects, [true, false]);
+  assert.deepEqual(report.nodes.map((node) => node.up), [false, true, true]);
+  assert.equal(JSON.parse(headless("run", link)).trace_hash, report.trace_hash);
+  assert.equal(answer.violated, "P2c");
+  assert.equal(history.linearizable, false);
+});
+
+test("a wrong intervention throws one sentence and leaves the run alone", () => {
+  const wrong = [{ do: "crash", node: 7 }, { do: "settle" }, { do: "crash", node: 0, at_ms: 5 }, 5];
+  const { sentences, interventions } = script(`import { Run } from "consensus-playground";
+    const run = new Run(${JSON.stringify(SCENARIO)});
+    const sentences = ${JSON.stringify(wrong)}.map((step) => { try { run.intervene(step) } catch (error) { return error.message } });
+    console.log(JSON.stringify({ sentences, interventions: run.report().interventions }));`);
+  assert.match(sentences[0], /^node: expected a node/);
+  assert.match(sentences[1], /settle needs the scheduler "manual"/);
+  assert.match(sentences[2], /^at_ms: unknown field; crash has do, node$/);
+  assert.equal(sentences[3], "intervene expects an intervention as an object");
+  assert.deepEqual(interventions, []);
+});
+
+test("the types describe every export and the real results, and refuse a wrong call", () => {
+  const [names, ofSite] = script(`const modules = ["consensus-playground", "consensus-playground/site/playground.js"];
+    console.log(JSON.stringify(await Promise.all(modules.map(async (name) => Object.keys(await import(name))))));`);
+  assert.deepEqual(ofSite, names);
+  project.write(
+    "use.mts",
+    `import { ${names.join(", ")} } from "consensus-playground";
+    export const report: ReturnType<Run["report"]> = ${JSON.stringify(inNode.report)};
+    export const answer: import("consensus-playground").CheckAnswer = ${JSON.stringify(inNode.answer)};
+    export const history: ReturnType<typeof linearize> = ${JSON.stringify(inNode.history)};
+    export const catalogue: ReturnType<typeof list> = ${JSON.stringify(inNode.catalogue)};
+    check("", { crashes: 1 }, ({ answer }) => answer?.verdict.length);
+    // @ts-expect-error
+    new Run("").intervene({ do: "crash" });
+    // @ts-expect-error
+    new Run("").report().hash;`,
+  );
+  const options = ["--noEmit", "--strict", "--module", "nodenext", "--lib", "es2022"];
+  const { status, stdout } = project.node(path("node_modules/typescript/bin/tsc"), ...options, "use.mts");
+  assert.deepEqual({ status, stdout }, { status: 0, stdout: "" });
+});
+
+test("the examples of the manual print what their comments say", () => {
+  for (const document of ["docs/javascript.md", "npm/README.md"]) {
+    const examples = [...readFileSync(path(document), "utf8").matchAll(/```js\n(.*?)```/gs)].map(([, code]) => code);
+    assert(examples.length > 0);
+    for (const example of examples) {
+      project.write("example.mjs", example);
+      const expected = [...example.matchAll(/console\.log.*; \/\/ (.*)/g)].map(([, line]) => `${line}\n`).join("");
+      const { stdout, stderr } = project.node("example.mjs");
+      assert.deepEqual({ stdout, stderr }, { stdout: expected, stderr: "" });
+    }
+  }
+});
+
+/** Opens a page that shows the results of the tour in `#app`, which is where the templates of Vite put their own content. */
+async function assertSameAsInNode(folder, address) {
+  const stage = await setUp({ folder });
+  try {
+    const page = await open(stage, { url: stage.host.url + address });
+    assert.deepEqual(JSON.parse(await says(page.locator("#app"), /^\{/)), inNode);
+    assertQuiet(page);
+  } finally {
+    await stage.tearDown();
+  }
+}
+
+const pageThatImports = (module) => `<!doctype html><link rel="icon" href="data:,"><meta charset="utf-8"><pre id="app"></pre>
+  <script type="module">
+    import * as playground from "${module}";
+    const app = document.getElementById("app");
+    app.append(JSON.stringify(await (${tour})(playground, ${JSON.stringify(INPUTS)})));
+  </script>`;
+
+test("a page that Vite has built gets the same results", async () => {
+  project.write("index.html", pageThatImports("consensus-playground"));
+  const { status, stderr } = project.node(path("tests/e2e/node_modules/vite/bin/vite.js"), "build", "--base=./");
+  assert.deepEqual({ status, stderr }, { status: 0, stderr: "" });
+  await assertSameAsInNode(join(project.folder, "dist"), "");
+});
+
+test("the command copies the site, and a page beside it gets the same results from a static host", async () => {
+  assert.equal(project.command("site", "playground").status, 0);
+  assert.equal(project.command("site", "playground").status, 0);
+  project.write("static.html", pageThatImports("./playground/playground.js"));
+  await assertSameAsInNode(project.folder, "static.html");
+});
+
+test("the command refuses wrong input with one sentence", () => {
+  for (const [words, sentence] of [
+    [["site", "."], /^\.: the folder holds other files/],
+    [["site"], /^site expects one folder/],
+    [["constructor"], /^there is no command "constructor"/],
+  ]) {
+    const { status, stderr } = project.command(...words);
+    assert.equal(status, 2);
+    assert.match(stderr, sentence);
+  }
+  assert(!existsSync(join(project.folder, "playground.js")));
+  assert.equal(project.command("--version").stdout, `consensus-playground ${json("npm/package.json").version}\n`);
+});
+
+test("the package has the version of the crates", () => {
+  const [, version] = readFileSync(path("Cargo.toml"), "utf8").match(/^version = "(.*)"/m);
+  assert.equal(json("npm/package.json").version, version);
+});
