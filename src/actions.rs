@@ -1,8 +1,10 @@
 //! What components can do: change the root's state, and act upon the run.
 
+mod deck;
 mod learning;
 mod practice;
 
+pub use deck::{names_deck, use_deck};
 pub use learning::{names_course, names_lesson, use_course, use_courses, use_history, with_collection};
 pub use practice::{names_practice, practice_address, use_practice};
 
@@ -230,7 +232,7 @@ impl Actions {
     /// Goes to the next mark, or says that there is none.
     pub fn next_milestone(&self) {
         if !self.playback.change(Player::next_milestone) {
-            self.notify(site::NO_MARK.to_owned());
+            self.notify(self.playback.change(Player::closing_sentence).unwrap_or(site::NO_MARK_YET).to_owned());
         }
     }
 

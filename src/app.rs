@@ -1,8 +1,8 @@
 //! The root component: it holds the state and lays out the page.
 
-use crate::actions::{Actions, names_course, use_course, use_courses, use_history, use_practice};
+use crate::actions::{Actions, names_course, names_deck, use_course, use_courses, use_deck, use_history, use_practice};
 use crate::components::{
-    branches, challenge, check, clients, clock, compare, details, focus, glossary, headline, help, keys, lesson,
+    branches, challenge, check, clients, clock, compare, deck, details, focus, glossary, headline, help, keys, lesson,
     lessons, links, lookahead, more, partition, practice, remember, run, scenarios, settings, share, spacetime, stage,
     top,
 };
@@ -58,12 +58,19 @@ pub fn App(properties: &AppProps) -> Html {
     use_run(&actions, properties.autoplay);
     // Until the lessons are here, the address names one of them.
     let awaits_course = state.courses.is_none() && names_course();
-    use_address(&actions, &state, awaits_course || state.course.as_ref().is_some_and(Course::has_own_address));
+    let slide = state.deck.as_ref().and_then(|deck| deck.as_ref().ok());
+    let awaits_deck = slide.is_none() && names_deck();
+    use_address(
+        &actions,
+        &state,
+        awaits_course || awaits_deck || state.course.as_ref().is_some_and(Course::has_own_address),
+    );
     use_course(&actions, &state);
     use_courses(&actions, &state);
     let notes = help::use_notes(&actions, state.course.as_ref(), view);
     use_history(&actions, &state);
     use_practice(&actions, &state);
+    use_deck(&actions, &state);
     use_theme(state.theme, &actions.playback);
     use_goal_notice(&actions, view.clock.run_until, problem);
     // While a lesson asks, time stands still.
@@ -97,11 +104,14 @@ pub fn App(properties: &AppProps) -> Html {
         _ => Vec::new(),
     };
     let asks_for_command = wanted == Some(Wanted::Command);
-    let loading = awaits_course && state.screen == Screen::Stage;
+    let loading = (awaits_course || awaits_deck) && state.screen == Screen::Stage;
     let sums_up = state.screen == Screen::Stage && state.course.as_ref().is_some_and(Course::sums_up);
     let other = loading || sums_up || !matches!(state.screen, Screen::Stage | Screen::History | Screen::Clients);
     let runs = !other && state.opened.is_none();
     let main = match state.screen {
+        _ if loading && awaits_deck => {
+            deck::missing(&actions, state.deck.as_ref().and_then(|deck| deck.as_ref().err()))
+        }
         _ if loading => html! { <h1>{ learning::words::LOADING }</h1> },
         _ if sums_up => html! {},
         Screen::Remember => remember::page(&actions, &state.courses),
@@ -145,6 +155,7 @@ pub fn App(properties: &AppProps) -> Html {
                 if !embed {
                     { top::top(&actions, state.screen, state.course.as_ref()) }
                 }
+                { for slide.map(|place| deck::line(&actions, place)) }
                 <main>
                     if runs && !embed && state.course.is_none() && state.screen != Screen::Clients {
                         <run::RunSentence scenario={state.scenario.clone()} overlay={state.overlay.clone()}
@@ -202,6 +213,7 @@ fn first_state(playback: &Playback) -> State {
         perspective: None,
         theme: stored_theme(),
         lecture: dom::parameter("view").as_deref() == Some("lecture"),
+        deck: None,
         keys: true,
         lookahead: None,
         course: None,

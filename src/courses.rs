@@ -3,9 +3,11 @@
 use crate::{dom, files};
 use consensus_engine::input;
 use consensus_engine::learning::collection::{Group, Item};
+use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::document::Progress;
-use consensus_engine::learning::{Challenge, Collection, Lesson};
+use consensus_engine::learning::{Challenge, Collection, Deck, Lesson};
 use consensus_engine::scenario::bounds;
+use consensus_presentation::deck::{self, Slides};
 use indexmap::IndexSet;
 use js_sys::{Promise, Uint8Array};
 use serde::{Deserialize, Serialize};
@@ -26,6 +28,8 @@ pub struct Courses {
     pub lessons: Vec<(String, Vec<Rc<Lesson>>)>,
     /// The title of each group, and its challenges.
     pub challenges: Vec<(String, Vec<Rc<Challenge>>)>,
+    /// Its deck, if it lists scenarios.
+    pub slides: Option<Rc<Slides>>,
 }
 
 impl Courses {
@@ -46,7 +50,35 @@ pub async fn load() -> Result<Courses, String> {
     let text = text(&address, files::file(&address)).await?;
     let folder = address.rsplit_once('/').map_or("", |(folder, _)| folder);
     let in_file = |sentence| format!("{address}: {sentence}");
-    complete(Collection::from_json(&text).map_err(in_file)?, folder).await.map_err(in_file)
+    let courses = complete(Collection::from_json(&text).map_err(in_file)?, folder).await.map_err(in_file)?;
+    Ok(Courses { slides: slides(&text, &address).await.map_err(in_file)?, ..courses })
+}
+
+/// Loads the deck of the collection at `address`. An error is one sentence.
+pub async fn load_slides(address: &str) -> Result<Rc<Slides>, String> {
+    let text = text(address, files::file(address)).await?;
+    let slides = slides(&text, address).await.and_then(|slides| slides.ok_or(deck::words::NO_SCENARIOS.to_owned()));
+    slides.map_err(|sentence| format!("{address}: {sentence}"))
+}
+
+/// Reads the deck of a collection, and loads the files that it names. `source` is the address of the collection, and empty
+/// for a file that the visitor has opened.
+pub async fn slides(collection: &str, source: &str) -> Result<Option<Rc<Slides>>, String> {
+    let Some(Deck { title, slides, .. }) = Deck::from_json(collection)? else { return Ok(None) };
+    let escape = |path: &str| String::from(js_sys::encode_uri_component(path)).replace("%2F", "/");
+    let folder = &source[..source.rfind('/').map_or(0, |slash| slash + 1)];
+    let mut runs = Vec::new();
+    for slide in slides {
+        runs.push(match slide {
+            Slide::Run(run) => run,
+            Slide::File(name) if source.is_empty() => return Err(deck::words::needs_host(&name)),
+            Slide::File(name) => {
+                let text = text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
+                Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?
+            }
+        });
+    }
+    Ok(Some(Rc::new(Slides { title, runs, source: escape(source) })))
 }
 
 /// Loads the files that a collection names. They lie in `folder` and beside it.
@@ -57,6 +89,7 @@ pub async fn complete(collection: Collection, folder: &str) -> Result<Courses, S
         title,
         lessons: groups(lessons, &here, Lesson::from_json).await?,
         challenges: groups(challenges, &format!("{here}/../challenges"), Challenge::from_json).await?,
+        slides: None,
     })
 }
 

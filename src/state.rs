@@ -7,6 +7,7 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scenario;
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::compare::Kind;
+use consensus_presentation::deck::{self, Entry, Place};
 use consensus_presentation::details::Details;
 use consensus_presentation::learning::course::Course;
 use consensus_presentation::marks::Class;
@@ -108,6 +109,13 @@ pub enum Notice {
     Refused(String),
 }
 
+/// The direction in which a clicker goes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Forward,
+    Back,
+}
+
 /// The colour scheme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
@@ -164,6 +172,8 @@ pub struct State {
     pub theme: Theme,
     /// Whether everything is large enough for the last row of a lecture room.
     pub lecture: bool,
+    /// The slide that is shown, or the reason why its deck could not be loaded.
+    pub deck: Option<Result<Place, String>>,
     /// Whether the page reacts to keys.
     pub keys: bool,
     /// The look-ahead; `None` while it is switched off.
@@ -201,6 +211,10 @@ pub enum Action {
     Theme(Theme),
     /// Switches the view for a lecture room on or off.
     Lecture(bool),
+    /// Shows a slide, or ends the deck. A deck begins in the view for a lecture room.
+    Deck(Option<Result<Place, String>>),
+    /// Goes to the next or previous slide. Without a deck, it shows the sentence.
+    Turn(Direction, &'static str),
     /// Switches the keys on or off.
     Keys(bool),
     /// Shows a result of the look-ahead, or switches it off.
@@ -261,6 +275,23 @@ impl Reducible for State {
             Action::Perspective(node) => (next.perspective, next.details) = (node, None),
             Action::Theme(theme) => next.theme = theme,
             Action::Lecture(lecture) => next.lecture = lecture,
+            Action::Deck(deck) => {
+                if deck.is_some() != self.deck.is_some() {
+                    next.lecture = deck.is_some();
+                }
+                next.deck = deck;
+            }
+            Action::Turn(direction, sentence) => {
+                let turned = match (&self.deck, direction) {
+                    (Some(Ok(place)), Direction::Forward) => place.next().ok_or(deck::words::LAST),
+                    (Some(Ok(place)), Direction::Back) => place.previous(Entry::End).ok_or(deck::words::FIRST),
+                    _ => Err(sentence),
+                };
+                match turned {
+                    Ok(place) => next.deck = Some(Ok(place)),
+                    Err(sentence) => next.notice = Some(Notice::Done(sentence.to_owned())),
+                }
+            }
             Action::Keys(keys) => next.keys = keys,
             Action::Lookahead(lookahead) => next.lookahead = lookahead,
             Action::Course(course) => next.course = course,

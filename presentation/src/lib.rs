@@ -9,6 +9,7 @@ pub mod claims;
 pub mod clients;
 pub mod colour;
 pub mod compare;
+pub mod deck;
 pub mod details;
 pub mod english;
 pub mod events;

@@ -56,7 +56,7 @@ pub mod dialog {
         ("Home  End", "to the start, or to the newest event"),
         ("↑  ↓", "on a node: to another node"),
         ("Enter", "on a node: its state, and what you can do with it"),
-        ("Page up / down", "in a lesson, one step back or forward; on a projector, one important event"),
+        ("Page up / down", "in a lesson, one step back or forward; on a projector, one important event or slide"),
         ("c", "crash the leader"),
         ("l", "play until a node leads"),
         ("z", "undo the last change"),
@@ -95,8 +95,16 @@ pub fn stalled(cause: &str) -> String {
 pub const ENDED: &str = "The run has ended. Step back to change it.";
 /// The browser could not read a file.
 pub const NOT_READ: &str = "The file could not be read.";
-/// There is no next or previous mark.
-pub const NO_MARK: &str = "There is no such event.";
+/// There is no previous mark.
+pub const NO_MARK: &str = "No important event comes before this one. Press Home to go to the start.";
+/// The search for the next mark has given up, and the cursor is where it did.
+pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
+/// The next stop of a clicker is too far away.
+pub const NO_STOP_NEAR: &str = "No election, fault or violation follows soon. Press Space to play on.";
+/// A step forward or back was not possible: the run has ended, it waits for a person, or it has just begun.
+pub const AT_END: &str = "The run has ended. Step back, or press Home to go to its start.";
+pub const AT_REST: &str = "Nothing more happens by itself. Step back, or press Home to go to the start.";
+pub const AT_START: &str = "This is the start of the run.";
 
 /// What no node can know about the others.
 pub const CANNOT_TELL: &str = "It cannot tell whether they are slow, disconnected or crashed.";

@@ -127,6 +127,7 @@ fn map(actions: &Actions, courses: &Rc<Courses>, files: Html) -> Html {
                 </div>
             }
             <p>{ super::remember::link(actions, courses) }</p>
+            { for courses.slides.iter().map(|slides| super::deck::opener(actions, slides)) }
             { files }
             <div class="map">{ for courses.lessons.iter().map(group) }</div>
             { super::practice::kinds(actions) }
@@ -162,7 +163,15 @@ async fn open(
         Document::Lesson(lesson) => actions.open_step(Rc::new(*lesson), 0),
         Document::Challenge(challenge) => actions.open_challenge(Rc::new(*challenge)),
         Document::Collection(collection) => {
-            let courses = courses::complete(collection, "lessons").await?;
+            let slides = courses::slides(&text, "").await?;
+            if let Some(slides) = &slides {
+                actions.keep_deck(&text);
+                if collection.lessons.is_empty() && collection.challenges.is_empty() {
+                    actions.open_deck(slides.clone());
+                    return Ok(());
+                }
+            }
+            let courses = Courses { slides, ..courses::complete(collection, "lessons").await? };
             actions.dispatch(Action::Courses(Ok(Rc::new(courses))));
             actions.dispatch(Action::Marks(None));
         }

@@ -10,6 +10,7 @@ pub mod clients;
 pub mod clock;
 pub mod compare;
 mod curve;
+pub mod deck;
 pub mod details;
 mod dialog;
 mod events;

@@ -4,7 +4,7 @@
 export const CLASSIC_SCRIPTS = ["embed"];
 
 /** The folders of `www/` that are copied as they are. */
-export const FOLDERS = ["schemas", "lessons", "challenges", "exercises"];
+export const FOLDERS = ["schemas", "lessons", "challenges", "decks", "exercises"];
 
 /**
  * Files that are derived at build time: the path in the site, and a function that returns the content.

@@ -7,9 +7,11 @@ use crate::output::{notice, print};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::collection::{Group, Item};
+use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::grade::{grade, grade_claim};
-use consensus_engine::learning::{Challenge, Document, Lesson};
-use consensus_engine::scenario::bounds;
+use consensus_engine::learning::{Challenge, Deck, Document, Lesson};
+use consensus_engine::scenario::{bounds, link};
+use consensus_engine::session::Session;
 use std::path::Path;
 
 /// Check and play lessons, challenges and collections
@@ -50,7 +52,30 @@ fn check_file(path: &Path, text: &str) -> Result<&'static str, String> {
     let folder = path.parent().unwrap_or(Path::new("")).to_owned();
     check_items(&collection.lessons, &folder, Lesson::from_json, Lesson::check)?;
     check_items(&collection.challenges, &folder.join("../challenges"), Challenge::from_json, check_challenge)?;
+    for (at, slide) in Deck::from_json(text)?.into_iter().flat_map(|deck| deck.slides).enumerate() {
+        check_slide(slide, &folder).map_err(|sentence| format!("scenarios[{at}]: {sentence}"))?;
+    }
     Ok("a collection")
+}
+
+/// Checks that the run of a slide opens.
+fn check_slide(slide: Slide, folder: &Path) -> Result<(), String> {
+    let run = match slide {
+        Slide::Run(run) => run,
+        Slide::File(name) => {
+            let path = folder.join(name).to_string_lossy().into_owned();
+            let text = input::text(&path, bounds::FILE_BYTES).map_err(|Error(sentence)| sentence)?;
+            Run::from_file(&text).map_err(|sentence| format!("{path}: {sentence}"))?
+        }
+    };
+    match run {
+        Run::Scenario(scenario) => Session::new(scenario.checked()?).map(drop),
+        Run::Link(text) => {
+            let (recording, remark) = link::decode(&text)?;
+            remark.into_iter().for_each(notice);
+            Session::open(recording).map(drop)
+        }
+    }
 }
 
 /// Checks the lessons or the challenges of a collection, those in files of their own included.

@@ -24,3 +24,37 @@ fn each_file_with_a_mistake_is_named() {
 fn a_missing_file_is_named_once() {
     assert_eq!(bad(&["lesson", "missing.json"]).matches("missing.json").count(), 1);
 }
+
+fn deck(name: &str, scenarios: Value) -> String {
+    file(name, json!({ "version": 1, "title": "Week 5", "scenarios": scenarios }).to_string())
+}
+
+#[test]
+fn a_deck_lists_names_files_links_and_scenarios() {
+    let link = good(&["link", &split_brain()]);
+    file("slide one.json", std::fs::read(split_brain()).expect("a file"));
+    let own = json!({ "version": 1, "protocol": "paxos", "nodes": 3, "network": partially() });
+    let path = deck("deck.json", json!(["raft-figure-8", "slide one.json", link.trim(), own]));
+    assert_eq!(good(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
+    good(&["lesson", &repository("www/decks/consensus.json")]);
+}
+
+#[test]
+fn a_slide_with_a_mistake_is_named() {
+    file("bad-slide.json", r#"{"version": 1, "protocol": "raft", "nodes": 0}"#);
+    for (slide, cause) in [
+        (json!("raft-figure-9"), "the name of a scenario"),
+        (json!("absent.json"), "absent.json"),
+        (json!("bad-slide.json"), "bad-slide.json: nodes: "),
+        (json!("/slides/one.json"), "relative to the collection"),
+        (json!("https://example.org/#v2.AAAA"), "link"),
+        (json!({ "version": 1, "protocol": "rat" }), "protocol: "),
+        (json!(7), "the name of a scenario"),
+    ] {
+        let sentence = bad(&["lesson", &deck("bad-deck.json", json!(["paxos-duel", slide]))]);
+        assert!(sentence.contains(": scenarios[1]: ") && sentence.contains(cause), "{sentence}");
+    }
+    assert!(bad(&["lesson", &deck("empty-deck.json", json!([]))]).ends_with("found none"));
+    let long = deck("long-deck.json", json!(vec!["paxos-duel"; 201]));
+    assert!(bad(&["lesson", &long]).ends_with("expected at most 200 scenarios, found 201"));
+}

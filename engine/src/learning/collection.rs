@@ -1,11 +1,11 @@
-//! A collection: lessons and challenges in groups, as the page lists them.
+//! A collection: lessons and challenges in groups, as the page lists them. [`Deck`] reads its scenarios.
 
-use super::{AN_ID, Challenge, Lesson, elements, id, text, value, version};
+use super::{AN_ID, Challenge, Deck, Lesson, deck, elements, id, text, value, version};
 use crate::scenario::fields::{Object, list, unexpected};
 use crate::scenario::json::Path;
 use serde_json::Value;
 
-const FIELDS: &[&str] = &["$schema", "version", "title", "groups", "challenges"];
+const FIELDS: &[&str] = &["$schema", "version", "title", "groups", "challenges", deck::FIELD];
 
 /// A collection of lessons and challenges.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,8 +45,9 @@ impl Collection {
         let object = Object::raw(&json, &root)?;
         version(&object)?;
         object.check(FIELDS, || format!("unknown field; a collection has {}", list(FIELDS)))?;
-        if object.get("groups").is_none() && object.get("challenges").is_none() {
-            return Err(object.says("groups", "missing; expected groups, challenges or both"));
+        let deck = Deck::read(&object)?;
+        if object.get("groups").is_none() && object.get("challenges").is_none() && deck.is_none() {
+            return Err(object.says("groups", "missing; expected groups, challenges or scenarios"));
         }
         Ok(Collection {
             title: super::text(&object, "title", 100)?,

@@ -39,7 +39,7 @@ impl Document {
             Lesson::from_json(text).map(|lesson| Document::Lesson(Box::new(lesson)))
         } else if has(&["protocol"]) {
             Err("the file is a scenario, not a lesson, a challenge or a collection".to_owned())
-        } else if has(&["groups"]) || has(&["version", "title"]) && has(&["challenges", "lessons"]) {
+        } else if has(&["groups", "scenarios"]) || has(&["version", "title"]) && has(&["challenges", "lessons"]) {
             Collection::from_json(text).map(Document::Collection)
         } else if has(&["lessons", "challenges"]) {
             Progress::read(&json).map(Document::Progress)

@@ -4,6 +4,7 @@
 //! - [`lesson`]: steps with a question, tasks or challenges.
 //! - [`class`]: the submissions of a class.
 //! - [`collection`]: lessons and challenges in groups.
+//! - [`deck`]: the scenarios of a collection, as slides.
 //! - [`document`]: a file of any of these kinds, or a learner's progress.
 //! - [`grade`](mod@grade): whether a recording meets a challenge.
 //! - [`help`]: hints and dead ends.
@@ -16,6 +17,7 @@ pub mod challenge;
 pub mod claim;
 pub mod class;
 pub mod collection;
+pub mod deck;
 pub mod document;
 pub mod grade;
 pub mod help;
@@ -26,6 +28,7 @@ pub mod solution;
 
 pub use challenge::Challenge;
 pub use collection::Collection;
+pub use deck::Deck;
 pub use document::Document;
 pub use grade::{Grade, Reason, grade};
 pub use lesson::Lesson;

@@ -128,7 +128,10 @@ fn a_question_without_a_right_answer_is_refused_when_it_is_played() {
 #[test]
 fn a_collection_with_a_mistake_names_its_field() {
     let sentence = |file: Value| Collection::from_json(&file.to_string()).map(|_| ()).unwrap_err();
-    assert_eq!(sentence(json!({ "version": 1, "title": "x" })), "groups: missing; expected groups, challenges or both");
+    assert_eq!(
+        sentence(json!({ "version": 1, "title": "x" })),
+        "groups: missing; expected groups, challenges or scenarios"
+    );
     let file =
         json!({ "version": 1, "title": "x", "challenges": [{ "title": "x", "challenges": ["a", { "version": 1 }] }] });
     assert_eq!(sentence(file), "challenges[0].challenges[1]: scenario: missing; expected a scenario");

@@ -8,6 +8,7 @@ mod navigate;
 pub mod pace;
 pub mod scene;
 pub mod status;
+mod stops;
 mod watch;
 
 use crate::details::Details;
@@ -70,6 +71,8 @@ pub struct Player {
     asked_at: Option<u32>,
     /// The event and the frontier at which the run towards the goal began.
     goal_start: (u32, u64),
+    /// The number of events at which stepping back by stops ends.
+    beginning: u32,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -106,6 +109,7 @@ impl Player {
             challenge: None,
             asked_at: None,
             goal_start: (0, 0),
+            beginning: 0,
             last_frame: None,
         }
     }
@@ -193,7 +197,7 @@ impl Player {
         self.session = session;
         (self.cache, self.run_until, self.watch, self.challenge, self.ahead) = Default::default();
         self.pace = Pace::default();
-        self.asked_at = None;
+        (self.asked_at, self.beginning) = (None, 0);
     }
 
     /// Marks the present moment as the one at which a lesson asks what happens next.

@@ -1,0 +1,74 @@
+//! A deck on the page: its runs, and the slide that is shown.
+
+use consensus_engine::learning::deck::Run;
+use std::rc::Rc;
+
+/// The labels and sentences of a deck.
+pub mod words {
+    pub const LABEL: &str = "Slides";
+    pub const LOADING: &str = "Loading the slides …";
+    pub const PREVIOUS: &str = "Previous slide";
+    pub const NEXT: &str = "Next slide";
+    pub const LEAVE: &str = "Leave the slides";
+    pub const FIRST: &str = "This is the first slide.";
+    pub const LAST: &str = "This was the last slide.";
+    pub const NO_SCENARIOS: &str = "the file lists no scenarios; a deck is a collection with the field \"scenarios\"";
+    pub const NOT_STORED: &str = "This browser does not have the slides. Open their file under Lessons.";
+
+    /// The place in a deck. `slide` counts from 0.
+    pub fn place(slide: usize, slides: usize) -> String {
+        format!("{} of {slides}", slide + 1)
+    }
+
+    /// A deck from the visitor's disk names a file.
+    pub fn needs_host(name: &str) -> String {
+        format!("The browser cannot read {name} from your disk by itself. Put its content into the collection.")
+    }
+
+    /// The button that opens a deck.
+    pub fn open(title: &str) -> String {
+        format!("Show the slides: {title}")
+    }
+}
+
+/// A deck whose files are loaded.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Slides {
+    pub title: String,
+    /// At least one run.
+    pub runs: Vec<Run>,
+    /// The address of the collection, as the page's address spells it. It is empty for a file that the visitor has opened.
+    pub source: String,
+}
+
+/// Where the run of a slide opens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Entry {
+    Beginning,
+    /// At its last stop, for a clicker that comes back from the next slide.
+    End,
+    /// At this link, if the link belongs to the slide: the page was loaded again.
+    Link(String),
+}
+
+/// The slide that is shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Place {
+    pub slides: Rc<Slides>,
+    /// Its number, from 0.
+    pub slide: usize,
+    pub entry: Entry,
+}
+
+impl Place {
+    /// Returns the next slide at its beginning, if there is one.
+    pub fn next(&self) -> Option<Place> {
+        let slide = self.slide + 1;
+        (slide < self.slides.runs.len()).then(|| Place { slides: self.slides.clone(), slide, entry: Entry::Beginning })
+    }
+
+    /// Returns the previous slide, if there is one.
+    pub fn previous(&self, entry: Entry) -> Option<Place> {
+        Some(Place { slides: self.slides.clone(), slide: self.slide.checked_sub(1)?, entry })
+    }
+}

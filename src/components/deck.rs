@@ -1,0 +1,50 @@
+//! A deck: the line with its title and the number of the slide, and the button that opens it.
+
+use crate::actions::Actions;
+use crate::state::Action;
+use consensus_presentation::deck::{Entry, Place, Slides, words};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Returns the line above the headline.
+pub fn line(actions: &Actions, place: &Place) -> Html {
+    let turn = |label: &'static str, sign: &'static str, to: Option<Place>| {
+        let (actions, disabled) = (actions.clone(), to.is_none());
+        let onclick = move |_| to.iter().for_each(|to| actions.dispatch(Action::Deck(Some(Ok(to.clone())))));
+        html! { <button type="button" class="icon" aria-label={label} title={label} {disabled} {onclick}>{ sign }</button> }
+    };
+    html! {
+        <nav class="deck" aria-label={words::LABEL}>
+            <b>{ &place.slides.title }</b>
+            { turn(words::PREVIOUS, "‹", place.previous(Entry::Beginning)) }
+            <span aria-live="polite">{ words::place(place.slide, place.slides.runs.len()) }</span>
+            { turn(words::NEXT, "›", place.next()) }
+            <button type="button" class="icon" aria-label={words::LEAVE} title={words::LEAVE}
+                onclick={actions.on(Actions::leave_deck)}>{ "×" }</button>
+        </nav>
+    }
+}
+
+/// Returns what stands in place of a deck that is loading, or that could not be loaded for this reason.
+pub fn missing(actions: &Actions, reason: Option<&String>) -> Html {
+    match reason {
+        None => html! { <h1>{ words::LOADING }</h1> },
+        Some(sentence) => html! {
+            <section class="headline">
+                <h1>{ words::LABEL }</h1>
+                <p class="lead" role="alert">{ sentence }</p>
+                <button type="button" class="link" onclick={actions.on(Actions::leave_deck)}>{ words::LEAVE }</button>
+            </section>
+        },
+    }
+}
+
+/// Returns the button that opens a deck.
+pub fn opener(actions: &Actions, slides: &Rc<Slides>) -> Html {
+    let (actions, opened) = (actions.clone(), slides.clone());
+    html! {
+        <p><button type="button" class="link opens-deck" onclick={move |_| actions.open_deck(opened.clone())}>
+            { words::open(&slides.title) }
+        </button></p>
+    }
+}
