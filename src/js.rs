@@ -3,6 +3,8 @@
 //! A call that is not possible throws an `Error` whose message is one sentence. Arguments are checked here: the conversions
 //! of JavaScript would accept almost anything.
 
+mod figure;
+
 use crate::checker;
 use crate::checker::{Finding, Job, Question, Update};
 use consensus_engine::properties::linearizable;

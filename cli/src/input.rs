@@ -29,11 +29,16 @@ impl Source {
 
     /// Reads the recording and runs it up to its moment.
     pub fn session(&self) -> Result<Session> {
-        let session = Session::open(self.recording()?)?;
-        match session.world().ended() {
-            Some(EndReason::Refused(sentence)) => Err(Error(sentence.clone())),
-            _ => Ok(session),
-        }
+        session(self.recording()?)
+    }
+}
+
+/// Runs a recording up to its moment.
+pub fn session(recording: Recording) -> Result<Session> {
+    let session = Session::open(recording)?;
+    match session.world().ended() {
+        Some(EndReason::Refused(sentence)) => Err(Error(sentence.clone())),
+        _ => Ok(session),
     }
 }
 

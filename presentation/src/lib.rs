@@ -13,6 +13,7 @@ pub mod deck;
 pub mod details;
 pub mod english;
 pub mod events;
+pub mod figure;
 pub mod geometry;
 pub mod glossary;
 pub mod headline;

@@ -3,6 +3,7 @@
 mod check;
 mod completions;
 mod explain;
+mod export;
 mod grade;
 mod history;
 mod lesson;
@@ -23,6 +24,7 @@ pub enum Command {
     Link(link::Arguments),
     Scenario(scenario::Arguments),
     Explain(explain::Arguments),
+    Export(export::Arguments),
     Swarm(swarm::Arguments),
     Storm(storm::Arguments),
     History(history::Arguments),
@@ -41,6 +43,7 @@ impl Command {
             Command::Link(arguments) => link::run(arguments),
             Command::Scenario(arguments) => scenario::run(arguments),
             Command::Explain(arguments) => explain::run(arguments),
+            Command::Export(arguments) => export::run(arguments),
             Command::Swarm(arguments) => swarm::run(arguments),
             Command::Storm(arguments) => storm::run(arguments),
             Command::History(arguments) => history::run(arguments),

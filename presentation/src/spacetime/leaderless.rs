@@ -12,7 +12,7 @@ pub fn leaderless(world: &World, now: u64) -> Vec<(u64, u64)> {
 }
 
 /// Returns those periods from the leadership with the index `first` on.
-pub(super) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64, u64)> {
+pub(crate) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64, u64)> {
     let mut periods = Vec::new();
     if world.scenario().protocol.problem != Problem::Replication {
         return periods;

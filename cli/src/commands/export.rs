@@ -1,0 +1,87 @@
+//! `headless export`.
+
+use crate::arguments::number;
+use crate::exit::{Exit, Result};
+use crate::input::Source;
+use crate::output;
+use consensus_engine::scenario::bounds;
+use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Request};
+
+/// Print a figure of a run: SVG, PNG or a Mermaid sequence diagram
+#[derive(clap::Args)]
+pub struct Arguments {
+    #[command(flatten)]
+    source: Source,
+    /// What to draw [default: rows, or spacetime if a beginning or an axis is given]
+    #[arg(long, value_enum)]
+    figure: Option<FigureName>,
+    /// Mermaid is a sequence diagram of the stretch
+    #[arg(long, value_enum, default_value_t = Format::Svg)]
+    format: Format,
+    /// Begin the stretch at this time [default: about 40 messages before its end]
+    #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
+    from_ms: Option<u64>,
+    /// End the stretch, or show the rows, at this time [default: the moment of the link, or the end of the run]
+    #[arg(long, visible_alias = "at-ms", value_name = "T", value_parser = number(0, bounds::AT_MS))]
+    to_ms: Option<u64>,
+    /// Begin the stretch with this event; the first one is 0
+    #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "from_ms")]
+    from_event: Option<u32>,
+    /// End the stretch, or show the rows, after N events
+    #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "to_ms")]
+    to_event: Option<u32>,
+    /// The axis of the space–time diagram [default: steps under a manual scheduler, otherwise time]
+    #[arg(long, value_enum)]
+    axis: Option<Axis>,
+    /// The room in a row, in entries of a log [default: 14]
+    #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
+    columns: Option<u64>,
+    /// The title in place of the scenario's; '' for none
+    #[arg(long, value_name = "TEXT")]
+    title: Option<String>,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum FigureName {
+    Rows,
+    Spacetime,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    Svg,
+    Mermaid,
+}
+
+#[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
+enum Axis {
+    Time,
+    Steps,
+}
+
+pub fn run(arguments: Arguments) -> Result<Exit> {
+    let moment = |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
+    let request = Request {
+        kind: arguments.figure.map(|name| match name {
+            FigureName::Rows => Kind::Rows,
+            FigureName::Spacetime => Kind::Spacetime,
+        }),
+        from: moment(arguments.from_ms, arguments.from_event),
+        to: moment(arguments.to_ms, arguments.to_event),
+        steps: arguments.axis.map(|axis| axis == Axis::Steps),
+        title: arguments.title,
+        columns: arguments.columns,
+        perspective: None,
+    };
+    let recording = arguments.source.recording()?;
+    let left_at = recording.left_at_us;
+    let mut session = crate::input::session(recording)?;
+    let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
+    let figure = Figure::of(&session, shown, &request)?;
+    let bytes = match arguments.format {
+        Format::Svg => figure.svg().into_bytes(),
+        Format::Mermaid => figure.mermaid()?.into_bytes(),
+    };
+    output::write(|output| output.write_all(&bytes))?;
+    Ok(Exit::Success)
+}

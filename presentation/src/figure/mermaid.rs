@@ -1,0 +1,85 @@
+//! A stretch as a sequence diagram in Mermaid's syntax.
+
+use super::stretch::{MarkKind, Stretch};
+use super::text::printable;
+use super::words;
+use crate::site;
+use consensus_engine::protocol::NodeId;
+use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use indexmap::IndexMap;
+
+/// The longest text that Mermaid draws unless its `maxTextSize` is raised.
+const MOST_BYTES: usize = 50_000;
+
+/// Returns the diagram. An error is one sentence.
+pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, String> {
+    let scenario = world.scenario();
+    let mut diagram = "sequenceDiagram\n".to_owned();
+    let mut add = |statement: &str, text: &str| diagram += &format!("    {statement} {}\n", escaped(text));
+    if !title.is_empty() {
+        add("title", title);
+    }
+    for node in NodeId::all(scenario.nodes.into()) {
+        add("participant", &node.to_string());
+    }
+    let over_all = format!("Note over n0,{}:", NodeId(scenario.nodes - 1));
+    add(&over_all, &format!("{}, {}.", words::run(scenario), words::stretch(stretch.times, stretch.events)));
+    if let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) {
+        add(&format!("{over_all}wrap:"), &format!("{}{}", site::LEFT_OUT, variant.rule));
+    }
+    add(&over_all, words::ARROW_ORDER);
+    for note in &stretch.notes {
+        add(&format!("{over_all}wrap:"), note);
+    }
+    // Mermaid's arrows are level. In the order of their ends, each node receives its messages in the true order.
+    let mut by_end: IndexMap<u32, Vec<usize>> = IndexMap::new();
+    for (place, message) in stretch.messages.iter().enumerate() {
+        by_end.entry(message.record.ended).or_default().push(place);
+    }
+    let mut marks = stretch.marks.iter().peekable();
+    for event in (stretch.events.0..stretch.events.1).chain([MessageRecord::IN_FLIGHT]) {
+        let ending = || by_end.get(&event).into_iter().flatten().map(|place| &stretch.messages[*place]);
+        // What a node does in an event comes after what it receives, and before what it sends.
+        for arrived in [true, false] {
+            for message in ending().filter(|it| (it.record.status == MessageStatus::Arrived) == arrived) {
+                let (arrow, fate) = match message.record.status {
+                    MessageStatus::Arrived => (if message.reply { "-->>" } else { "->>" }, String::new()),
+                    MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
+                    MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
+                };
+                let MessageRecord { from, to, .. } = message.record;
+                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.name, message.contents));
+            }
+            while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
+                match mark.kind {
+                    MarkKind::Network | MarkKind::Violation => add(&over_all, &mark.text),
+                    _ => add(&format!("Note over {}:", mark.node), &mark.text),
+                }
+            }
+        }
+    }
+    if stretch.crowded || diagram.len() > MOST_BYTES {
+        return Err(words::TOO_LONG_FOR_MERMAID.to_owned());
+    }
+    Ok(diagram)
+}
+
+/// Returns `text` with an entity code for each character that could mean something to Mermaid, Markdown, KaTeX or HTML.
+fn escaped(text: &str) -> String {
+    let mut escaped = String::new();
+    let mut letters = text.chars().map(printable).peekable();
+    while let Some(letter) = letters.next() {
+        let plain = match letter {
+            ':' => letters.peek() == Some(&' ') && !escaped.to_ascii_lowercase().ends_with("wrap"),
+            // Mermaid keeps entity codes between these while it parses.
+            'ﬂ' | '¶' => false,
+            _ => !letter.is_ascii_punctuation() || ".,()-+=/?!'".contains(letter),
+        };
+        if plain {
+            escaped.push(letter);
+        } else {
+            escaped += &format!("#{};", u32::from(letter));
+        }
+    }
+    escaped
+}

@@ -1,0 +1,81 @@
+//! The logs of a replicated log as a table.
+
+use super::table::Table;
+use crate::english::upper;
+use crate::figure::sheet::Sheet;
+use crate::figure::svg::ALARM;
+use crate::figure::symbol::{Cell, Symbol};
+use crate::figure::words;
+use crate::stage::cluster::Cluster;
+use crate::stage::logs::{self, Logs, Look};
+use crate::stage::words as stage;
+use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
+
+/// The corner of a command that was sent twice.
+const AGAIN: &str = "*";
+
+/// Returns what a look means.
+pub fn meaning(look: Look) -> &'static str {
+    stage::look(match look {
+        Look::Confirmed => "confirmed",
+        Look::Unheard => "unheard",
+        Look::Waiting => "waiting",
+        Look::Replaced => "replaced",
+    })
+}
+
+pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
+    let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten().chain(&list.last_committed));
+    let newest = cells().map(|cell| cell.epoch).max().unwrap_or(0);
+    // A reader of paper cannot ask for the epoch of an entry.
+    let numbered = !cluster.epoch_word.is_empty() && cells().any(|it| it.numbered || (1..newest).contains(&it.epoch));
+    let symbol = |cell: &Option<logs::Cell>| {
+        let Some(cell) = cell else { return Symbol::Empty };
+        let epoch = if numbered && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
+        Symbol::Cell(Cell {
+            corner: epoch + if cell.again { AGAIN } else { "" },
+            frame: cell.differs.then_some(ALARM),
+            ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
+        })
+    };
+    let list = |node: NodeId| &logs.lists[node.index()];
+    if logs.lists.iter().any(|list| list.last_committed.is_some()) {
+        table.column(words::LAST_COMMITTED, &|node| symbol(&list(node).last_committed));
+    }
+    let first = table.columns.len();
+    table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
+    for (column, position) in logs.columns.iter().enumerate() {
+        table.column(&position.to_string(), &|node| symbol(&list(node).cells[column]));
+    }
+    table.column("", &|node| list(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
+    if protocol.problem == Problem::Replication && !logs.columns.is_empty() {
+        table.commit_lines = logs.lines.iter().map(|line| first + line.after).collect();
+    }
+    for look in [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced] {
+        if cells().any(|cell| cell.look == look) {
+            sheet.explain(Symbol::Cell(Cell::sample(look)), meaning(look));
+        }
+    }
+    let sample = Cell::sample(Look::Confirmed);
+    if cells().any(|cell| cell.differs) {
+        sheet.explain(Symbol::Cell(Cell { frame: Some(ALARM), ..sample.clone() }), words::DIFFERS);
+    }
+    if numbered {
+        let meaning = format!("written in {}", stage::epoch(cluster.epoch_word, newest));
+        sheet.explain(Symbol::Cell(Cell { corner: newest.to_string(), ..sample.clone() }), &meaning);
+    }
+    if cells().any(|cell| cell.again) {
+        sheet.explain(Symbol::Cell(Cell { corner: AGAIN.to_owned(), ..sample }), stage::AGAIN);
+    }
+}
+
+/// Returns the words at the commit line of a side.
+pub fn line_label(logs: &Logs, side: usize) -> String {
+    let line = &logs.lines[side];
+    let place = match line {
+        logs::Line { after: 0, .. } if logs.earlier => stage::FURTHER_LEFT,
+        logs::Line { known_elsewhere: true, stands_still: true, .. } => stage::BY_OTHERS,
+        _ => stage::CONFIRMED.1,
+    };
+    format!("{} {place}", stage::CONFIRMED.0)
+}

@@ -1,0 +1,171 @@
+//! The pictures of Paxos, FloodSet, Ben-Or and the broadcasts as tables.
+
+use super::table::{Link, Table};
+use crate::colour::Label;
+use crate::english::thousands;
+use crate::figure::sheet::Sheet;
+use crate::figure::svg::INK;
+use crate::figure::symbol::{Arrow, Cell, Symbol};
+use crate::figure::text::shortened;
+use crate::figure::words;
+use crate::protocols::ben_or::votes::{Reason, Votes};
+use crate::protocols::broadcast::orders::Orders;
+use crate::protocols::floodset::known_values::Knowledge;
+use crate::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
+use crate::protocols::words::DECIDES;
+use crate::protocols::{ben_or, broadcast, floodset, paxos};
+use crate::stage::cluster::Cluster;
+use crate::stage::logs::Look;
+use crate::stage::words as stage;
+use consensus_engine::protocol::NodeId;
+
+fn value(label: Option<&Label>) -> Symbol {
+    label.map_or(Symbol::Empty, |label| Symbol::Cell(Cell::value(label, Look::Confirmed)))
+}
+
+fn decisions(table: &mut Table, decisions: &[Option<Label>]) {
+    table.group(DECIDES, "");
+    table.column("", &|node| value(decisions[node.index()].as_ref()));
+}
+
+/// Paxos: a group for each ballot.
+pub fn attempts(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
+    use paxos::words as said;
+    if attempts.wants.iter().any(Option::is_some) {
+        table.column(said::WANTS, &|node| value(attempts.wants[node.index()].as_ref()));
+    }
+    for column in &attempts.columns {
+        let attempt = match column {
+            Column::Attempt(attempt) => attempt,
+            Column::Folded(count) => {
+                table.group(&format!("{} {}", thousands(*count), said::AGAIN[0]), said::AGAIN[1]);
+                table.column("", &|_| Symbol::Words("…".to_owned()));
+                continue;
+            }
+        };
+        let acceptor = |node: NodeId| &attempt.acceptors[node.index()];
+        table.group(&said::title(attempt), &proposal(attempt, attempts.detailed));
+        if attempts.detailed {
+            table.column(said::PROMISED, &|node| match acceptor(node) {
+                acceptor if acceptor.promised => Symbol::Yes(shortened(&said::has(acceptor))),
+                _ => Symbol::Empty,
+            });
+        }
+        table.column(said::ACCEPTED, &|node| acceptance(acceptor(node), attempt, attempts.detailed));
+        if attempt.proposes.is_some() && (attempts.detailed || attempt.chosen) {
+            let (title, sentence) = said::outcome(attempt, attempts);
+            sheet.notes.push(format!("{}: {}", said::title(attempt), format!("{title} {sentence}").trim_start()));
+        }
+    }
+    let acceptances = table.columns.iter().filter(|column| column.label == said::ACCEPTED);
+    for symbol in acceptances.flat_map(|column| &column.symbols) {
+        match symbol {
+            Symbol::No => sheet.explain(Symbol::No, said::TOO_LATE),
+            Symbol::Cell(cell) => {
+                let meaning = if cell.look == Look::Confirmed { words::DECIDED } else { words::ACCEPTED };
+                sheet.explain(Symbol::Cell(Cell::sample(cell.look)), meaning);
+                if cell.frame.is_some() {
+                    sheet.explain(Symbol::Cell(Cell { frame: cell.frame, ..Cell::sample(cell.look) }), words::CHOSEN);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Says who proposes what in a ballot.
+fn proposal(attempt: &Attempt, detailed: bool) -> String {
+    use paxos::words as said;
+    let (verb, value) = match (&attempt.proposes, &attempt.wanted) {
+        (Some(value), _) if detailed => (said::PROPOSES, value),
+        (None, Some(value)) if detailed => (said::WANTS, value),
+        _ => return format!("{} {}", said::BY, attempt.proposer),
+    };
+    format!("{} {verb} {}", attempt.proposer, shortened(&value.text))
+}
+
+fn acceptance(acceptor: &Acceptor, attempt: &Attempt, detailed: bool) -> Symbol {
+    let decided = acceptor.knows && attempt.chosen;
+    match &acceptor.accepted {
+        Some(value) => {
+            let cell = Cell::value(value, if decided { Look::Confirmed } else { Look::Waiting });
+            Symbol::Cell(Cell { frame: acceptor.frame.map(|_| INK), ..cell })
+        }
+        None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
+        None if acceptor.too_late && (acceptor.promised || !detailed) => Symbol::No,
+        None => Symbol::Empty,
+    }
+}
+
+/// FloodSet: a group for each round, with a column for each value.
+pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
+    use floodset::words as said;
+    // Each round that is shown, with its first column.
+    let mut starts = Vec::new();
+    for round in &knowledge.rounds {
+        starts.push((round.number, table.columns.len()));
+        table.group(&said::round(round.number, round.over), "");
+        for (place, label) in knowledge.values.iter().enumerate() {
+            let knows = |node: NodeId| round.known[node.index()].as_ref().is_some_and(|known| known[place]);
+            table.column("", &|node| value(knows(node).then_some(label)));
+        }
+        if !round.behind.is_empty() || knowledge.values.is_empty() {
+            let note = |node| if round.behind.contains(node) { said::NOT_BEGUN } else { "" };
+            table.column("", &|node| Symbol::Words(note(node).to_owned()));
+        }
+    }
+    decisions(table, &knowledge.decisions);
+    if let Some((place, steps)) = &knowledge.hidden {
+        let column = |round: u64| starts.iter().find(|(number, _)| *number == round).map(|(_, first)| first + place);
+        for step in steps {
+            if let (Some(from), Some(to)) = (column(step.round - 1), column(step.round)) {
+                table.links.push(Link { from: (step.from, from), to: (step.to, to), colour: None });
+                sheet.explain(Symbol::Arrow(Arrow::Request), words::HIDDEN_VALUE);
+            }
+        }
+    }
+    sheet.notes.extend((!knowledge.too_late.is_empty()).then(|| said::missed_the_start(knowledge.too_late)));
+    sheet.notes.extend((!knowledge.began_again.is_empty()).then(|| said::began_again(knowledge.began_again)));
+}
+
+/// Ben-Or: a group for each round, with the estimate and what leads to the next one.
+pub fn votes(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
+    use ben_or::words as said;
+    for (place, (round, tally)) in votes.rounds.iter().enumerate() {
+        let vote = |node: NodeId| votes.votes[node.index()][place].as_ref();
+        table.group(&said::vote(*round), &said::tally(*tally));
+        table.column("", &|node| value(vote(node).map(|vote| &vote.value)));
+        table.column("", &|node| match vote(node).and_then(|vote| vote.next.zip(vote.becomes.as_ref())) {
+            Some((Reason::Coin, next)) => Symbol::Coin(next.text.to_string()),
+            Some((Reason::Majority, next)) => Symbol::Words(said::hears(&next.text)),
+            Some((Reason::Joined, next)) => Symbol::Words(format!("{}{}", said::COPIES, next.text)),
+            None => Symbol::Empty,
+        });
+    }
+    decisions(table, &votes.decisions);
+    if votes.votes.iter().flatten().flatten().any(|vote| vote.next == Some(Reason::Coin)) {
+        sheet.explain(Symbol::Coin(String::new()), said::COIN);
+        sheet.notes.push(said::COIN_NOTE.to_owned());
+    }
+}
+
+/// Broadcasts: a column for each place in the order of delivery.
+pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
+    use broadcast::words as said;
+    let sequence = |node: NodeId| &orders.sequences[node.index()];
+    table.group(words::DELIVERED, if orders.earlier { stage::EARLIER } else { "" });
+    for place in 0..sequence(NodeId(0)).messages.len() {
+        table.column("", &|node| value(sequence(node).messages[place].as_ref()));
+    }
+    table.column("", &|node| match sequence(node) {
+        sequence if sequence.is_out_of_sight() => Symbol::Words(said::behind(sequence)),
+        _ => Symbol::Empty,
+    });
+    for (node, next) in cluster.rows().zip(cluster.rows().skip(1)) {
+        for join in &sequence(node).joins {
+            table.links.push(Link { from: (node, join.from), to: (next, join.to), colour: Some(join.colour) });
+        }
+    }
+    sheet.notes.extend(said::order(orders));
+    sheet.notes.extend((!table.links.is_empty()).then(|| said::CROSSED.to_owned()));
+}

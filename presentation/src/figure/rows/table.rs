@@ -1,0 +1,107 @@
+//! What stands beside the nodes, as columns of symbols. Each column is as wide as its content, so nothing overprints.
+
+use crate::figure::svg::{INK, SOFT, Svg};
+use crate::figure::symbol::Symbol;
+use crate::figure::text::{BODY, BOLD, SMALL};
+use consensus_engine::protocol::NodeId;
+
+/// The distance of two columns, and the additional one of two groups.
+pub const GAP: i32 = 10;
+const GROUP_GAP: i32 = 16;
+
+/// A symbol for each node.
+pub struct Column {
+    /// The two lines above the group of columns that begins here.
+    pub group: Option<[String; 2]>,
+    pub label: String,
+    /// By node.
+    pub symbols: Vec<Symbol>,
+    /// Its left edge and its width, after [`Table::arrange`].
+    pub x: i32,
+    pub width: i32,
+}
+
+/// A line between two cells, each given by its node and its column.
+pub struct Link {
+    pub from: (NodeId, usize),
+    pub to: (NodeId, usize),
+    /// The colour of a line between neighbouring rows; `None` for an arrow that goes around the cells.
+    pub colour: Option<u8>,
+}
+
+/// The columns of a picture.
+#[derive(Default)]
+pub struct Table {
+    pub nodes: usize,
+    pub columns: Vec<Column>,
+    pub links: Vec<Link>,
+    /// For each side of the network: the column before which its commit line stands.
+    pub commit_lines: Vec<usize>,
+    next_group: Option<[String; 2]>,
+}
+
+impl Table {
+    pub fn new(nodes: usize) -> Table {
+        Table { nodes, ..Table::default() }
+    }
+
+    /// Begins a group with the next column.
+    pub fn group(&mut self, title: &str, subtitle: &str) {
+        self.next_group = Some([title.to_owned(), subtitle.to_owned()]);
+    }
+
+    /// Adds a column.
+    pub fn column(&mut self, label: &str, symbol: &dyn Fn(NodeId) -> Symbol) {
+        let symbols = NodeId::all(self.nodes).map(symbol).collect();
+        self.columns.push(Column { group: self.next_group.take(), label: label.to_owned(), symbols, x: 0, width: 0 });
+    }
+
+    /// Places the columns to the right of `left`, and returns their right edge.
+    pub fn arrange(&mut self, left: i32) -> i32 {
+        // The right edge of the last group's heading.
+        let (mut x, mut heading) = (left, left);
+        for column in &mut self.columns {
+            if let Some([title, subtitle]) = &column.group {
+                x = x.max(heading) + if x > left { GROUP_GAP } else { 0 };
+                heading = x + BOLD.width(title).max(BODY.width(subtitle)) + GAP;
+            }
+            let width = column.symbols.iter().map(Symbol::width).fold(SMALL.width(&column.label), i32::max);
+            (column.x, column.width) = (x, width);
+            x += width + GAP;
+        }
+        x.max(heading) - GAP
+    }
+
+    /// Draws the headings, and returns their height.
+    pub fn headings(&self, svg: &mut Svg) -> i32 {
+        let mut y = 0;
+        for line in 0..3 {
+            let before = svg.0.len();
+            for column in &self.columns {
+                match (line, &column.group) {
+                    (0, Some([title, _])) => svg.text((column.x, y + 9), title, BOLD, INK),
+                    (1, Some([_, subtitle])) => svg.text((column.x, y + 9), subtitle, BODY, INK),
+                    (2, _) => svg.centred((column.x + column.width / 2, y + 9), &column.label, SMALL, SOFT),
+                    _ => {}
+                }
+            }
+            y += if svg.0.len() > before { 18 } else { 0 };
+        }
+        y
+    }
+
+    /// Returns the row of a node in words.
+    pub fn describe(&self, node: NodeId, meaning: &dyn Fn(&Symbol) -> String) -> String {
+        let mut parts = Vec::new();
+        let mut title = "";
+        for column in &self.columns {
+            title = column.group.as_ref().map_or(title, |[title, _]| title);
+            let said = meaning(&column.symbols[node.index()]);
+            if !said.is_empty() {
+                let words = [std::mem::take(&mut title), &column.label, &said];
+                parts.push(words.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(": "));
+            }
+        }
+        parts.join("; ")
+    }
+}

@@ -1,0 +1,148 @@
+//! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
+
+use super::svg::{ALARM, At, DASHED, DOTTED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
+use super::text::{BODY, BOLD, SMALL, shortened};
+use crate::colour::Label;
+use crate::stage::logs::Look;
+
+/// Half the height of a cell.
+pub const HALF_CELL: i32 = 14;
+
+/// A command or a value in its box.
+#[derive(Clone)]
+pub struct Cell {
+    pub text: String,
+    pub colour: Option<u8>,
+    pub look: Look,
+    /// The small text in its upper right corner.
+    pub corner: String,
+    /// The colour of a second frame.
+    pub frame: Option<&'static str>,
+}
+
+impl Cell {
+    pub fn new(text: &str, colour: Option<u8>, look: Look) -> Cell {
+        Cell { text: shortened(text), colour, look, corner: String::new(), frame: None }
+    }
+
+    pub fn value(label: &Label, look: Look) -> Cell {
+        Cell::new(&label.text, Some(label.colour), look)
+    }
+
+    /// Returns a cell for the key.
+    pub fn sample(look: Look) -> Cell {
+        Cell::new("", None, look)
+    }
+
+    fn corner_width(&self) -> i32 {
+        if self.corner.is_empty() { 0 } else { SMALL.width(&self.corner) }
+    }
+
+    fn draw(&self, svg: &mut Svg, (x, y): At, width: i32) {
+        let (fill, line) = own(self.colour);
+        let (fill, pen) = match self.look {
+            Look::Confirmed => (fill, Pen(line, 2.2, SOLID)),
+            Look::Unheard => (PAPER, Pen(line, 1.2, SOLID)),
+            Look::Waiting | Look::Replaced => (PAPER, Pen(line, 1.4, DASHED)),
+        };
+        if let Some(colour) = self.frame {
+            svg.rect((x - 4, y - HALF_CELL - 4), (width + 8, 2 * HALF_CELL + 8), 8, PAPER, Pen(colour, 2.0, SOLID));
+        }
+        svg.rect((x, y - HALF_CELL), (width, 2 * HALF_CELL), 5, fill, pen);
+        let corner = self.corner_width();
+        svg.centred((x + (width - corner) / 2, y), &self.text, BOLD, INK);
+        svg.text((x + width - corner - 3, y - 6), &self.corner, SMALL, INK);
+        if self.look == Look::Replaced {
+            svg.line((x + 2, y + HALF_CELL - 2), (x + width - 2, y - HALF_CELL + 2), Pen(ALARM, 1.4, SOLID));
+        }
+    }
+}
+
+/// How a message is drawn.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Arrow {
+    Request,
+    Reply,
+    Lost,
+    InFlight,
+}
+
+impl Arrow {
+    /// Draws a message in the colour of the command that it carries.
+    pub fn draw(self, svg: &mut Svg, from: At, to: At, colour: Option<u8>) {
+        let line = match (self, colour) {
+            (_, Some(_)) => own(colour).1,
+            (Arrow::Reply, None) => SOFT,
+            _ => INK,
+        };
+        let (width, dashes) = match self {
+            Arrow::Reply => (1.0, DASHED),
+            Arrow::Lost => (1.1, DOTTED),
+            Arrow::Request | Arrow::InFlight => (1.2, SOLID),
+        };
+        svg.line(from, to, Pen(line, width, dashes));
+        match self {
+            Arrow::Lost => svg.cross(to, 3, Pen(ALARM, 1.6, SOLID)),
+            Arrow::InFlight => svg.head(from, to, PAPER, Pen(line, 1.0, SOLID)),
+            Arrow::Request | Arrow::Reply => svg.head(from, to, line, NO_PEN),
+        }
+    }
+}
+
+/// What stands in a row, on the line of a node, or in the key.
+#[derive(Clone)]
+pub enum Symbol {
+    Empty,
+    Cell(Cell),
+    Words(String),
+    /// A check mark before words.
+    Yes(String),
+    No,
+    /// A tossed coin with its result.
+    Coin(String),
+    Arrow(Arrow),
+    Crash,
+    Restart,
+    Delivery,
+    Leads,
+    Leaderless,
+}
+
+impl Symbol {
+    /// Returns the least width that it needs.
+    pub fn width(&self) -> i32 {
+        match self {
+            Symbol::Empty => 0,
+            Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + 12).max(2 * HALF_CELL),
+            Symbol::Words(words) => BODY.width(words),
+            Symbol::Yes(words) => 18 + BODY.width(words),
+            Symbol::Coin(_) => 22,
+            Symbol::Arrow(_) | Symbol::Leads | Symbol::Leaderless => 28,
+            Symbol::No | Symbol::Crash | Symbol::Restart | Symbol::Delivery => 14,
+        }
+    }
+
+    /// Draws it to the right of a point. A cell and a bar take all of `width`.
+    pub fn draw(&self, svg: &mut Svg, (x, y): At, width: i32) {
+        let middle = (x + width / 2, y);
+        match self {
+            Symbol::Empty => {}
+            Symbol::Cell(cell) => cell.draw(svg, (x, y), width),
+            Symbol::Words(words) => svg.text((x, y), words, BODY, SOFT),
+            Symbol::Yes(words) => {
+                svg.path((x, y), "l4 5l8 -10", NONE, Pen(INK, 2.0, SOLID));
+                svg.text((x + 18, y), words, BODY, SOFT);
+            }
+            Symbol::No | Symbol::Crash => svg.cross(middle, 6, Pen(ALARM, 2.8, SOLID)),
+            Symbol::Coin(result) => {
+                svg.circle((x + 11, y), 11, PAPER, Pen(INK, 1.4, SOLID));
+                svg.centred((x + 11, y), result, BODY, INK);
+            }
+            Symbol::Arrow(arrow) => arrow.draw(svg, (x, y), (x + width, y), None),
+            Symbol::Restart => svg.circle(middle, 5, PAPER, Pen(INK, 2.2, SOLID)),
+            Symbol::Delivery => svg.path((middle.0, y - 6), "l6 6l-6 6l-6 -6z", PAPER, Pen(INK, 1.6, SOLID)),
+            Symbol::Leads => svg.rect((x, y - 3), (width, 6), 0, INK, NO_PEN),
+            Symbol::Leaderless => svg.rect((x, y - 9), (width, 18), 0, HAIR, NO_PEN),
+        }
+    }
+}

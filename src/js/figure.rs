@@ -1,0 +1,85 @@
+//! Figures of a run for JavaScript; see `docs/figures.md`.
+
+use super::{Run, error, event_count};
+use consensus_engine::scenario::bounds;
+use consensus_presentation::figure::{Figure, Kind, Moment, Request};
+use js_sys::{Object, Reflect};
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** The choices for `Run.export`. */
+export interface FigureOptions {
+  /** By default "rows", or "spacetime" if `from`, `fromEvent` or `steps` is given. */
+  figure?: "rows" | "spacetime";
+  /** By default "svg". "mermaid" is a sequence diagram of the stretch. */
+  format?: "svg" | "mermaid";
+  /** The beginning of the stretch, ms. By default it has about 40 messages. */
+  from?: number;
+  /** The end of the stretch and the moment of the rows, ms. By default the cursor. */
+  to?: number;
+  /** In place of `from`: the first event of the stretch. */
+  fromEvent?: number;
+  /** In place of `to`: the moment after this many events. */
+  toEvent?: number;
+  /** Whether each event is one step on the axis. By default it is under a manual scheduler. */
+  steps?: boolean;
+  /** The room in a row, in entries of a log: 4 to 60, by default 14. */
+  columns?: number;
+  /** The title in place of the scenario's; "" for none. */
+  title?: string;
+}
+"#;
+
+#[wasm_bindgen]
+impl Run {
+    /// Returns a figure as the text of an SVG file or of a Mermaid diagram. The cursor stays where it is.
+    pub fn export(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
+    ) -> Result<String, JsError> {
+        let (request, mermaid) = read(&options)?;
+        let figure = Figure::of(&self.session, 0, &request).map_err(error)?;
+        if mermaid { figure.mermaid().map_err(error) } else { Ok(figure.svg()) }
+    }
+}
+
+/// Returns the request in `options`, and whether it asks for Mermaid.
+fn read(options: &JsValue) -> Result<(Request, bool), JsError> {
+    let (mut request, mut mermaid) = (Request::default(), false);
+    if options.is_undefined() {
+        return Ok((request, mermaid));
+    }
+    let options = Object::try_from(options).ok_or_else(|| JsError::new("export expects an object with options"))?;
+    for key in Object::keys(options) {
+        let (name, value) = (key.as_string().unwrap_or_default(), Reflect::get(options, &key).unwrap_or_default());
+        if value.is_undefined() {
+            continue;
+        }
+        let wrong = |expected: &str| error(format!("export expects {expected} as \"{name}\""));
+        let (text, number) = (value.as_string(), value.as_f64());
+        let moment = |earlier: Option<Moment>| match number {
+            _ if earlier.is_some() => Err(JsError::new("export expects each end of a stretch as a time or as an event")),
+            Some(count) if name.ends_with("Event") => Ok(Some(Moment::Event(event_count("export", count)?))),
+            Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => Ok(Some(Moment::Time((ms * 1000.0).round() as u64))),
+            _ => Err(wrong("a number from 0 to 86400000")),
+        };
+        match (name.as_str(), text.as_deref()) {
+            ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
+            ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
+            ("figure", _) => return Err(wrong("\"rows\" or \"spacetime\"")),
+            ("format", Some(format @ ("svg" | "mermaid"))) => mermaid = format == "mermaid",
+            ("format", _) => return Err(wrong("\"svg\" or \"mermaid\"")),
+            ("from" | "fromEvent", _) => request.from = moment(request.from)?,
+            ("to" | "toEvent", _) => request.to = moment(request.to)?,
+            ("steps", _) => request.steps = Some(value.as_bool().ok_or_else(|| wrong("true or false"))?),
+            ("columns", _) => {
+                let whole = number.filter(|number| number.fract() == 0.0);
+                request.columns = Some(whole.ok_or_else(|| wrong("a whole number"))? as u64);
+            }
+            ("title", _) => request.title = Some(text.ok_or_else(|| wrong("a string"))?),
+            _ => return Err(error(format!("export has no option \"{name}\""))),
+        }
+    }
+    Ok((request, mermaid))
+}
