@@ -2,9 +2,9 @@
 
 use crate::actions::{Actions, names_course, names_deck, use_course, use_courses, use_deck, use_history, use_practice};
 use crate::components::{
-    branches, challenge, check, clients, clock, compare, deck, details, focus, glossary, headline, help, keys, lesson,
-    lessons, links, lookahead, more, partition, practice, remember, run, scenarios, settings, share, spacetime, stage,
-    top,
+    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help, keys,
+    lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios, settings, share,
+    spacetime, stage, top,
 };
 use crate::playback::Playback;
 use crate::state::{Action, LookaheadStatus, Notice, Overlay, Screen, State, Theme, Tool};
@@ -174,6 +174,9 @@ pub fn App(properties: &AppProps) -> Html {
                         { broken_rule(&state.scenario) }
                     }
                     { main }
+                    if runs && state.screen == Screen::Stage {
+                        { printed::rows() }
+                    }
                 </main>
                 if let Some(opened) = state.details {
                     <details::Details ..details::DetailsProps::new(opened, view, lookahead) />
@@ -240,6 +243,7 @@ fn use_run(actions: &Actions, autoplay: bool) {
         if !open_link(&actions) && autoplay {
             actions.playback.play();
         }
+        actions.playback.publish();
         let listener = EventListener::new(&window(), "hashchange", move |_| {
             // The run of a challenge opens together with it.
             if !names_course() {
@@ -366,6 +370,7 @@ fn dialog(actions: &Actions, state: &State) -> Html {
         Some(Overlay::Check) => html! { <check::Check scenario={state.scenario.clone()} /> },
         Some(Overlay::Branches) => branches::branches(actions, &view.clock),
         Some(Overlay::Share(link, playing)) => share::share(link, *playing),
+        Some(Overlay::Figure(request)) => html! { <figure::FigureDialog request={request.clone()} /> },
         Some(Overlay::Keys) => keys::keys(actions, state.keys),
         Some(Overlay::Glossary) => html! { <glossary::Glossary /> },
         Some(Overlay::More) => more::more(actions, state),

@@ -165,6 +165,16 @@ impl Playback {
         }
     }
 
+    /// Publishes a view now if the last one is out of date. A frame that is out of sight gets no animation frames.
+    pub fn publish(&self) {
+        let inner = self.0.borrow();
+        let subscriber = inner.subscriber.clone().filter(|_| inner.stale || inner.player.playing());
+        drop(inner);
+        if let Some(subscriber) = subscriber {
+            subscriber.emit(Rc::new(self.view()));
+        }
+    }
+
     /// Publishes a view and paints in the next frame.
     fn invalidate(&self) {
         self.0.borrow_mut().stale = true;

@@ -36,6 +36,8 @@ pub enum Overlay {
     Check,
     /// The link to the run, or the reason why there is none; and whether the run was playing.
     Share(Result<String, String>, bool),
+    /// The making of a figure, beginning with this one.
+    Figure(consensus_presentation::figure::Request),
     /// Everything that is needed rarely.
     More,
     /// The list of keys.

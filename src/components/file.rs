@@ -89,9 +89,14 @@ async fn bytes(file: &File, most: usize) -> Result<Vec<u8>, String> {
 /// Offers a file for download.
 pub fn save(name: &str, content: &str) {
     let content = Array::of1(&JsValue::from_str(content));
-    let Ok(url) = Blob::new_with_str_sequence(&content).and_then(|blob| Url::create_object_url_with_blob(&blob)) else {
-        return;
-    };
+    if let Ok(blob) = Blob::new_with_str_sequence(&content) {
+        save_blob(name, &blob);
+    }
+}
+
+/// Offers the bytes of `blob` for download.
+pub fn save_blob(name: &str, blob: &Blob) {
+    let Ok(url) = Url::create_object_url_with_blob(blob) else { return };
     let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlElement>().ok());
     if let Some(link) = link {
         let _ = link.set_attribute("href", &url);

@@ -27,6 +27,7 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
                     Err(sentence) => html! { <p class="refused" role="alert">{ sentence }</p> },
                 }
             }
+            { super::figure::opener() }
         </Dialog>
     }
 }

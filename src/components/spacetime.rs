@@ -12,6 +12,7 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::session::Session;
 use consensus_presentation::details;
 use consensus_presentation::events::detail::EventDetail;
+use consensus_presentation::figure::{Moment, Request};
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::site::act;
 use consensus_presentation::spacetime::words;
@@ -167,6 +168,10 @@ pub fn History(HistoryProps { explained, cluster, logs, problem, notice, broken 
                 onclick={move |_| playback.seek(number + 1)}>{ words::GO }</button>
         }
     });
+    let figure = {
+        let (playback, viewport) = (playback.clone(), (*viewport).clone());
+        Callback::from(move |()| playback.read(|session, shown| visible_stretch(&viewport, session, shown)))
+    };
     let notice = notice.as_ref().map(|notice| notice_line(&actions, notice));
     html! {
         <>
@@ -195,6 +200,7 @@ pub fn History(HistoryProps { explained, cluster, logs, problem, notice, broken 
                         <button type="button" class="link" aria-pressed={steps.to_string()}
                             onclick={toggle_steps}>{ words::STEPS }</button>
                     }
+                    <super::figure::Opener request={figure.clone()} />
                     <span class="zoom">
                         { icon(words::ZOOM_OUT, "−", PanZoom::zoom_out) }
                         { icon(words::ZOOM_IN, "+", PanZoom::zoom_in) }
@@ -206,8 +212,23 @@ pub fn History(HistoryProps { explained, cluster, logs, problem, notice, broken 
                 past={html! {
                     <canvas ref={canvas} role="img" aria-label={words::LABEL} title={words::KEYS} tabindex="0"></canvas>
                 }} />
+            <super::printed::Printed request={figure} />
         </>
     }
+}
+
+/// Returns the figure of the part of the run that is visible, as far as it has happened.
+fn visible_stretch(viewport: &Viewport, session: &Session, shown: u64) -> Request {
+    let (steps, from) = (viewport.steps.get(), viewport.from.get());
+    let (to, head) = (from + viewport.width.get(), session.head());
+    let (from, to) = if steps {
+        let end = (to / STEP).min(head.events().into()) as u32;
+        (Moment::Event(((from / STEP) as u32).min(end).saturating_sub(1)), Moment::Event(end))
+    } else {
+        let end = to.min(head.now().max(shown));
+        (Moment::Time(from.min(end)), Moment::Time(end))
+    };
+    Request { from: Some(from), to: Some(to), steps: Some(steps), ..Request::default() }
 }
 
 fn explain(session: &Session, event: u32) -> Option<Explained> {

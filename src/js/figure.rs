@@ -59,9 +59,13 @@ fn read(options: &JsValue) -> Result<(Request, bool), JsError> {
         let wrong = |expected: &str| error(format!("export expects {expected} as \"{name}\""));
         let (text, number) = (value.as_string(), value.as_f64());
         let moment = |earlier: Option<Moment>| match number {
-            _ if earlier.is_some() => Err(JsError::new("export expects each end of a stretch as a time or as an event")),
+            _ if earlier.is_some() => {
+                Err(JsError::new("export expects each end of a stretch as a time or as an event"))
+            }
             Some(count) if name.ends_with("Event") => Ok(Some(Moment::Event(event_count("export", count)?))),
-            Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => Ok(Some(Moment::Time((ms * 1000.0).round() as u64))),
+            Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => {
+                Ok(Some(Moment::Time((ms * 1000.0).round() as u64)))
+            }
             _ => Err(wrong("a number from 0 to 86400000")),
         };
         match (name.as_str(), text.as_deref()) {

@@ -60,7 +60,8 @@ enum Axis {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let moment = |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
+    let moment =
+        |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
     let request = Request {
         kind: arguments.figure.map(|name| match name {
             FigureName::Rows => Kind::Rows,

@@ -43,12 +43,12 @@ pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, St
         for arrived in [true, false] {
             for message in ending().filter(|it| (it.record.status == MessageStatus::Arrived) == arrived) {
                 let (arrow, fate) = match message.record.status {
-                    MessageStatus::Arrived => (if message.reply { "-->>" } else { "->>" }, String::new()),
+                    MessageStatus::Arrived => (if message.kind.reply { "-->>" } else { "->>" }, String::new()),
                     MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
                     MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
                 };
                 let MessageRecord { from, to, .. } = message.record;
-                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.name, message.contents));
+                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.kind.name, message.contents[0]));
             }
             while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
                 match mark.kind {

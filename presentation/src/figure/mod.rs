@@ -63,6 +63,11 @@ pub struct Request {
 }
 
 impl Request {
+    /// Returns whether each event is one step unless a request says otherwise. Hardly any time passes under a manual scheduler.
+    pub fn steps_by_default(session: &Session) -> bool {
+        session.scenario().network.scheduler == Scheduler::Manual
+    }
+
     /// Returns the kind of figure that it asks for.
     pub fn kind(&self) -> Kind {
         self.kind.unwrap_or(if self.from.is_some() || self.steps.is_some() { Kind::Spacetime } else { Kind::Rows })
@@ -113,8 +118,8 @@ impl<'a> Figure<'a> {
                 rows::draw(session, self.shown, self.request.columns.unwrap_or(COLUMNS.2), self.request.perspective)
             }
             Kind::Spacetime => {
-                let manual = session.scenario().network.scheduler == Scheduler::Manual;
-                spacetime::draw(session.world(), &self.stretch(), self.request.steps.unwrap_or(manual))
+                let steps = self.request.steps.unwrap_or_else(|| Request::steps_by_default(session));
+                spacetime::draw(session.world(), &self.stretch(), steps)
             }
         };
         sheet.finish(session.world(), self.title())

@@ -6,7 +6,7 @@ use crate::colour;
 use crate::perspective::Perspective;
 use crate::stage::cluster::{Cluster, Status};
 use crate::stage::words as stage;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
+use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::session::{Session, describe, describe_milestone};
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};
 
@@ -20,12 +20,10 @@ const READ: usize = 20_000;
 /// A message between two nodes.
 pub struct Message {
     pub record: MessageRecord,
-    /// The paper's name for its kind.
-    pub name: &'static str,
-    /// What it carries, in parentheses; empty for one that was lost when it was sent.
-    pub contents: String,
+    pub kind: &'static MessageKind,
+    /// What it carries, in parentheses: with its epoch, and without. Both are empty for one that was lost when it was sent.
+    pub contents: [String; 2],
     pub colour: Option<u8>,
-    pub reply: bool,
     /// Whether a long stretch goes without it.
     routine: bool,
 }
@@ -134,7 +132,8 @@ impl Stretch {
             states.push(words::divided(&cluster.sides.iter().map(|it| format!("{:?}", it.nodes)).collect::<Vec<_>>()));
         }
         if !cluster.cuts.is_empty() {
-            states.push(words::cut(&cluster.cuts.iter().map(|(from, to)| format!("{from} to {to}")).collect::<Vec<_>>()));
+            states
+                .push(words::cut(&cluster.cuts.iter().map(|(from, to)| format!("{from} to {to}")).collect::<Vec<_>>()));
         }
         for node in cluster.nodes.iter().filter(|node| matches!(node.status, Status::Crashed | Status::Paused)) {
             states.push(words::is(node.id, &stage::status(node)));
@@ -160,10 +159,11 @@ impl Stretch {
             let alive = contents.as_ref().is_some_and(|contents| contents.purpose == Purpose::Alive);
             self.messages.push(Message {
                 record,
-                name: kind.name,
-                reply: kind.reply,
+                kind,
                 colour: commands.find_map(|(_, command)| colour::colour(*command, replay.values())),
-                contents: contents.as_ref().map(|contents| words::contents(replay, contents)).unwrap_or_default(),
+                contents: [true, false].map(|epoch| {
+                    contents.as_ref().map(|contents| words::contents(replay, contents, epoch)).unwrap_or_default()
+                }),
                 routine: alive || record.status == MessageStatus::LostAtOnce,
             });
         }
@@ -176,7 +176,8 @@ impl Stretch {
         let Some(node) = trace.events.last().map(|event| event.node) else { return };
         let problem = world.scenario().protocol.problem;
         // In a log, every node applies every entry. Only the first one is news.
-        let first_to = |position| trace.milestones.from(first).any(|it| it.kind == MilestoneKind::Delivered { position });
+        let first_to =
+            |position| trace.milestones.from(first).any(|it| it.kind == MilestoneKind::Delivered { position });
         let delivered = world.application(node).delivered.iter().rev().take_while(|it| it.event == number);
         let delivered = delivered.filter(|it| problem != Problem::Replication || first_to(it.position));
         let mut commands: Vec<Command> = delivered.map(|delivery| delivery.command).collect();

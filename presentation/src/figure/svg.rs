@@ -105,8 +105,9 @@ impl Svg {
         // Many converters ignore `dominant-baseline`.
         let (y, text) = (y + (size + 1) * 36 / 100, escaped(text));
         let weight = if bold { " font-weight=\"bold\"" } else { "" };
-        self.0 +=
-            &format!("<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" fill=\"{colour}\"{weight}{anchor}>{text}</text>\n");
+        self.0 += &format!(
+            "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" fill=\"{colour}\"{weight}{anchor}>{text}</text>\n"
+        );
     }
 }
 

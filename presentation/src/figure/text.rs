@@ -55,5 +55,9 @@ pub fn shortened(value: &str) -> String {
 
 /// Returns `letter`, or a space in place of a line break or of a character that XML forbids.
 pub fn printable(letter: char) -> char {
-    if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}') { ' ' } else { letter }
+    if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}') {
+        ' '
+    } else {
+        letter
+    }
 }

@@ -18,12 +18,14 @@ pub const TO: &str = "To";
 pub const AT: &str = "At";
 pub const UNIT: &str = "Unit";
 pub const UNITS: [&str; 2] = ["milliseconds", "events"];
+pub const AXIS: &str = "Axis";
+pub const TIME_AXIS: &str = "Time";
 /// Stand in the empty fields for the beginning and the end.
 pub const AUTOMATIC: &str = "automatic";
 pub const NOW: &str = "now";
 pub const PREVIEW: &str = "Preview of the figure";
 pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
-pub const NOT_A_MOMENT: &str = "a moment is a number from 0 on, and a whole one if it counts events";
+pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
 pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a beginning";
@@ -39,7 +41,7 @@ pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the way of the value that passed through most nodes";
 pub(super) const IN_FLIGHT: &str = "in flight";
-pub(super) const MORE_IN_FLIGHT: &str = " Newer messages are left out.";
+pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
 pub(super) const LOST: &str = "lost";
 pub(super) const MESSAGE: &str = "message";
 pub(super) const REPLY: &str = "reply";
@@ -92,19 +94,20 @@ pub(super) fn command(world: &World, command: Command) -> String {
     if command.is_noop() { NO_OP.to_owned() } else { shortened(&colour::name(command, world.values())) }
 }
 
-/// Names up to three commands, or the first and the last one and their number.
+/// Names up to four commands. Of more, it says their number, and in a log the first and the last one.
 pub(super) fn commands(world: &World, commands: &[Command]) -> String {
-    match commands {
-        [first, _, _, .., last] => {
+    match (commands, world.scenario().protocol.problem) {
+        ([first, _, _, _, .., last], Problem::Replication) => {
             format!("{} commands, {} to {}", commands.len(), command(world, *first), command(world, *last))
         }
+        ([_, _, _, _, _, ..], _) => format!("{} values", commands.len()),
         _ => commands.iter().map(|it| command(world, *it)).collect::<Vec<_>>().join(", "),
     }
 }
 
-/// Returns what a message carries, as in "(term 2, A3)"; empty if there is nothing to say.
-pub(super) fn contents(world: &World, contents: &Contents) -> String {
-    let epoch = world.scenario().protocol.epoch_word.filter(|_| contents.epoch > 0);
+/// Returns what a message carries, as in "(term 2, A3)" or without its `epoch`; empty if there is nothing to say.
+pub(super) fn contents(world: &World, contents: &Contents, epoch: bool) -> String {
+    let epoch = world.scenario().protocol.epoch_word.filter(|_| epoch && contents.epoch > 0);
     let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
     let mut parts = Vec::new();
     parts.extend(epoch.map(|word| stage::epoch(word, contents.epoch)));
@@ -153,5 +156,7 @@ pub(super) fn unlisted(more: usize) -> String {
 
 pub(super) fn spacetime(messages: usize) -> String {
     let messages = thousands(messages);
-    format!("A space–time diagram with a line for each node. Time runs from left to right. Messages drawn: {messages}. ")
+    format!(
+        "A space–time diagram with a line for each node. Time runs from left to right. Messages drawn: {messages}. "
+    )
 }

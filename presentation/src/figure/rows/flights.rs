@@ -12,7 +12,7 @@ use consensus_engine::simulation::World;
 /// The width of the arcs.
 pub const ROOM: i32 = 64;
 /// The most groups of messages that are drawn and listed.
-const LISTED: usize = 8;
+const LISTED: usize = 6;
 
 /// Equal messages from one node, or to one node.
 pub struct Group {
@@ -29,7 +29,7 @@ pub fn of(world: &World) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for it in flights(world) {
         let Some(kind) = kinds.get(usize::from(it.flight.kind)) else { continue };
-        let label = format!("{}{}", kind.name, words::contents(world, &it.contents));
+        let label = format!("{}{}", kind.name, words::contents(world, &it.contents, true));
         let [from, to] = [it.flight.from, it.flight.to].map(|node| NodeSet::from_iter([node]));
         match groups.iter_mut().find(|group| group.label == label && (group.from == from || group.to == to)) {
             Some(group) => (group.from.0, group.to.0) = (group.from.0 | from.0, group.to.0 | to.0),
@@ -49,7 +49,7 @@ pub fn draw(sheet: &mut Sheet, groups: &[Group], x: i32, heights: &[i32]) {
     }
     let y = |node: NodeId| heights[node.index()];
     let mut list = Vec::new();
-    for group in groups.iter().take(LISTED) {
+    for group in &groups[groups.len().saturating_sub(LISTED)..] {
         let line = if group.colour.is_some() { own(group.colour).1 } else { INK };
         for (from, to) in group.from.iter().flat_map(|from| group.to.iter().map(move |to| (y(from), y(to)))) {
             // Arcs begin and end at different heights, so that a head belongs to one direction.

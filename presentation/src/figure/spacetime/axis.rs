@@ -43,7 +43,11 @@ impl<'a> Axis<'a> {
 
     /// Returns the position of an event, which may lie before the diagram.
     pub fn event(&self, event: u32) -> f64 {
-        self.x(if self.steps { event.into() } else { self.trace.events.get(event as usize).map_or(self.to, |it| it.at) })
+        self.x(if self.steps {
+            event.into()
+        } else {
+            self.trace.events.get(event as usize).map_or(self.to, |it| it.at)
+        })
     }
 
     /// Returns the position of a time, µs, or the nearest end of the nodes' lines.

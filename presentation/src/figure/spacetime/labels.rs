@@ -1,6 +1,6 @@
 //! Finds room for the labels of a space–time diagram. A label is a flag on a pole that stands on its event.
 
-use crate::figure::svg::{At, NO_PEN, PAPER, Pen, SOFT, SOLID, Svg};
+use crate::figure::svg::{At, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg};
 use crate::figure::text::Font;
 
 /// The height of a label, and the distance from a node's line to the middle of the nearest one.
@@ -27,8 +27,15 @@ pub struct Labels {
 }
 
 impl Labels {
-    /// Draws a label for the event at a point. Returns false if there is no room.
-    pub fn place(&mut self, svg: &mut Svg, (x, y): At, text: &str, font: Font, colour: &str) -> bool {
+    /// Draws a label for the event at a point. Returns false if there is no room that at most `hidden` arrows cross.
+    pub fn place(
+        &mut self,
+        svg: &mut Svg,
+        (x, y): At,
+        text: &str,
+        (font, colour): (Font, &str),
+        hidden: usize,
+    ) -> bool {
         let width = font.width(text) + 4;
         let mut best: Option<(i32, Area, Area)> = None;
         for place in 0..4 * self.tiers {
@@ -38,8 +45,9 @@ impl Labels {
             let pole = if down < 0 { [x - 1, flag[1], x + 1, y - 8] } else { [x - 1, y + 8, x + 1, flag[3]] };
             let free = self.taken.iter().all(|other| !overlap(other, &flag) && !overlap(other, &pole));
             if free && left >= self.within.0 && left + width <= self.within.1 {
-                let cost = 2 * self.arrows.iter().filter(|arrow| crosses(arrow, &flag)).count() as i32 + tier;
-                if best.is_none_or(|(least, ..)| cost < least) {
+                let crossing = self.arrows.iter().filter(|arrow| crosses(arrow, &flag)).count();
+                let cost = 2 * crossing as i32 + tier;
+                if crossing <= hidden && best.is_none_or(|(least, ..)| cost < least) {
                     best = Some((cost, flag, pole));
                 }
             }
@@ -48,7 +56,7 @@ impl Labels {
         svg.rect((flag[0], flag[1]), (width, HEIGHT), 0, PAPER, NO_PEN);
         // The pole bends into the flag's edge, which shows the label that it carries.
         let (edge, other_end) = (if flag[1] < y { flag[3] } else { flag[1] }, flag[0] + flag[2] - x);
-        svg.path((x, y), &format!("V{edge}H{other_end}"), "none", Pen(SOFT, 0.6, SOLID));
+        svg.path((x, y), &format!("V{edge}H{other_end}"), NONE, Pen(SOFT, 0.6, SOLID));
         svg.centred((flag[0] + width / 2, flag[1] + HEIGHT / 2), text, font, colour);
         self.taken.extend([[flag[0] - 3, flag[1], flag[2] + 3, flag[3]], pole]);
         true

@@ -12,6 +12,7 @@ use super::words;
 use crate::english::upper;
 use crate::spacetime::leaderless;
 use crate::spacetime::words::NO_LEADER;
+use crate::stage::violation::BrokenGuarantee;
 use axis::{Axis, LEFT};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageStatus, World};
@@ -26,6 +27,8 @@ const NOTES: usize = 12;
 const EVENTS_IN_NOTE: usize = 6;
 /// The most marks that the description lists.
 const DESCRIBED: usize = 60;
+/// Replies with longer names are always abbreviated.
+const LONG_NAME: usize = 12;
 const MARK_FONT: Font = Font(SMALL.0, true);
 
 struct Diagram<'a> {
@@ -48,6 +51,7 @@ pub fn draw(world: &World, stretch: &Stretch, steps: bool) -> Sheet {
         height: TOP + lane * i32::from(nodes) + 22,
         when: words::stretch(stretch.times, stretch.events),
         description: words::spacetime(stretch.messages.len()),
+        broken: BrokenGuarantee::of(world).filter(|broken| broken.event >= stretch.events.0),
         ..Sheet::default()
     };
     let labels = Labels { within: (LEFT, axis.right()), tiers, arrows: Vec::new(), taken: Vec::new() };
@@ -162,12 +166,12 @@ impl Diagram<'_> {
     }
 
     /// Returns the arrow of a message and its ends. One that does not arrive ends before the line of its receiver.
-    fn arrow(&self, Message { record, reply, .. }: &Message) -> (Arrow, At, At) {
+    fn arrow(&self, Message { record, kind, .. }: &Message) -> (Arrow, At, At) {
         let (x0, y0, y1) = (self.axis.event(record.sent), self.y(record.from), self.y(record.to));
         let short = y1 - (y1 - y0).signum() * self.lane / 4;
         let (arrow, x1, y1) = match record.status {
             MessageStatus::Arrived => {
-                let arrow = if *reply { Arrow::Reply } else { Arrow::Request };
+                let arrow = if kind.reply { Arrow::Reply } else { Arrow::Request };
                 (arrow, self.axis.event(record.ended) as i32, y1)
             }
             MessageStatus::InFlight => (Arrow::InFlight, self.axis.right(), short),
@@ -189,7 +193,7 @@ impl Diagram<'_> {
             let (symbol, meaning) = match mark.kind {
                 MarkKind::Crash => (Symbol::Crash, words::CRASH),
                 MarkKind::Restart => (Symbol::Restart, words::RESTART),
-                MarkKind::Delivery if x - 2 > delivered_at[mark.node.index()] => {
+                MarkKind::Delivery if x - 5 > delivered_at[mark.node.index()] => {
                     delivered_at[mark.node.index()] = x;
                     (Symbol::Delivery, delivery)
                 }
@@ -209,28 +213,53 @@ impl Diagram<'_> {
         for kind in [MarkKind::Elected, MarkKind::Delivery] {
             for mark in self.stretch.marks.iter().filter(|mark| mark.kind == kind) {
                 let (at, text) = (self.at(mark.event, mark.node), mark.text.split_once(' ').unwrap_or_default().1);
-                complete &= self.labels.place(&mut self.sheet.svg, at, text, MARK_FONT, INK);
+                complete &= self.labels.place(&mut self.sheet.svg, at, text, (MARK_FONT, INK), usize::MAX);
             }
         }
+        let mut abbreviations = Vec::new();
         for reply in [false, true] {
-            // Messages of one kind that are sent together have one label, unless they carry different things.
-            let mut last: Option<&Message> = None;
-            for message in self.stretch.messages.iter().filter(|message| message.reply == reply) {
-                let (sent, name) = (message.record.sent, message.name);
-                if last.replace(message).is_some_and(|last| (last.record.sent, last.name) == (sent, name)) {
+            for (place, message) in self.stretch.messages.iter().enumerate() {
+                let alike = |other: &&Message| {
+                    (other.record.sent, other.record.kind) == (message.record.sent, message.record.kind)
+                };
+                let labelled = self.stretch.messages[..place].iter().any(|other| alike(&other));
+                if message.kind.reply != reply || labelled || message.record.sent < self.stretch.events.0 {
                     continue;
                 }
-                let together = self.stretch.messages.iter().filter(|it| (it.record.sent, it.name) == (sent, name));
-                let mut contents = together.map(|it| it.contents.as_str()).filter(|contents| !contents.is_empty());
-                let first = contents.next().filter(|first| contents.all(|other| other == *first));
-                let at = self.at(sent, message.record.from);
-                let mut place = |text: &str| {
-                    self.labels.place(&mut self.sheet.svg, at, text, SMALL, if reply { SOFT } else { INK })
-                };
-                let before = sent < self.stretch.events.0;
-                complete &= before || place(&format!("{name}{}", first.unwrap_or_default())) || place(name);
+                let together: Vec<&Message> = self.stretch.messages.iter().filter(alike).collect();
+                let abbreviation = format!("{}: {}.", message.kind.short, message.kind.name);
+                match self.label_messages(&together) {
+                    None => complete = false,
+                    Some(name) if name == message.kind.name || abbreviations.contains(&abbreviation) => {}
+                    Some(_) => abbreviations.push(abbreviation),
+                }
             }
         }
+        self.sheet.notes.push(abbreviations.join(" "));
         self.sheet.notes.extend((!complete).then(|| words::UNLABELLED.to_owned()));
+    }
+
+    /// Gives one label to messages of one kind that were sent together: the fullest one that hides few arrows. Returns the
+    /// name or the abbreviation in it, or `None` if there is no room.
+    fn label_messages(&mut self, together: &[&Message]) -> Option<&'static str> {
+        let Message { record, kind, .. } = together[0];
+        let shared = |form: usize| {
+            let known = together.iter().filter(|it| it.record.status != MessageStatus::LostAtOnce);
+            let mut contents = known.map(|it| it.contents[form].as_str());
+            contents.next().filter(|first| contents.all(|other| other == *first)).unwrap_or_default()
+        };
+        let name = if kind.reply && kind.name.len() > LONG_NAME { kind.short } else { kind.name };
+        // The epoch of a reply is seldom news.
+        let forms = [
+            (name, shared(kind.reply.into()), 1),
+            (name, shared(1), 1),
+            (kind.short, shared(1), 2),
+            (kind.short, "", 4),
+        ];
+        let (at, colour) = (self.at(record.sent, record.from), if kind.reply { SOFT } else { INK });
+        let placed = forms.into_iter().find(|(name, contents, hidden)| {
+            self.labels.place(&mut self.sheet.svg, at, &format!("{name}{contents}"), (SMALL, colour), *hidden)
+        });
+        placed.map(|(name, ..)| name)
     }
 }
