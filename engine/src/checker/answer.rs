@@ -77,17 +77,26 @@ pub fn ask_watched(
         return by_way_of_goals(origin, question, &model, order, bounds, threads, watch);
     }
     let mut search = Search::new(model, order, bounds);
-    run(&mut search, threads, watch);
+    run(&mut search, origin, threads, watch);
     Ok(answer(origin, question, &search))
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-fn run<M: Model<State: Send, Action: Send> + Send + Sync>(search: &mut Search<M>, threads: usize, watch: Watch<'_>) {
+fn run<M: Model<State: Send, Action: Send> + Send + Sync>(
+    search: &mut Search<M>,
+    origin: Origin<'_>,
+    threads: usize,
+    watch: Watch<'_>,
+) {
+    if origin.scenario().protocol.source().is_some() {
+        // The interpreter of a program belongs to this thread.
+        return watch(search.run(u64::MAX));
+    }
     search.run_watched(threads, u64::MAX, watch);
 }
 
 #[cfg(target_arch = "wasm32")]
-fn run<M: Model>(search: &mut Search<M>, _: usize, watch: Watch<'_>) {
+fn run<M: Model>(search: &mut Search<M>, _: Origin<'_>, _: usize, watch: Watch<'_>) {
     watch(search.run(u64::MAX));
 }
 
@@ -118,7 +127,7 @@ fn by_way_of_goals(
         ..bounds
     };
     let mut search = Search::new(AfterGoals { model, starts: &stages.reached }, order, left);
-    run(&mut search, threads, watch);
+    run(&mut search, origin, threads, watch);
     let found = search.broken().and_then(|property| {
         let (trail, path) = (search.trail(property)?, search.path(property)?);
         let before = &stages.reached[*trail.first()? as usize].steps;

@@ -5,6 +5,7 @@ use super::cluster::bounds::UNCOUNTED;
 use super::cluster::trace_step::{TraceAction, TraceStep};
 use super::cluster::{ClusterBounds, Goal};
 use super::{Progress, StopReason};
+use crate::erased::program::NO_FAILURE;
 use crate::scenario::{Names, Scenario, json, link};
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -128,13 +129,21 @@ impl Answer {
     /// Returns the verdict in a few words.
     pub fn verdict(&self) -> String {
         if let Some(counterexample) = &self.counterexample {
-            return format!("{} is violated", counterexample.property);
+            return match counterexample.property {
+                NO_FAILURE => "the program fails".to_owned(),
+                property => format!("{property} is violated"),
+            };
         }
         match self.progress.ended {
             Some(StopReason::Exhausted) => "no violation; every state within the bounds was seen".to_owned(),
             Some(StopReason::Found) | None => "no violation so far".to_owned(),
             Some(ended) => format!("inconclusive: {} was reached; no violation so far", ended.bound()),
         }
+    }
+
+    /// Names the bounds on the runs of the search: "crashes: 1 · Retry timeouts of a node: 0".
+    pub fn bounds_in_words(&self) -> String {
+        bounds_in_words(&self.scenario, &self.question.bounds)
     }
 
     fn goals(&self) -> Vec<&str> {
@@ -159,7 +168,7 @@ impl Answer {
         if let Some(event) = self.from {
             line("from", format!("event {event} of the run"));
         }
-        line("bounds", bounds_in_words(&self.scenario, &self.question.bounds));
+        line("bounds", self.bounds_in_words());
         if self.epochs_left_out {
             line("", format!("steps into a later {} were left out", protocol.epoch_word()));
         }

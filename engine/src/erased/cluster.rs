@@ -1,5 +1,6 @@
 //! The cluster of a simulated run, without the type of its protocol: the simulator is compiled once for all protocols.
 
+use super::program::ProgramFailure;
 use crate::fingerprint::Digest;
 use crate::protocol::pseudocode::AppliedRule;
 use crate::protocol::*;
@@ -84,6 +85,11 @@ pub trait Cluster {
     fn holders(&self, node: NodeId, position: u64) -> Option<Quorum>;
     /// See [`Inspect::recovering`].
     fn recovering(&self, node: NodeId) -> bool;
+    /// Returns how a handler has failed. Only the handlers of a [program](super::program) can fail. `value` returns the text
+    /// of a value.
+    fn failure(&self, _value: &dyn Fn(Value) -> String) -> Option<ProgramFailure> {
+        None
+    }
     /// Returns a copy, which shares memory with the original.
     fn boxed(&self) -> Box<dyn Cluster>;
     /// Returns the [`Nodes`], for a caller that knows the protocol.

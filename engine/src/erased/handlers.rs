@@ -71,6 +71,14 @@ pub trait ErasedProtocol: Send + Sync {
         chooser: &mut dyn Chooser,
         out: &mut Vec<NumberedEffect>,
     ) -> u32;
+    /// Returns whether handlers can fail, as those of a [program](super::program) do.
+    fn can_fail(&self) -> bool {
+        false
+    }
+    /// Returns whether `state` is the result of a handler that has failed. No handler changes such a state.
+    fn has_failed(&self, _state: u32) -> bool {
+        false
+    }
     /// Returns the number of the empty disk.
     fn empty_disk(&mut self) -> u32;
     /// Returns the number of a disk that [replaces a lost one](Stable::lost).

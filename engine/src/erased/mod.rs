@@ -3,14 +3,17 @@
 //! - [`AnyProtocol`]: any protocol, also one from outside this crate.
 //! - [`cluster`]: its nodes in a simulated run.
 //! - [`handlers`]: its handlers for the checker, over the numbers that [`table`] gives.
+//! - [`program`]: protocols that are read from a source text.
 
 pub mod cluster;
 pub mod handlers;
+pub mod program;
 pub mod table;
 
 use crate::protocol::{Inspect, Message, MessageKind, ProtocolInfo, Pseudocode, Reductions, Setup, Timer};
 use cluster::Cluster;
 use handlers::ErasedProtocol;
+use program::{Program, Source};
 use std::fmt::{self, Debug};
 use std::ops::Deref;
 
@@ -22,6 +25,16 @@ pub struct AnyProtocol {
     info: &'static ProtocolInfo,
     pseudocode: Option<&'static Pseudocode>,
     message_kinds: &'static [MessageKind],
+    implementation: Implementation,
+}
+
+enum Implementation {
+    Compiled(Compiled),
+    Program(&'static dyn Program),
+}
+
+/// The functions of a protocol in Rust.
+struct Compiled {
     timers: fn() -> Vec<&'static str>,
     configure: fn(&Setup<'_>) -> Result<(), String>,
     cluster: fn(&Setup<'_>) -> Result<Box<dyn Cluster>, String>,
@@ -36,11 +49,30 @@ impl AnyProtocol {
                 info: P::INFO,
                 pseudocode: P::PSEUDOCODE,
                 message_kinds: P::Message::KINDS,
-                timers: || P::Timer::ALL.iter().map(|(_, name)| *name).collect(),
-                configure: |setup| P::configure(setup).map(drop),
-                cluster: cluster::build::<P>,
-                handlers: handlers::build::<P>,
+                implementation: Implementation::Compiled(Compiled {
+                    timers: || P::Timer::ALL.iter().map(|(_, name)| *name).collect(),
+                    configure: |setup| P::configure(setup).map(drop),
+                    cluster: cluster::build::<P>,
+                    handlers: handlers::build::<P>,
+                }),
             }
+        }
+    }
+
+    /// Returns the protocol that `program` implements.
+    pub fn of_program(
+        info: &'static ProtocolInfo,
+        message_kinds: &'static [MessageKind],
+        program: &'static dyn Program,
+    ) -> AnyProtocol {
+        AnyProtocol { info, pseudocode: None, message_kinds, implementation: Implementation::Program(program) }
+    }
+
+    /// Returns the source of a protocol that is a program.
+    pub fn source(&self) -> Option<&'static Source> {
+        match self.implementation {
+            Implementation::Compiled(_) => None,
+            Implementation::Program(program) => Some(program.source()),
         }
     }
 
@@ -51,7 +83,10 @@ impl AnyProtocol {
 
     /// Returns the names of the timers, indexed by [`Timer::index`].
     pub fn timers(&self) -> Vec<&'static str> {
-        (self.timers)()
+        match &self.implementation {
+            Implementation::Compiled(compiled) => (compiled.timers)(),
+            Implementation::Program(program) => program.timers(),
+        }
     }
 
     /// Returns the pseudocode, if the protocol has any.
@@ -61,17 +96,26 @@ impl AnyProtocol {
 
     /// Checks the settings. An error is the protocol's own sentence.
     pub fn configure(&self, setup: &Setup<'_>) -> Result<(), String> {
-        (self.configure)(setup)
+        match &self.implementation {
+            Implementation::Compiled(compiled) => (compiled.configure)(setup),
+            Implementation::Program(_) => Ok(()),
+        }
     }
 
     /// Returns a cluster for a simulated run, none of its nodes started. An error is the protocol's own sentence.
     pub fn cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
-        (self.cluster)(setup)
+        match &self.implementation {
+            Implementation::Compiled(compiled) => (compiled.cluster)(setup),
+            Implementation::Program(program) => Ok(program.cluster(setup.nodes)),
+        }
     }
 
     /// Returns the handlers for the checker. An error is the protocol's own sentence.
     pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
-        (self.handlers)(setup)
+        match &self.implementation {
+            Implementation::Compiled(compiled) => (compiled.handlers)(setup),
+            Implementation::Program(program) => Ok(program.handlers(setup.nodes)),
+        }
     }
 }
 
@@ -91,7 +135,7 @@ impl Debug for AnyProtocol {
 
 impl PartialEq for AnyProtocol {
     fn eq(&self, other: &Self) -> bool {
-        self.info == other.info
+        self.info == other.info && self.source() == other.source()
     }
 }
 

@@ -37,6 +37,8 @@ impl Document {
             Challenge::from_json(text).map(|challenge| Document::Challenge(Box::new(challenge)))
         } else if has(&["steps", "minutes"]) {
             Lesson::from_json(text).map(|lesson| Document::Lesson(Box::new(lesson)))
+        } else if has(&["starter"]) {
+            Err(super::EXERCISE.to_owned())
         } else if has(&["protocol"]) {
             Err("the file is a scenario, not a lesson, a challenge or a collection".to_owned())
         } else if has(&["groups", "scenarios"]) || has(&["version", "title"]) && has(&["challenges", "lessons"]) {

@@ -38,6 +38,10 @@ use crate::scenario::json::{Path, unsigned};
 use crate::scenario::{Scenario, bounds, json, library, parse};
 use serde_json::Value;
 
+/// The sentence on a programming exercise, which the engine cannot read.
+const EXERCISE: &str = "the file is an exercise in JavaScript; open it in the playground's workbench, or grade it under \
+    Node with the command of the npm package consensus-playground";
+
 /// Reads the text of a file.
 fn value(text: &str) -> Result<Value, String> {
     crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
@@ -46,6 +50,9 @@ fn value(text: &str) -> Result<Value, String> {
 
 /// Checks the version, which comes first: a file of a later version may have fields that this version does not know.
 fn version(object: &Object<'_>) -> Result<(), String> {
+    if object.get("starter").is_some() {
+        return Err(EXERCISE.to_owned());
+    }
     object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
     object.given("$schema", "a string", Value::as_str)?;
     Ok(())

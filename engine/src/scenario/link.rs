@@ -98,13 +98,13 @@ impl Recording {
     }
 }
 
-/// Reads a link of at most `most` characters, counted from its `#`.
-fn within(link: &str, most: usize) -> Result<(Recording, Option<Notice>), String> {
+/// Returns the JSON in a link of at most `most` characters, counted from its `#`.
+pub(super) fn content(link: &str, most: usize) -> Result<Value, String> {
     let link = best(link).map(|found| found.run).unwrap_or_default();
     if link.len() > most {
         return Err(too_long(link.len(), most));
     }
-    let json = if let Some(text) = link.strip_prefix(PREFIX) {
+    Ok(if let Some(text) = link.strip_prefix(PREFIX) {
         inflate(&open(text)?)?
     } else if let Some(text) = link.strip_prefix(PREFIX_V1) {
         link_v1::recording(&open(text)?).ok_or("the link does not hold a recording")?
@@ -115,7 +115,12 @@ fn within(link: &str, most: usize) -> Result<(Recording, Option<Notice>), String
         } else {
             format!("this is not a link to a run, which begins with {PREFIX}")
         });
-    };
+    })
+}
+
+/// Reads a link of at most `most` characters, counted from its `#`.
+fn within(link: &str, most: usize) -> Result<(Recording, Option<Notice>), String> {
+    let json = content(link, most)?;
     let recording = parse::recording(&json).map_err(|sentence| match json["engine"].as_u64() {
         Some(other) if other != u64::from(ENGINE) => {
             format!("{sentence} (the link was made by engine {other}, this is engine {ENGINE})")

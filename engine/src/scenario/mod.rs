@@ -5,13 +5,15 @@
 //! - [`condition`]: what a run must have reached.
 //! - [`recording`]: a scenario with the interventions of a person.
 //! - [`link`]: a recording as a link.
+//! - [`program`]: a scenario with the code of its protocol.
+//! - [`fields`]: reads JSON objects, with one sentence for each mistake.
 //! - [`library`]: the scenarios that come with the playground.
 
 pub mod bounds;
 pub mod condition;
 mod condition_words;
 mod defaults;
-pub(crate) mod fields;
+pub mod fields;
 pub mod format;
 pub mod json;
 mod json_mistakes;
@@ -22,6 +24,7 @@ mod link_v1;
 mod names;
 mod node_name;
 pub(crate) mod parse;
+pub mod program;
 pub mod recording;
 mod script;
 mod write;

@@ -6,7 +6,8 @@ use super::json::Path;
 use super::json::{self, unsigned};
 use super::names::Names;
 use super::recording::{Action, Recording};
-use super::script;
+use super::{program, script};
+use crate::erased::AnyProtocol;
 use crate::protocol::{MAX_NODES, ProtocolInfo, SettingKind, SettingValue};
 use crate::protocols::registry;
 use serde_json::Value;
@@ -65,11 +66,16 @@ impl Action {
 
 /// Reads the recording in a link.
 pub(super) fn recording(json: &Value) -> Result<Recording, String> {
+    recording_of(json, None)
+}
+
+/// Reads a recording. A given `protocol` replaces the one that it names.
+pub(super) fn recording_of(json: &Value, protocol: Option<&'static AnyProtocol>) -> Result<Recording, String> {
     let root = Path::Root("the recording");
     let object =
         Object::open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
     let engine = object.required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
-    let scenario = scenario(object.required("scenario", "a scenario", Some)?)?;
+    let scenario = scenario_of(object.required("scenario", "a scenario", Some)?, protocol)?;
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
     let context = script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
@@ -92,11 +98,18 @@ pub(crate) fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Resul
 
 /// Reads a scenario.
 pub(crate) fn scenario(json: &Value) -> Result<Scenario, String> {
+    scenario_of(json, None)
+}
+
+/// Reads a scenario. A given `protocol` replaces the one that it names.
+pub(super) fn scenario_of(json: &Value, protocol: Option<&'static AnyProtocol>) -> Result<Scenario, String> {
     let root = Path::Root("the scenario");
     let object = Object::raw(json, &root)?;
     // The version comes first: a file of a later version may have fields that this version does not know.
     object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-    object.check(FIELDS, || format!("unknown field; a scenario has {}", list(FIELDS)))?;
+    let is_program = program::names_program(&object);
+    let fields = [FIELDS, if is_program { program::FIELDS } else { &[] }].concat();
+    object.check(&fields, || format!("unknown field; a scenario has {}", list(&fields)))?;
     object.given("$schema", "a string", Value::as_str)?;
 
     let text = |name, most: usize| {
@@ -107,7 +120,11 @@ pub(crate) fn scenario(json: &Value) -> Result<Scenario, String> {
     };
     let (title, watch) = (text("title", bounds::TITLE_CHARS)?, text("watch", bounds::WATCH_CHARS)?);
     let ids: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
-    let protocol = object.required_word("protocol", &ids)?;
+    let protocol = match protocol {
+        Some(protocol) => protocol,
+        None if is_program => program::load(&object)?,
+        None => object.required_word("protocol", &ids)?,
+    };
     let mut variants = vec![("correct", "correct")];
     variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
     let variant = object.word("variant", &variants)?.unwrap_or("correct");

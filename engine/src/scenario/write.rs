@@ -7,6 +7,7 @@ use super::json;
 use super::names::Names;
 use super::node_name;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
+use super::program;
 use super::recording::{Action, Intervention, Recording};
 use crate::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
@@ -55,6 +56,13 @@ fn scenario(scenario: &Scenario) -> Map<String, Value> {
         put("watch", json!(scenario.watch));
     }
     put("protocol", json!(scenario.protocol.id));
+    if let Some(source) = scenario.protocol.source() {
+        put("interface", json!(program::INTERFACE));
+        put("code", json!(source.code));
+        if let Some(contract) = &source.contract {
+            put("contract", contract.clone());
+        }
+    }
     if scenario.variant != "correct" {
         put("variant", json!(scenario.variant));
     }

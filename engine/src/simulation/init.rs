@@ -87,6 +87,7 @@ impl World {
             judge: None,
             plan: VecDeque::new(),
             ended: None,
+            can_fail: info.source().is_some(),
             violated: false,
             applications: Vec::new(),
             scratch: Vec::new(),

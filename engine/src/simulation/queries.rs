@@ -8,6 +8,7 @@ use super::types::{EndReason, LeadershipInterval, MessageCounts};
 use super::values::{Values, letters};
 use super::world::World;
 use crate::erased::cluster::Cluster;
+use crate::erased::program::ProgramFailure;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{Assumption, AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
 use crate::protocol::*;
@@ -92,13 +93,21 @@ impl World {
             must_deliver: self.must_deliver(),
             quiescent: (self.ended.is_some() || self.script.done(&self.scenario))
                 && self.in_flight().next().is_none()
+                && !self.may_rely_on_retries()
                 && self.nodes.iter().all(|node| node.writing.is_none() && node.timers.iter().all(|timer| !timer.on)),
             stalled_why,
             promised: (bounded || self.needs_no_bound())
                 && can_progress
                 && self.has_sufficient_timeouts()
-                && !self.liveness_lost(),
+                && !self.liveness_lost()
+                && self.failure().is_none(),
         }
+    }
+
+    /// Whether a client will ask a program again. Unlike the built-in protocols, a program may have no timer and leave all
+    /// retransmission to its clients.
+    fn may_rely_on_retries(&self) -> bool {
+        self.can_fail && self.scenario.protocol.problem != Problem::Broadcast && self.clients.outstanding() > 0
     }
 
     /// Whether the protocol promises progress although delays have no bound. A manual scheduler can hold a message for
@@ -195,6 +204,11 @@ impl World {
     /// The reason for the end of the run, if it has ended.
     pub fn ended(&self) -> Option<&EndReason> {
         self.ended.as_ref()
+    }
+
+    /// The failure that has ended the run, if its protocol is a program. The last event is that of the failing handler.
+    pub fn failure(&self) -> Option<ProgramFailure> {
+        self.cluster.failure(&|value| self.values.show(value))
     }
 
     /// The nodes.

@@ -198,10 +198,10 @@ impl Timeline {
 
     /// Executes `action` at the cursor. Returns false if it has no effect, and then nothing has changed. At the head
     /// the branch continues with it. In the past, or before later interventions, it starts a new branch. A run that
-    /// has reached its event limit accepts no actions.
+    /// has reached its event limit, or whose program has failed, accepts no actions.
     pub fn act(&mut self, action: Action) -> bool {
         let (event, intervened) = (self.world().events(), self.world().intervened());
-        if self.world().at_event_limit() {
+        if self.world().at_event_limit() || self.world().failure().is_some() {
             return false;
         }
         let branch = &self.branches[self.current];

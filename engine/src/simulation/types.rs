@@ -31,7 +31,8 @@ pub enum EndReason {
     Quiescent,
     /// No event was left.
     Idle,
-    /// A step of the script was impossible. The sentence names the step.
+    /// A step of the script was impossible, or a program has [failed](super::World::failure). The sentence names the step or
+    /// the handler.
     Refused(String),
     /// An `expect` step of the script was not met. The sentence names the step.
     Unmet(String),

@@ -97,6 +97,8 @@ pub struct World {
     /// The next picks of the adversary.
     pub(super) plan: VecDeque<Pick>,
     pub(super) ended: Option<EndReason>,
+    /// Whether the protocol is a program, whose handlers can fail.
+    pub(super) can_fail: bool,
     /// Whether a promised property was violated.
     pub(super) violated: bool,
     /// An empty list that is reused for the effects of handlers.
@@ -222,10 +224,10 @@ impl World {
             let entry = self.queue.pop().expect("the entry that was peeked at");
             self.process(entry);
         }
-        if self.ended.is_some() {
-            Advance::Over
-        } else if self.events > before {
+        if self.events > before {
             Advance::Event
+        } else if self.ended.is_some() {
+            Advance::Over
         } else {
             Advance::Nothing
         }
@@ -413,6 +415,11 @@ impl World {
         }
         effects.clear();
         self.scratch = effects;
+        if self.can_fail
+            && let Some(failure) = self.failure()
+        {
+            self.refuse(failure.sentence);
+        }
         if self.withholding.active {
             self.release_outdated(node);
         }

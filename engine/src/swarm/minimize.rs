@@ -5,32 +5,58 @@ use crate::scenario::{Disk, Scenario};
 
 /// Returns a smaller scenario that still violates `property`.
 pub fn minimize(scenario: &Scenario, property: &str) -> Scenario {
-    let fails = |candidate: &Scenario| {
-        judge(candidate).is_ok_and(|outcome| outcome.failure.is_some_and(|failure| failure.property == property))
-    };
-    let mut smallest = scenario.clone();
-    let mut chunk = smallest.script.len();
-    while chunk > 0 {
-        let mut from = 0;
-        while from < smallest.script.len() {
-            let mut candidate = smallest.clone();
-            candidate.script.drain(from..(from + chunk).min(candidate.script.len()));
-            if fails(&candidate) {
-                smallest = candidate;
-            } else {
-                from += chunk;
+    let mut minimizer = Minimizer::new(scenario.clone(), 0);
+    while let Some(candidate) = minimizer.candidate() {
+        let failure = judge(&candidate).ok().and_then(|outcome| outcome.failure);
+        minimizer.record(failure.is_some_and(|failure| failure.property == property).then_some(candidate));
+    }
+    minimizer.smallest
+}
+
+/// A reduction whose caller runs the candidates, one after the other.
+#[derive(Clone, Debug)]
+pub struct Minimizer {
+    smallest: Scenario,
+    /// The number of steps at the end of the script that stay.
+    kept: usize,
+    /// The next candidate lacks `chunk` steps from the step `from` on.
+    from: usize,
+    chunk: usize,
+    /// Once `chunk` is 0: the next one of [`CHANGES`].
+    change: usize,
+}
+
+impl Minimizer {
+    /// Begins with a failing scenario. The last `kept` steps of its script are never removed.
+    pub fn new(scenario: Scenario, kept: usize) -> Minimizer {
+        Minimizer { chunk: scenario.script.len().saturating_sub(kept), smallest: scenario, kept, from: 0, change: 0 }
+    }
+
+    /// Returns the next scenario to try, or `None` if the reduction is complete. Call [`Minimizer::record`] after each.
+    pub fn candidate(&mut self) -> Option<Scenario> {
+        let mut candidate = self.smallest.clone();
+        let removable = candidate.script.len().saturating_sub(self.kept);
+        while self.chunk > 0 {
+            if self.from < removable {
+                candidate.script.drain(self.from..(self.from + self.chunk).min(removable));
+                return Some(candidate);
             }
+            (self.from, self.chunk) = (0, self.chunk / 2);
         }
-        chunk /= 2;
+        while candidate == self.smallest {
+            CHANGES.get(self.change)?(&mut candidate);
+            self.change += 1;
+        }
+        Some(candidate)
     }
-    for change in CHANGES {
-        let mut candidate = smallest.clone();
-        change(&mut candidate);
-        if candidate != smallest && fails(&candidate) {
-            smallest = candidate;
+
+    /// Takes the last candidate if it fails in the same way, or `None` if it does not.
+    pub fn record(&mut self, failing: Option<Scenario>) {
+        match failing {
+            Some(candidate) => self.smallest = candidate,
+            None => self.from += self.chunk,
         }
     }
-    smallest
 }
 
 /// Other simplifications, the largest first.

@@ -7,8 +7,9 @@ mod membership;
 mod minimize;
 
 pub use generate::generate;
-pub use minimize::minimize;
+pub use minimize::{Minimizer, minimize};
 
+use crate::erased::program::NO_FAILURE;
 use crate::properties::{Name, Status};
 use crate::protocol::{Problem, TimingModel};
 use crate::scenario::{Model, Scenario};
@@ -41,6 +42,11 @@ pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
     let options = Options { trace: false, properties: true };
     let mut world = World::new(scenario.clone(), Arc::default(), options)?;
     while world.monitor().violated().is_none() && world.step() {}
+    if let Some(failure) = world.failure() {
+        let failure =
+            Failure { property: NO_FAILURE.to_owned(), event: Some(world.events() - 1), why: failure.sentence };
+        return Ok(RunResult { events: world.events(), failure: Some(failure) });
+    }
     if let Some(EndReason::Refused(sentence)) = world.ended() {
         return Err(sentence.clone());
     }

@@ -6,6 +6,7 @@ use super::state::State;
 use super::symmetry;
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
 use crate::checker::model::{Model, ModelProperty, Steps};
+use crate::erased::program::NO_FAILURE;
 use crate::protocol::*;
 #[cfg(not(target_arch = "wasm32"))]
 use crossbeam_utils::sync::{
@@ -65,6 +66,8 @@ pub struct ClusterModel {
     writers: AtomicU32,
     /// The mark of a state in which two logs do not match; 0 if this is not judged.
     unmatched_logs: u64,
+    /// The mark of a state in which a handler has failed; 0 if handlers cannot fail.
+    pub(super) failure: u64,
     /// See [`TransitionCache::timers`].
     timers: u8,
     starts: Vec<State>,
@@ -78,6 +81,8 @@ impl ClusterModel {
         }
         let unmatched_logs = cache.checked.mark(crate::properties::Name::LogMatching);
         ClusterModel {
+            // It follows the judged properties and the two things that a search must see.
+            failure: u64::from(cache.handlers.can_fail()) << (cache.checked.judged.len() + 2),
             timers: cache.timers(),
             cache: CacheLock::new(cache),
             writers: AtomicU32::new(0),
@@ -240,11 +245,18 @@ impl ClusterModel {
     /// Returns the marks of a state, however it was reached.
     pub fn marks(&self, state: &State) -> u64 {
         let known = self.known_marks(&self.cache(), state);
-        known.unwrap_or_else(|| {
-            let mut cache = self.cache_mut();
-            let logs_match = all_pairs(&state.members, |a, b| cache.find_match(a, b));
-            cache.history(state.history).seen(&cache.checked) | if logs_match { 0 } else { self.unmatched_logs }
-        })
+        let failure = if self.failure != 0 && self.has_failed(state) { self.failure } else { 0 };
+        failure
+            | known.unwrap_or_else(|| {
+                let mut cache = self.cache_mut();
+                let logs_match = all_pairs(&state.members, |a, b| cache.find_match(a, b));
+                cache.history(state.history).seen(&cache.checked) | if logs_match { 0 } else { self.unmatched_logs }
+            })
+    }
+
+    fn has_failed(&self, state: &State) -> bool {
+        let cache = self.cache();
+        state.members.iter().filter_map(|id| cache.member(*id).state).any(|state| cache.handlers.has_failed(state))
     }
 
     /// Returns the marks of a state, or `None` unless its logs were compared before and match.
@@ -297,7 +309,7 @@ impl Model for ClusterModel {
         let cache = self.cache();
         let judged = cache.checked.judged.iter().map(|name| ModelProperty::always(name.text()));
         let seen = [DELIVERED[cache.checked.problem as usize], SECOND_LEADER].map(ModelProperty::sometimes);
-        judged.chain(seen).collect()
+        judged.chain(seen).chain((self.failure != 0).then_some(ModelProperty::always(NO_FAILURE))).collect()
     }
 
     fn judge(&self, state: &State) -> u64 {

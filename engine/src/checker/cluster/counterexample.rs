@@ -66,7 +66,7 @@ impl ClusterModel {
         let mut trace = self.trace(start, &steps, &value);
         let name = self.properties()[property].name;
         if self.cache().checked.chosen {
-            match with_learners(origin, question, &trace, Name::of(name), &value) {
+            match with_learners(origin, question, &trace, name, &value) {
                 Ok(more) => trace = more,
                 Err(sentence) => return Counterexample { property: name, trace, run: Err(sentence) },
             }
@@ -135,26 +135,27 @@ fn with_learners(
     origin: Origin<'_>,
     question: &Question,
     trace: &[TraceStep],
-    name: Option<Name>,
+    name: &str,
     value: &dyn Fn(Value) -> String,
 ) -> Result<Vec<TraceStep>, String> {
-    let mut question = Question { only: name.into_iter().collect(), ..question.clone() };
+    let mut question = Question { only: Name::of(name).into_iter().collect(), ..question.clone() };
     question.reductions.learners = false;
     let model = ClusterModel::of(origin, &question)?;
+    let property = model.properties().iter().position(|property| property.name == name).unwrap_or(0);
     let mut state = model.starts()[0].clone();
     let mut all = Vec::with_capacity(trace.len());
     for trace_step in trace {
         let (step, after, marks) = model.follow(&state, trace_step).ok_or("with learners the steps cannot be taken")?;
         all.push(model.describe(&state, step, value));
         state = after;
-        if (marks | model.judge(&state)) & 1 != 0 {
+        if (marks | model.judge(&state)) >> property & 1 != 0 {
             return Ok(all);
         }
     }
     let bounds = Bounds { states: 1_000_000, ..Bounds::NONE };
     let mut search = Search::new(LearningModel { model: &model, start: state.clone() }, Order::Breadth, bounds);
     search.run(u64::MAX);
-    let path = search.path(0).ok_or("two values are chosen, and no learner learns both")?;
+    let path = search.path(property).ok_or("two values are chosen, and no learner learns both")?;
     let steps: Vec<ClusterStep> = path.steps.iter().map(|(step, _)| *step).collect();
     all.extend(model.trace(&state, &steps, value));
     Ok(all)

@@ -1,6 +1,7 @@
 //! The run of a trace: a scenario under the manual scheduler that takes exactly the steps of the trace.
 
 use super::trace_step::{TraceAction, TraceStep};
+use crate::erased::program::NO_FAILURE;
 use crate::properties::{Property, Status};
 use crate::protocol::*;
 use crate::scenario::{Count, Disk, Intervention, Network, Pattern, Recording, Scenario, Scheduler, Step, Stop, Verb};
@@ -124,7 +125,7 @@ pub(super) fn world(run: &Scenario) -> Result<World, String> {
     let last = run.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
     while world.next_at().is_some_and(|at| at < last + PATIENCE_US) && world.step() {}
     match world.ended() {
-        Some(simulation::EndReason::Refused(sentence)) => Err(sentence.clone()),
+        Some(simulation::EndReason::Refused(sentence)) if world.failure().is_none() => Err(sentence.clone()),
         _ => Ok(world),
     }
 }
@@ -205,6 +206,10 @@ pub(super) fn violated(world: &World) -> (u32, Vec<Property>) {
         {
             violated.push((event, property));
         }
+    }
+    if let Some(failure) = world.failure().filter(|_| violated.is_empty()) {
+        let status = Status::Violated { event, why: failure.sentence };
+        violated.push((event, Property { name: NO_FAILURE, source: "No handler fails.", liveness: false, status }));
     }
     let last = violated.iter().map(|(event, _)| *event).max().unwrap_or(event);
     violated.retain(|(event, _)| *event == last);

@@ -111,8 +111,9 @@ impl ClusterModel {
                     stages.generated += 1;
                     let new = seen.insert(after.print);
                     let marks = marks | if new { self.marks(&after) } else { 0 };
-                    let property = marks.trailing_zeros() as usize;
-                    if property < judged {
+                    let violated = marks & (((1 << judged) - 1) | self.failure);
+                    if violated != 0 {
+                        let property = violated.trailing_zeros() as usize;
                         stages.broken.get_or_insert_with(|| (property, way(&visits, at, Some(step))));
                     }
                     if new {

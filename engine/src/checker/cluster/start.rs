@@ -301,7 +301,7 @@ pub(crate) fn prepare(
     let judged = Name::ALL.iter().filter(|name| judges(info, **name));
     let judged = judged.filter(|name| question.only.is_empty() || question.only.contains(name));
     let judged: Vec<Name> = judged.copied().collect();
-    if judged.is_empty() {
+    if judged.is_empty() && !handlers.can_fail() {
         return Err(format!("{} promises nothing that the search can judge", info.title));
     }
     let mut reductions = question.reductions;

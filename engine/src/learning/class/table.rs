@@ -131,7 +131,7 @@ impl Row {
     }
 
     /// Returns the links of the row, damaged ones included.
-    pub(super) fn links(&self) -> impl Iterator<Item = &Found> {
+    pub fn links(&self) -> impl Iterator<Item = &Found> {
         self.answers.iter().filter_map(|answer| if let Answer::Link(link) = answer { Some(link) } else { None })
     }
 

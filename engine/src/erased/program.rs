@@ -1,0 +1,51 @@
+//! Protocols that are programs: their source text is read while the playground runs, and their handlers can fail.
+//!
+//! The engine has no interpreter. The crate `consensus-workbench` implements [`Program`] for JavaScript.
+
+use super::cluster::Cluster;
+use super::handlers::ErasedProtocol;
+use std::panic::RefUnwindSafe;
+
+/// The id of every protocol that is a program.
+pub const JAVASCRIPT: &str = "javascript";
+
+/// Stands for a failure of a program where reports name a violated property.
+pub const NO_FAILURE: &str = "No failure";
+
+/// What defines a program in a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Source {
+    /// The source text.
+    pub code: String,
+    /// The problem, the promises and the assumptions that replace those which the code declares.
+    pub contract: Option<serde_json::Value>,
+}
+
+impl Source {
+    /// Creates a source.
+    pub fn new(code: String, contract: Option<serde_json::Value>) -> Source {
+        Source { code, contract }
+    }
+}
+
+/// A protocol that is a program. It has neither settings nor variants.
+pub trait Program: Sync + RefUnwindSafe {
+    /// Returns the source.
+    fn source(&self) -> &Source;
+    /// Returns the names of the timers.
+    fn timers(&self) -> Vec<&'static str>;
+    /// Returns a cluster of `nodes` nodes for a simulated run, none of them started.
+    fn cluster(&'static self, nodes: usize) -> Box<dyn Cluster>;
+    /// Returns the handlers of `nodes` nodes for the checker.
+    fn handlers(&'static self, nodes: usize) -> Box<dyn ErasedProtocol>;
+}
+
+/// An exception, an endless loop or an invalid effect of a program.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ProgramFailure {
+    /// What went wrong and where.
+    pub sentence: String,
+    /// The line of the source text, from 1, if it is known.
+    pub line: Option<u32>,
+}
