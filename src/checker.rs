@@ -1,7 +1,8 @@
 //! The checker for the page: searches that run in a worker, or in slices on the page if no worker can start.
 //!
 //! The worker runs the same program as the page, which hands it over: a browser would compile it once more. Both sides
-//! exchange [`Command`]s and [`Reply`]s as bytes.
+//! exchange [`Command`]s and [`Reply`]s as bytes. A protocol in JavaScript is always searched on the page, which has
+//! the interpreter, the consent of the visitor, and the results of earlier calls.
 
 mod search;
 mod slices;
@@ -9,6 +10,7 @@ mod slices;
 use consensus_engine::checker::lookahead::LookaheadReport;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_engine::properties::linearizable;
+use consensus_engine::scenario::program;
 use consensus_presentation::clients::history_file::JudgedHistory;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -28,6 +30,12 @@ pub struct Job {
     pub source: String,
     /// The question.
     pub question: Question,
+}
+
+impl Job {
+    fn has_program(&self) -> bool {
+        self.question != Question::History && program::peek(&self.source).is_some()
+    }
 }
 
 /// The kinds of questions. A `request` is the JSON text of a [`consensus_engine::checker::request::CheckRequest`].
@@ -149,6 +157,8 @@ struct Inner {
     backend: Backend,
     /// The present search.
     job: Option<Job>,
+    /// The present search, if it runs on the page.
+    slices: Option<Slices>,
     /// The number of the last search. Updates of earlier ones are ignored.
     number: u32,
     paused: bool,
@@ -158,13 +168,13 @@ enum Backend {
     /// The worker has not answered yet; after the timeout the page takes over.
     Starting(WorkerHandle, #[allow(dead_code, reason = "runs until it is dropped")] Timeout),
     Worker(WorkerHandle),
-    Page(Option<Slices>),
+    Page,
 }
 
 impl Checker {
     /// Starts a worker, if the browser allows it.
     pub fn new(on_update: Callback<Update>) -> Checker {
-        let inner = Inner { on_update, backend: Backend::Page(None), job: None, number: 0, paused: false };
+        let inner = Inner { on_update, backend: Backend::Page, job: None, slices: None, number: 0, paused: false };
         let checker = Checker(Rc::new(RefCell::new(inner)));
         if let Some(worker) = WorkerHandle::start(&checker.0) {
             let inner = checker.0.clone();
@@ -177,7 +187,7 @@ impl Checker {
     /// Ends the present search and starts another one.
     pub fn start(&self, job: Job) {
         let mut inner = self.0.borrow_mut();
-        (inner.job, inner.paused) = (Some(job), false);
+        (inner.job, inner.slices, inner.paused) = (Some(job), None, false);
         inner.number += 1;
         inner.run_job();
     }
@@ -192,10 +202,10 @@ impl Checker {
     pub fn set_paused(&self, paused: bool) {
         let mut inner = self.0.borrow_mut();
         inner.paused = paused;
-        match &inner.backend {
-            Backend::Starting(..) | Backend::Page(None) => {}
-            Backend::Worker(worker) => worker.send(&if paused { Command::Pause } else { Command::Resume }),
-            Backend::Page(Some(slices)) => slices.set_paused(paused),
+        match (&inner.slices, &inner.backend) {
+            (Some(slices), _) => slices.set_paused(paused),
+            (None, Backend::Worker(worker)) => worker.send(&if paused { Command::Pause } else { Command::Resume }),
+            (None, _) => {}
         }
     }
 }
@@ -203,25 +213,30 @@ impl Checker {
 impl Drop for Checker {
     fn drop(&mut self) {
         // Timers and listeners keep `Inner` alive: what they hold ends here.
-        let backend = std::mem::replace(&mut self.0.borrow_mut().backend, Backend::Page(None));
-        drop(backend);
+        let backend = std::mem::replace(&mut self.0.borrow_mut().backend, Backend::Page);
+        let slices = self.0.borrow_mut().slices.take();
+        drop((backend, slices));
     }
 }
 
 impl Inner {
     /// Gives the present job to the worker or runs it here. A worker that starts gets it when it is ready.
     fn run_job(&mut self) {
-        let Some(job) = self.job.clone() else { return };
-        match &mut self.backend {
-            Backend::Starting(..) => {}
-            Backend::Worker(worker) => {
+        let Some(job) = self.job.clone().filter(|_| self.slices.is_none()) else { return };
+        let has_program = job.has_program();
+        match &self.backend {
+            Backend::Starting(..) if !has_program => {}
+            Backend::Worker(worker) if !has_program => {
                 worker.send(&Command::Start(self.number, job));
                 if self.paused {
                     worker.send(&Command::Pause);
                 }
             }
-            Backend::Page(slices) => {
-                let slices = slices.insert(Slices::start(job, PAGE_SLICE_MS, self.on_update.clone()));
+            backend => {
+                if let Backend::Worker(worker) = backend {
+                    worker.send(&Command::Pause);
+                }
+                let slices = self.slices.insert(Slices::start(job, PAGE_SLICE_MS, self.on_update.clone()));
                 slices.set_paused(self.paused);
             }
         }
@@ -231,7 +246,7 @@ impl Inner {
 /// Runs the search on the page from now on.
 fn without_worker(inner: &Rc<RefCell<Inner>>) {
     let mut inner = inner.borrow_mut();
-    inner.backend = Backend::Page(None);
+    inner.backend = Backend::Page;
     inner.run_job();
 }
 
@@ -283,7 +298,7 @@ fn hear(inner: &Rc<RefCell<Inner>>, reply: Reply) {
     let mut borrowed = inner.borrow_mut();
     match reply {
         Reply::Ready => {
-            borrowed.backend = match std::mem::replace(&mut borrowed.backend, Backend::Page(None)) {
+            borrowed.backend = match std::mem::replace(&mut borrowed.backend, Backend::Page) {
                 Backend::Starting(worker, _) => Backend::Worker(worker),
                 other => other,
             };

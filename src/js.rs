@@ -4,6 +4,7 @@
 //! of JavaScript would accept almost anything.
 
 mod figure;
+mod workbench;
 
 use crate::checker;
 use crate::checker::{Finding, Job, Question, Update};

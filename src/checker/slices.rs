@@ -10,8 +10,9 @@ use wasm_bindgen::JsValue;
 use web_sys::MessageChannel;
 use yew::Callback;
 
-/// States that are examined before the first look at the clock, and the most between two looks.
-const FIRST_BUDGET: u32 = 64;
+/// States that are examined before the first look at the clock, and the most between two looks. One state of a
+/// protocol in JavaScript can take many calls of the interpreter.
+const FIRST_BUDGET: u32 = 1;
 const LARGEST_BUDGET: u32 = 1 << 20;
 
 /// A search in slices. Dropping it ends the search.

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const LIBRARIES: [&str; 2] = ["consensus-engine", "consensus-presentation"];
+const LIBRARIES: [&str; 3] = ["consensus-engine", "consensus-presentation", "consensus-workbench"];
 const COMMAND_LINE: &str = "consensus-cli";
 
 /// Packages and verifies the crates, and installs the command line from the packages and from the last commit.

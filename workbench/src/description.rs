@@ -1,0 +1,169 @@
+//! What a program declares, and the contract that can replace a part of it.
+
+use crate::limits;
+use crate::names::shortened;
+use consensus_engine::erased::program::JAVASCRIPT;
+use consensus_engine::properties::Name::{self, *};
+use consensus_engine::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
+use consensus_engine::scenario::fields::{Object, array, list, pick, unexpected};
+use consensus_engine::scenario::json::Path;
+use serde_json::Value;
+
+/// The problems by their names.
+pub const PROBLEMS: &[(&str, Problem)] =
+    &[("consensus", Problem::Consensus), ("broadcast", Problem::Broadcast), ("replication", Problem::Replication)];
+
+const NEEDS: &[(&str, LivenessCondition)] = &[
+    ("majority", LivenessCondition::Majority),
+    ("all", LivenessCondition::AllNodes),
+    ("any", LivenessCondition::SenderAndReceiver),
+];
+
+const PURPOSES: &[(&str, Purpose)] = &[
+    ("store", Purpose::Store),
+    ("stored", Purpose::Stored),
+    ("ask-to-lead", Purpose::AskToLead),
+    ("support", Purpose::Support),
+    ("refuse", Purpose::Refuse),
+    ("confirm", Purpose::Confirm),
+    ("alive", Purpose::Alive),
+    ("catch-up", Purpose::CatchUp),
+];
+
+const CONTRACT: &[&str] = &["problem", "promises", "restarts", "needs", "deadline_ms"];
+
+/// The default time after the last fault within which progress is owed.
+const DEADLINE_MS: u64 = 5_000;
+
+/// What a program declares. Its texts are never freed.
+pub struct Description {
+    pub info: ProtocolInfo,
+    pub kinds: Vec<MessageKind>,
+    /// By kind of message: its purpose, and whether it serves learning only.
+    pub uses: Vec<(Purpose, bool)>,
+    pub timers: Vec<&'static str>,
+}
+
+impl Description {
+    /// Reads the description of a program. An error is one sentence that begins with the path of the field.
+    pub fn read(json: &Value, contract: Option<&Value>) -> Result<Description, String> {
+        let root = Path::Root("the protocol");
+        let declared = Object::raw(json, &root)?;
+        let mut info = match contract {
+            Some(json) => read_contract(&Object::open(json, &Path::Field(&root, "contract"), "a contract", CONTRACT)?)?,
+            None => read_contract(&declared)?,
+        };
+        let text = |field| {
+            let text = declared.given(field, "a string", Value::as_str)?.filter(|text| !text.trim().is_empty());
+            Ok::<_, String>(text.map(|text| &*shortened(text, limits::NAME_CHARS).leak()))
+        };
+        info.title = text("title")?.unwrap_or(info.title);
+        info.epoch_word = text("epoch")?;
+        let timers = names(&declared, "timers", limits::TIMERS)?.into_iter().map(|name| &*name.to_owned().leak());
+        let mut description = Description { info, kinds: Vec::new(), uses: Vec::new(), timers: timers.collect() };
+        let expected = format!("an object with at most {} kinds of messages", limits::MESSAGE_KINDS);
+        let messages = declared.given("messages", expected, |json| {
+            json.as_object().filter(|kinds| kinds.len() <= limits::MESSAGE_KINDS)
+        })?;
+        for (name, json) in messages.into_iter().flatten() {
+            description.add_message(name, json, &Path::Field(&declared.path_of("messages"), name))?;
+        }
+        Ok(description)
+    }
+
+    fn add_message(&mut self, name: &str, json: &Value, path: &Path<'_>) -> Result<(), String> {
+        if !is_name(name) {
+            return Err(format!("{path}: expected a name of 1 to {} characters", limits::NAME_CHARS));
+        }
+        let long = if json.is_object() { json.clone() } else { serde_json::json!({ "purpose": json }) };
+        let object = Object::open(&long, path, "a kind of message", &["purpose", "heartbeat", "learning"])?;
+        let flag = |field| object.given(field, "true or false", Value::as_bool);
+        let purpose = object.required_word("purpose", PURPOSES)?;
+        self.uses.push((purpose, flag("learning")?.unwrap_or(false)));
+        self.kinds.push(MessageKind {
+            name: name.to_owned().leak(),
+            short: name.chars().take(4).map(|letter| letter.to_ascii_uppercase()).collect::<String>().leak(),
+            reply: matches!(purpose, Purpose::Stored | Purpose::Support | Purpose::Refuse),
+            heartbeat: flag("heartbeat")?.unwrap_or(purpose == Purpose::Alive),
+        });
+        Ok(())
+    }
+
+    /// Returns the names of the kinds of messages.
+    pub fn messages(&self) -> Vec<&'static str> {
+        self.kinds.iter().map(|kind| kind.name).collect()
+    }
+}
+
+fn is_name(name: &str) -> bool {
+    (1..=limits::NAME_CHARS).contains(&name.chars().count())
+}
+
+/// Reads an array of at most `most` different names, which may be absent.
+pub fn names<'a>(object: &Object<'a>, field: &str, most: usize) -> Result<Vec<&'a str>, String> {
+    let expected = format!("an array of at most {most} different names of 1 to {} characters", limits::NAME_CHARS);
+    let names = object.given(field, expected, |json| {
+        let mut names = Vec::new();
+        for name in json.as_array().filter(|names| names.len() <= most)? {
+            names.push(name.as_str().filter(|name| is_name(name) && !names.contains(name))?);
+        }
+        Some(names)
+    });
+    names.map(Option::unwrap_or_default)
+}
+
+fn read_contract(object: &Object<'_>) -> Result<ProtocolInfo, String> {
+    let problem = object.required_word("problem", PROBLEMS)?;
+    let broadcast = problem == Problem::Broadcast;
+    let usual = if broadcast { LivenessCondition::SenderAndReceiver } else { LivenessCondition::Majority };
+    let deadline_ms = object.integer("deadline_ms", "a number of milliseconds", 1, limits::TIMEOUT_MS)?;
+    Ok(ProtocolInfo {
+        id: JAVASCRIPT,
+        title: "Your protocol",
+        about: "A protocol written in JavaScript.",
+        problem,
+        timing: TimingModel::PartiallySynchronous,
+        values: &[],
+        liveness_condition: object.word("needs", NEEDS)?.unwrap_or(usual),
+        epoch_word: None,
+        position_word: "position",
+        leader_word: None,
+        fifo_channels: false,
+        variants: &[],
+        settings: &[],
+        restarts: object.given("restarts", "true or false", Value::as_bool)?.unwrap_or(!broadcast),
+        liveness_bound: (deadline_ms.unwrap_or(DEADLINE_MS), 0),
+        promises: promises(object, problem)?.leak(),
+    })
+}
+
+/// Reads the promises. A property that no run of this problem judges is refused, because it would always seem to hold.
+fn promises(object: &Object<'_>, problem: Problem) -> Result<Vec<&'static str>, String> {
+    const LOGS: &[Name] = &[ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness];
+    let [usual, more, logs]: [&[Name]; 3] = match problem {
+        Problem::Consensus => {
+            [&[Validity, Integrity, Agreement, Termination], &[P2c, OneValuePerBallot, PromisesNeverDecrease], LOGS]
+        }
+        Problem::Broadcast => {
+            [&[Validity, NoDuplication, NoCreation], &[Agreement, FifoOrder, CausalOrder, TotalOrder], &[]]
+        }
+        Problem::Replication => [
+            &[Validity, NoDuplication, NoCreation, Agreement, TotalOrder, StateMachineSafety, Linearizability],
+            &[],
+            LOGS,
+        ],
+    };
+    let mut known: Vec<&str> = [usual, more, logs].concat().into_iter().map(Name::text).collect();
+    let Some(json) = object.get("promises") else {
+        known.truncate(usual.len());
+        return Ok(known);
+    };
+    let words: Vec<_> = known.iter().map(|name| (*name, *name)).collect();
+    let path = object.path_of("promises");
+    let mut promised = Vec::new();
+    for json in array(json, &path, "an array of properties")? {
+        promised.push(pick(json, &words).ok_or_else(|| unexpected(&path, format!("some of {}", list(&known)), json))?);
+    }
+    known.retain(|name| promised.contains(name));
+    Ok(known)
+}

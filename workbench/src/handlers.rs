@@ -1,0 +1,169 @@
+//! The handlers of a program for the checker, over numbered states, disks and messages.
+
+use crate::call::{Call, Code, Input};
+use crate::cluster::Nodes;
+use crate::command::Show;
+use crate::data::{Disk, State};
+use crate::handler::{self, Act, Budget, Sent};
+use consensus_engine::erased::cluster::Cluster;
+use consensus_engine::erased::handlers::{self, Adopted, ErasedProtocol, HandlerOptions, NumberedEffect};
+use consensus_engine::erased::table::Table;
+use consensus_engine::protocol::{
+    Chooser, DeliveryEffect, Interchangeable, LogEntry, NodeId, NodePermutation, NodeSummary, Problem, ProtocolInfo,
+};
+use std::sync::Arc;
+
+/// The number of the state after a handler has failed.
+const FAILED: u32 = 0;
+
+/// The handlers. Their only reduction is that of messages which are marked as `learning`.
+pub struct Handlers {
+    code: &'static Code,
+    nodes: usize,
+    states: Table<Arc<State>>,
+    disks: Table<Arc<Disk>>,
+    messages: Table<Sent>,
+}
+
+impl Handlers {
+    /// Creates the handlers of `nodes` nodes.
+    pub fn new(code: &'static Code, nodes: usize) -> Handlers {
+        let (mut states, mut failed) = (Table::default(), State::empty());
+        failed.json.print = u64::MAX;
+        states.put(Arc::new(failed));
+        Handlers { code, nodes, states, disks: Table::default(), messages: Table::default() }
+    }
+
+    fn is_learning(&self, sent: &Sent) -> bool {
+        self.code.description.uses[usize::from(sent.message.kind)].1
+    }
+}
+
+impl ErasedProtocol for Handlers {
+    fn info(&self) -> &'static ProtocolInfo {
+        &self.code.description.info
+    }
+
+    fn handle(
+        &mut self,
+        options: HandlerOptions,
+        node: NodeId,
+        state: u32,
+        disk: u32,
+        input: handlers::Input,
+        chooser: &mut dyn Chooser,
+        out: &mut Vec<NumberedEffect>,
+    ) -> u32 {
+        let (before, disk) = (self.states.get(state), self.disks.get(disk));
+        let (input, budget) = match input {
+            handlers::Input::Start => (Input::Start(disk), Budget::FULL),
+            _ if state == FAILED => return FAILED,
+            handlers::Input::Message { from, message } => {
+                let sent = self.messages.get(message);
+                (Input::Message(before, from, &sent.message), sent.budget)
+            }
+            handlers::Input::Timer(timer) => (Input::Timer(before, timer), Budget::FULL),
+            handlers::Input::Request(command) => (Input::Request(before, command), Budget::FULL),
+        };
+        let call = Call { nodes: self.nodes, me: node, input };
+        let Ok((after, acts)) = handler::run(self.code, call, disk, budget, chooser).result else { return FAILED };
+        for act in acts {
+            out.push(match act {
+                Act::Send(_, sent) if options.omit_learning && self.is_learning(&sent) => continue,
+                Act::Send(to, sent) => NumberedEffect::Send { to, message: self.messages.put(sent) },
+                Act::Persist(disk) => NumberedEffect::Persist(self.disks.put(disk)),
+                Act::Other(effect) => NumberedEffect::Other(effect),
+            });
+        }
+        self.states.put(after)
+    }
+
+    fn can_fail(&self) -> bool {
+        true
+    }
+
+    fn has_failed(&self, state: u32) -> bool {
+        state == FAILED
+    }
+
+    fn empty_disk(&mut self) -> u32 {
+        self.disks.put(Arc::default())
+    }
+
+    fn lost_disk(&mut self) -> u32 {
+        self.empty_disk()
+    }
+
+    fn state_print(&self, state: u32, _names: Option<&NodePermutation>) -> u64 {
+        self.states.print(state)
+    }
+
+    fn disk_print(&self, disk: u32, _names: Option<&NodePermutation>) -> u64 {
+        self.disks.print(disk)
+    }
+
+    fn message_print(&self, message: u32, _names: Option<&NodePermutation>) -> u64 {
+        self.messages.print(message)
+    }
+
+    fn symmetry(&self) -> Option<Interchangeable> {
+        None
+    }
+
+    fn digests(&self, message: u32) -> (u64, u64) {
+        let digest = self.messages.get(message).message.json.print;
+        (digest, digest)
+    }
+
+    fn kind(&self, message: u32) -> u8 {
+        self.messages.get(message).message.kind
+    }
+
+    fn learning_is_passive(&self) -> bool {
+        let description = &self.code.description;
+        description.info.problem == Problem::Consensus && description.uses.iter().any(|(_, learning)| *learning)
+    }
+
+    fn serves_learning_only(&self, message: u32) -> bool {
+        self.is_learning(self.messages.get(message))
+    }
+
+    fn is_obsolete(&self, _state: u32, _from: NodeId, _message: u32) -> bool {
+        false
+    }
+
+    fn delivery_effect(&self, _message: u32) -> DeliveryEffect {
+        DeliveryEffect::Essential
+    }
+
+    fn supersedes(&self, _later: u32, _earlier: u32) -> bool {
+        false
+    }
+
+    fn summary(&self, state: u32) -> NodeSummary {
+        self.states.get(state).view.summary()
+    }
+
+    fn log_entry(&self, state: u32, position: u64) -> Option<LogEntry> {
+        self.states.get(state).view.entry(position)
+    }
+
+    fn message_fields(&self, message: u32, value: Show<'_>) -> Vec<(&'static str, String)> {
+        self.messages.get(message).message.fields(value)
+    }
+
+    fn sizes(&self) -> [usize; 3] {
+        [self.states.count(), self.disks.count(), self.messages.count()]
+    }
+
+    fn adopt(&mut self, cluster: &dyn Cluster, slots: &[u32], _canonicalize: bool) -> Option<Adopted> {
+        let nodes = cluster.any().downcast_ref::<Nodes>()?;
+        let mut adopted = Adopted::default();
+        for member in &nodes.members {
+            let state = member.state.clone().map(|state| self.states.put(state));
+            adopted.nodes.push((state, self.disks.put(member.written_disk().clone())));
+        }
+        adopted.messages = slots.iter().map(|slot| self.messages.put(nodes.messages[*slot as usize].clone())).collect();
+        Some(adopted)
+    }
+}

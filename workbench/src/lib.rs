@@ -1,0 +1,48 @@
+//! Protocols in JavaScript: they run in the engine's simulation and checker, and exercises grade them.
+//!
+//! The crate has no interpreter. The host [installs](install) one and [allows](allow) each program. From then on the engine
+//! reads scenarios and links with that program like any others. Nothing that a program does is trusted: an exception, an
+//! invalid effect or an exceeded [limit](limits) ends the run with a sentence.
+//!
+//! A program as a protocol:
+//! - `interpreter`: the interface to the host; `description`: what a program declares; `program`: loading it;
+//! - `data`, `command`, `view`: states, disks, messages and commands, and what a state shows;
+//! - `call`, `reply`, `handler`: one call of the interpreter, its validation, and one handler within its limits;
+//! - `cluster`, `handlers`: the program in a run, and in a search.
+//!
+//! Grading:
+//! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `storm`: random faults;
+//! - `attempt`: one run and its judgement; `exploration`: one search; `trial`, `verdict`: all of them, and the result;
+//! - [`submission`]: the code in a file or in the table of a class.
+
+// One program and one seed must give one trace on every machine.
+#![deny(clippy::disallowed_types, clippy::float_arithmetic)]
+
+mod attempt;
+mod call;
+mod cluster;
+mod command;
+mod data;
+mod description;
+mod exercise;
+mod exploration;
+mod handler;
+mod handlers;
+mod interpreter;
+pub mod limits;
+mod names;
+mod plan;
+mod program;
+mod reply;
+mod storm;
+pub mod submission;
+mod trial;
+mod verdict;
+mod view;
+
+pub use cluster::{Activity, activity};
+pub use exercise::Exercise;
+pub use interpreter::Interpreter;
+pub use program::{Loaded, allow, install, is_allowed, load};
+pub use trial::{Progress, Scope, Trial, TrialOptions, opening};
+pub use verdict::{Failure, Stage, Verdict};

@@ -1,0 +1,136 @@
+//! Loads programs as protocols. Code from a link or a file runs only after the host has allowed it.
+
+use crate::call::Code;
+use crate::cluster::Nodes;
+use crate::description::{Description, PROBLEMS};
+use crate::handlers::Handlers;
+use crate::interpreter::{self, Interpreter, failure, located};
+use crate::limits;
+use consensus_engine::erased::AnyProtocol;
+use consensus_engine::erased::cluster::Cluster;
+use consensus_engine::erased::handlers::ErasedProtocol;
+use consensus_engine::erased::program::{Program, ProgramFailure, Source};
+use consensus_engine::scenario::program::set_loader;
+use serde_json::{Value, json};
+use std::cell::RefCell;
+
+thread_local! {
+    static ALLOWED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+    static LOADED: RefCell<Vec<Loaded>> = const { RefCell::new(Vec::new()) };
+}
+
+/// A program as a protocol.
+#[derive(Clone, Copy)]
+pub struct Loaded {
+    /// The protocol.
+    pub protocol: &'static AnyProtocol,
+    code: &'static Code,
+    warnings: &'static Value,
+}
+
+impl Loaded {
+    /// Returns `{title, problem, promises, messages, timers, warnings}`.
+    pub fn to_json(&self) -> Value {
+        let description = &self.code.description;
+        let info = &description.info;
+        let problem = PROBLEMS.iter().find(|(_, problem)| *problem == info.problem).map(|(name, _)| *name);
+        json!({
+            "title": info.title, "problem": problem, "promises": info.promises, "messages": description.messages(),
+            "timers": description.timers, "warnings": self.warnings,
+        })
+    }
+}
+
+/// Sets the interpreter of this thread, and lets the engine read the scenarios of [allowed](allow) programs.
+pub fn install(interpreter: Box<dyn Interpreter>) {
+    interpreter::set(interpreter);
+    set_loader(|source| {
+        if !is_allowed(&source.code) {
+            return Err(
+                "this JavaScript has not been allowed to run; open it in the workbench, or call allowCode".to_owned()
+            );
+        }
+        load(source).map(|loaded| loaded.protocol).map_err(|failure| failure.sentence)
+    });
+}
+
+/// Lets scenarios and links with exactly this code run on this thread.
+pub fn allow(code: &str) {
+    if !is_allowed(code) {
+        ALLOWED.with_borrow_mut(|allowed| allowed.push(code.to_owned()));
+    }
+}
+
+/// Returns whether `code` was [allowed](allow).
+pub fn is_allowed(code: &str) -> bool {
+    ALLOWED.with_borrow(|allowed| allowed.iter().any(|other| other == code))
+}
+
+/// Runs the top level of a program, and returns its protocol. From then on the code is [allowed](allow).
+pub fn load(source: &Source) -> Result<Loaded, ProgramFailure> {
+    let describe = || {
+        if source.code.len() > limits::CODE_BYTES {
+            return Err(failure(format!(
+                "it has {} bytes, and the limit is {}",
+                source.code.len(),
+                limits::CODE_BYTES
+            )));
+        }
+        interpreter::ask(&source.code, None)
+    };
+    let loaded =
+        find_or_add(source, false, describe).map_err(|failure| located("the program cannot be loaded", failure))?;
+    allow(&source.code);
+    Ok(loaded)
+}
+
+/// Returns a program that declares `description` and does nothing.
+pub(crate) fn idle(description: Value, contract: &Value) -> Result<Loaded, String> {
+    let source = Source::new(description.to_string(), Some(contract.clone()));
+    find_or_add(&source, true, || Ok(description)).map_err(|failure| failure.sentence)
+}
+
+fn find_or_add(
+    source: &Source,
+    idle: bool,
+    describe: impl FnOnce() -> Result<Value, ProgramFailure>,
+) -> Result<Loaded, ProgramFailure> {
+    LOADED.with_borrow_mut(|all| {
+        if let Some(loaded) = all.iter().find(|loaded| loaded.code.idle == idle && loaded.code.source == *source) {
+            return Ok(*loaded);
+        }
+        if all.iter().map(|loaded| loaded.code.source.code.len()).sum::<usize>() > limits::LOADED_BYTES {
+            return Err(failure("too many programs have been loaded; reload the page, or start the command again"));
+        }
+        let json = describe()?;
+        let description = Description::read(&json, source.contract.as_ref()).map_err(failure)?;
+        let code: &Code = leak(Code { number: all.len() as u32, source: source.clone(), description, idle });
+        let protocol = leak(AnyProtocol::of_program(&code.description.info, &code.description.kinds, code));
+        let loaded = Loaded { protocol, code, warnings: leak(json.get("warnings").cloned().unwrap_or(json!([]))) };
+        all.push(loaded);
+        Ok(loaded)
+    })
+}
+
+/// The engine refers to protocols for as long as it runs.
+fn leak<T>(value: T) -> &'static T {
+    Box::leak(Box::new(value))
+}
+
+impl Program for Code {
+    fn source(&self) -> &Source {
+        &self.source
+    }
+
+    fn timers(&self) -> Vec<&'static str> {
+        self.description.timers.clone()
+    }
+
+    fn cluster(&'static self, nodes: usize) -> Box<dyn Cluster> {
+        Box::new(Nodes::new(self, nodes))
+    }
+
+    fn handlers(&'static self, nodes: usize) -> Box<dyn ErasedProtocol> {
+        Box::new(Handlers::new(self, nodes))
+    }
+}

@@ -1,0 +1,174 @@
+//! Validates what a handler has returned. The engine trusts effects, so nothing reaches it unchecked.
+
+use crate::data::{Json, Message, State};
+use crate::description::Description;
+use crate::interpreter::{error_in, failure, line_in};
+use crate::view::{A_COMMAND, View};
+use crate::{command, limits};
+use consensus_engine::erased::program::ProgramFailure;
+use consensus_engine::protocol::{Command, Effect, Fact, NodeId, Problem, Purpose};
+use consensus_engine::scenario::fields::list;
+use consensus_engine::scenario::json::{found, is_word, unsigned};
+use serde_json::Value;
+use std::fmt::Display;
+use std::sync::Arc;
+
+/// A valid effect.
+#[derive(Debug)]
+pub enum Action {
+    Send(NodeId, Arc<Message>),
+    /// Keys of the disk, each with the JSON text of its new value.
+    Persist(Vec<(String, String)>),
+    Other(Effect),
+}
+
+/// The result of a call.
+#[derive(Debug)]
+pub enum Outcome {
+    /// The handler has returned. The facts that follow from the new state are its last actions.
+    Done(Arc<State>, Vec<Action>),
+    /// The handler needs another random number below this one.
+    Choose(u64),
+    Failed(ProgramFailure),
+}
+
+impl Outcome {
+    /// Estimates its memory.
+    pub fn bytes(&self) -> usize {
+        let Outcome::Done(state, actions) = self else { return limits::LINE_CHARS };
+        let bytes = |action: &Action| match action {
+            Action::Send(_, message) => message.json.text.len(),
+            Action::Persist(keys) => keys.iter().map(|(key, value)| key.len() + value.len()).sum(),
+            Action::Other(_) => 0,
+        };
+        2 * state.json.text.len() + actions.iter().map(|action| 64 + bytes(action)).sum::<usize>()
+    }
+}
+
+/// Reads the answers for one node.
+pub struct Reader<'a> {
+    pub description: &'a Description,
+    pub nodes: usize,
+    /// The view of the node before the call; `None` at a start.
+    pub before: Option<&'a View>,
+}
+
+impl Reader<'_> {
+    /// Reads an answer of the interpreter.
+    pub fn read(&self, answer: &Value) -> Outcome {
+        match (error_in(answer), answer.get("choose")) {
+            (Some(failure), _) => Outcome::Failed(failure),
+            (None, Some(json)) => match unsigned(json, 1, u64::MAX) {
+                Some(bound) => Outcome::Choose(bound),
+                None => Outcome::Failed(failure(wrong("choose", "a number of alternatives from 1", json))),
+            },
+            (None, None) => self.done(answer).unwrap_or_else(Outcome::Failed),
+        }
+    }
+
+    fn done(&self, answer: &Value) -> Result<Outcome, ProgramFailure> {
+        let effects = answer["effects"].as_array().map_or(&[][..], Vec::as_slice);
+        if effects.len() > limits::EFFECTS {
+            return Err(failure(format!(
+                "it has more than {} effects; look for a loop that does not end",
+                limits::EFFECTS
+            )));
+        }
+        let mut actions = Vec::new();
+        for effect in effects {
+            let line = || line_in(effect.as_array()?.last().filter(|last| last.get("type").is_none())?);
+            actions.push(self.action(effect).map_err(|sentence| ProgramFailure { sentence, line: line() })?);
+        }
+        if actions.iter().filter(|action| matches!(action, Action::Persist(_))).count() > limits::WRITES {
+            return Err(failure(format!(
+                "it calls persist more than {} times; write several keys at once",
+                limits::WRITES
+            )));
+        }
+        let json = Json::new(&answer["state"], "the state", limits::STATE_BYTES).map_err(failure)?;
+        let view = View::read(answer["show"].clone(), self.nodes).map_err(failure)?;
+        actions.extend(view.facts(self.before).into_iter().map(|fact| Action::Other(Effect::Observe(fact))));
+        Ok(Outcome::Done(Arc::new(State { json, view }), actions))
+    }
+
+    fn action(&self, effect: &Value) -> Result<Action, String> {
+        let (name, first, second) = (effect[0].as_str().unwrap_or_default(), &effect[1], &effect[2]);
+        let node = |json| number(name, "a node", json, 0, self.nodes as u64 - 1).map(|node| NodeId(node as u8));
+        let timer = || place(name, "timers", &self.description.timers, first);
+        Ok(Action::Other(match name {
+            "send" => return Ok(Action::Send(node(first)?, Arc::new(self.message(second)?))),
+            "persist" => {
+                let keys = first.as_object().ok_or_else(|| wrong(name, "an object with the keys to write", first))?;
+                return Ok(Action::Persist(keys.iter().map(|(key, value)| (key.clone(), value.to_string())).collect()));
+            }
+            "setTimer" => {
+                let timer = timer()?;
+                let ms = |json, least| number(name, "milliseconds", json, least, limits::TIMEOUT_MS);
+                let min = ms(second, 1)?;
+                let max = if effect[3].is_null() { min } else { ms(&effect[3], min)? };
+                Effect::SetTimer { timer, min: min * 1000, max: max * 1000 }
+            }
+            "cancelTimer" => Effect::CancelTimer(timer()?),
+            "deliver" => {
+                let command = read_command(name, second)?;
+                let ordered = self.description.info.problem == Problem::Replication;
+                let position = if ordered { number(name, "a position", first, 1, limits::POSITION)? } else { 1 };
+                Effect::Deliver { position, command }
+            }
+            "redirect" => {
+                let to = if second.is_null() { None } else { Some(node(second)?) };
+                Effect::Redirect { command: read_command(name, first)?, to }
+            }
+            "reply" => Effect::Reply(read_command(name, first)?),
+            "answer" => Effect::Answer(read_command(name, first)?),
+            "observe" => Effect::Observe(fact(first)?),
+            _ => return Err(format!("{} is no effect", found(&effect[0]))),
+        }))
+    }
+
+    fn message(&self, json: &Value) -> Result<Message, String> {
+        let name = json.get("type").ok_or_else(|| wrong("send", "a message with a type", json))?;
+        let kind = place("send", "messages", &self.description.messages(), name)?;
+        let refuses = self.description.uses[usize::from(kind)].0 == Purpose::Refuse;
+        Ok(Message {
+            json: Json::new(json, "the message", limits::MESSAGE_BYTES)?,
+            kind,
+            epoch: ["term", "ballot", "epoch", "view"]
+                .iter()
+                .find_map(|field| unsigned(&json[field], 0, limits::EPOCH))
+                .unwrap_or(0),
+            positive: !refuses && ["ok", "granted", "success"].iter().all(|field| json[field] != false),
+        })
+    }
+}
+
+fn wrong(method: &str, expected: impl Display, json: &Value) -> String {
+    let found = if json.is_null() { "null or undefined".to_owned() } else { found(json) };
+    format!("ctx.{method} expects {expected}, not {found}")
+}
+
+fn number(method: &str, what: &str, json: &Value, min: u64, max: u64) -> Result<u64, String> {
+    unsigned(json, min, max).ok_or_else(|| wrong(method, format!("{what} from {min} to {max}"), json))
+}
+
+fn read_command(method: &str, json: &Value) -> Result<Command, String> {
+    json.as_str().and_then(command::read).ok_or_else(|| wrong(method, A_COMMAND, json))
+}
+
+/// Returns the place of a name among those that the protocol declares in `field`.
+fn place(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u8, String> {
+    let place = names.iter().position(|name| json.as_str() == Some(name));
+    place
+        .map(|place| place as u8)
+        .ok_or_else(|| wrong(method, format!("a name that is declared in {field} ({})", list(names)), json))
+}
+
+fn fact(json: &Value) -> Result<Fact, String> {
+    let accepts = is_word(&json["type"], "Accepts");
+    if !accepts && !is_word(&json["type"], "Proposes") {
+        return Err(wrong("observe", "the type \"Accepts\" or \"Proposes\"", &json["type"]));
+    }
+    let ballot = number("observe", "a ballot", &json["ballot"], 0, limits::EPOCH)?;
+    let (position, command) = (1, read_command("observe", &json["command"])?);
+    Ok(if accepts { Fact::Accepts { position, ballot, command } } else { Fact::Proposes { position, ballot, command } })
+}

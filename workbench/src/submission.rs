@@ -1,0 +1,67 @@
+//! The code that students hand in: as a file, or as a link in the table of a class. Nothing here runs it.
+
+use crate::limits;
+use consensus_engine::input;
+use consensus_engine::learning::class::{self, Table};
+use consensus_engine::scenario::{bounds, json, link, program};
+
+/// Returns the code in a JavaScript file, a link, or a scenario file. An error is one sentence.
+pub fn code(file: &[u8]) -> Result<String, String> {
+    input::check_size(file.len() as u64, bounds::FILE_BYTES)?;
+    let text = input::text(file)?;
+    let is_json = json::parse(file).is_ok();
+    // A program can mention a link in a comment.
+    if !is_json && (text.contains("protocol(") || link::find(&text).next().is_none()) {
+        if text.trim().is_empty() {
+            return Err("the file is empty".to_owned());
+        }
+        input::check_size(text.len() as u64, limits::CODE_BYTES)?;
+        return Ok(text.into_owned());
+    }
+    carried(&text)
+}
+
+fn carried(text: &str) -> Result<String, String> {
+    program::peek(text).map(|source| source.code).ok_or_else(|| match link::best(text) {
+        Some(link) if !link.intact => "the link is damaged: some of it is missing or changed".to_owned(),
+        _ => "this run has no JavaScript in it".to_owned(),
+    })
+}
+
+/// What a student has handed in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Submission {
+    /// The name of the student.
+    pub name: String,
+    /// The line of the table, from 1.
+    pub line: usize,
+    /// The different programs in the links of the row.
+    pub codes: Vec<String>,
+    /// Why the row has no program, or why one of its links has none.
+    pub error: Option<String>,
+}
+
+/// Reads the table of a class. Returns its rows, and a sentence for each guess of the reader. An error is one sentence.
+pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
+    let table = Table::read(file)?;
+    let mut submissions = Vec::new();
+    for row in &table.rows {
+        let mut submission = Submission { name: row.name.clone(), line: row.line, codes: Vec::new(), error: None };
+        match row.links().count() {
+            0 => submission.error = Some("there is no link to a run".to_owned()),
+            1..=class::bounds::LINKS => {
+                for link in row.links() {
+                    match carried(&link.run) {
+                        Ok(code) if submission.codes.contains(&code) => {}
+                        Ok(code) => submission.codes.push(code),
+                        Err(sentence) => submission.error = Some(sentence),
+                    }
+                }
+            }
+            _ => submission.error = Some(format!("the row has more than {} links", class::bounds::LINKS)),
+        }
+        submissions.push(submission);
+    }
+    Ok((submissions, table.notices))
+}

@@ -1,0 +1,91 @@
+//! The result of a trial.
+
+use serde_json::{Value, json};
+
+/// A part of a trial.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Stage {
+    /// The program is loaded.
+    Load,
+    /// The run that failed last time.
+    First,
+    /// The fixed runs.
+    Runs,
+    /// The random runs.
+    Random,
+    /// A random run has failed, and is made smaller.
+    Minimize,
+    /// The searches.
+    Search,
+}
+
+impl Stage {
+    /// Returns the word in JSON.
+    pub fn word(self) -> &'static str {
+        ["load", "first", "runs", "random", "minimize", "search"][self as usize]
+    }
+}
+
+/// Why a program has not passed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Failure {
+    /// The part of the trial that has found it.
+    pub stage: Stage,
+    /// The violated property, or "No failure", "Goal", "Script" or "Effort".
+    pub property: &'static str,
+    /// The line of the code at which the program has failed, if it is known.
+    pub line: Option<u32>,
+    /// The link that replays it. There is none if the program does not load, or if no run takes the steps that a search found.
+    pub link: Option<String>,
+    /// The number of events of that run up to the failure.
+    pub event: Option<u32>,
+    /// Whether a breadth-first search from the start has found it, so that its bounds allow no shorter one.
+    pub shortest: bool,
+    /// The steps that a search has found, in words.
+    pub steps: Vec<String>,
+}
+
+/// The result of a trial. It is the same on every machine.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The failure; `None` if the program has passed.
+    pub failure: Option<Failure>,
+    /// The result in words.
+    pub sentence: String,
+    /// What the program has passed, with seeds and bounds; one sentence for each part.
+    pub checked: Vec<String>,
+    /// The number of runs.
+    pub runs: u64,
+    /// The number of their events.
+    pub events: u64,
+    /// The number of distinct states of all searches.
+    pub states: u64,
+}
+
+impl Verdict {
+    /// Returns whether the program has passed.
+    pub fn passed(&self) -> bool {
+        self.failure.is_none()
+    }
+
+    /// Returns the verdict as one object, without the fields that have no value.
+    pub fn to_json(&self) -> Value {
+        let mut json = json!({
+            "passed": self.passed(), "sentence": self.sentence, "checked": self.checked, "runs": self.runs,
+            "events": self.events, "states": self.states,
+        });
+        if let Some(Failure { stage, property, line, link, event, shortest, steps }) = &self.failure {
+            let more = json!({
+                "stage": stage.word(), "property": property, "line": line, "link": link, "event": event,
+                "shortest": shortest, "steps": steps,
+            });
+            for (name, value) in more.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
+                json[name] = value.clone();
+            }
+        }
+        json
+    }
+}
