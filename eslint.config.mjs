@@ -35,6 +35,8 @@ export default [
   { rules: { eqeqeq: ["error", "smart"], "no-var": "error", "prefer-const": "error" } },
   { files: ["www/**", "src/**"], languageOptions: { globals: globals.browser } },
   { files: ["xtask/**", "npm/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  // The constants of www/site/defined.d.ts.
+  { files: ["www/site/**"], languageOptions: { globals: { BUILD: false, CHECKSUMS: false, POLICY: false, STORED_AT_ONCE: false } } },
   // Tests run in Node, and pass functions to the browser.
   { files: ["tests/**"], languageOptions: { globals: { ...globals.nodeBuiltin, ...globals.browser } } },
 ];

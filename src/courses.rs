@@ -128,7 +128,7 @@ async fn groups<T>(
 /// Waits for the answer to a request.
 async fn text(address: &str, request: Promise) -> Result<String, String> {
     let failed = || format!("{address} could not be loaded.");
-    let response: Response = JsFuture::from(request).await.ok().and_then(|it| it.dyn_into().ok()).ok_or_else(failed)?;
+    let response: Response = JsFuture::from(request).await.map_err(files::sentence)?.unchecked_into();
     if !response.ok() {
         return Err(failed());
     }

@@ -31,3 +31,8 @@ pub fn load(name: &str) -> Promise {
 pub(crate) fn worker() -> Option<Worker> {
     try_worker().ok()
 }
+
+/// Returns the sentence with which [`file()`] or [`load`] was rejected.
+pub fn sentence(error: JsValue) -> String {
+    error.unchecked_into::<js_sys::Error>().message().into()
+}

@@ -1,19 +1,7 @@
-// Starts the page: its content-security policy refuses inline scripts.
-import "./files.js";
+// Starts the page.
+import { startPage } from "./site/page.js";
 
-try {
-  const { default: start } = await import("./consensus-playground.js");
-  await start();
-  allowTranslation();
-} catch (error) {
-  // An old browser, a lost connection, or a host with files of two versions.
-  console.error(error);
-  const sentence = document.createElement("p");
-  sentence.setAttribute("role", "alert");
-  sentence.textContent =
-    "The playground could not start. Reload the page; if that does not help, try a browser that is up to date.";
-  document.getElementById("app").replaceChildren(sentence);
-}
+if (await startPage()) allowTranslation();
 
 /**
  * Keeps the page working while the browser translates it. A translator moves each text into an element of its own, or puts

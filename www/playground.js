@@ -1,6 +1,7 @@
 // The engine for the JavaScript of other pages: `import { Run } from "https://…/playground.js"`; see docs/embedding.md.
-import start, { Run, check, engine, linearize, list } from "./consensus-playground.js";
+import { Run, check, engine, linearize, list } from "./consensus-playground.js";
+import { startProgram } from "./site/program.js";
 
-await start();
+await startProgram();
 
 export { Run, check, engine, linearize, list };

@@ -1,7 +1,7 @@
 // The worker that runs the checker. The page hands it its own program, which is compiled already.
-import "./files.js";
-import start from "./consensus-playground.js";
+import { startProgram } from "./site/program.js";
 
-const program = new Promise((hear) => addEventListener("message", hear, { once: true }));
+const program = new Promise((hear) => addEventListener("message", ({ data }) => hear(data), { once: true }));
 postMessage(null);
-await start({ module_or_path: (await program).data });
+// After an error, the page runs its searches itself.
+startProgram(program).catch(reportError);

@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [packages, fresh-seeds, ignored, deny]
+        stage: [packages, other-browsers, fresh-seeds, ignored, deny]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

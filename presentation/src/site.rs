@@ -45,6 +45,10 @@ pub mod dialog {
     pub const LANGUAGE: &str = "Language";
     pub const TRANSLATION: &str =
         "English. Your browser can translate the page, even while a run plays: look for “Translate” in its menu.";
+    pub const SINGLE_FILE: &str = "Save as one file";
+    pub const SINGLE_FILE_NOTE: &str = "The whole playground, for a USB stick or a room without a network.";
+    pub const SINGLE_FILE_LOADING: &str = "Loading the file …";
+    pub const LINK_FROM_DISK: &str = "This link names a file on your computer. You can hand it in for marking as it is. To open it elsewhere, put all that follows “.html” behind the address of the playground there.";
     pub const KEYS: &str = "Keys";
     pub const KEYS_ON: &str = "React to these keys";
     pub const UNTIL: &str = "Play until";

@@ -13,6 +13,7 @@ mod curve;
 pub mod deck;
 pub mod details;
 mod dialog;
+mod download;
 mod events;
 pub mod figure;
 mod file;

@@ -1,6 +1,7 @@
 //! Everything that is needed rarely: branches, goals, the look-ahead, colours and keys.
 
 use super::dialog::Dialog;
+use super::download::Download;
 use crate::actions::Actions;
 use crate::state::{Action, LookaheadStatus, Overlay, Screen, State, Theme};
 use consensus_engine::protocol::Problem;
@@ -101,6 +102,9 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 <select id="theme" onchange={on_theme}>{ for words::THEMES.into_iter().enumerate().map(option) }</select>
             </label>
             <p class="row"><span>{ words::LANGUAGE }</span><span class="soft">{ words::TRANSLATION }</span></p>
+            if !crate::single_file::on_disk() {
+                <Download />
+            }
         </Dialog>
     }
 }

@@ -141,7 +141,7 @@ test("Ben-Or's rounds over many seeds are shown as a table", async () => {
 
 test("a check works after the server has gone, and if the worker cannot load the program", async () => {
   const host = await serve();
-  const disconnections = [() => host.close(), (page) => page.context().route("**/*.wasm", (route) => route.abort())];
+  const disconnections = [() => host.close(), (page) => page.context().route("**/*.wasm*", (route) => route.abort())];
   for (const disconnect of disconnections.reverse()) {
     const page = await open({ ...stage, host }, { reducedMotion: "reduce" });
     await openScenario(page, "paxos-own-value");

@@ -69,6 +69,8 @@ export async function setUp(options = {}) {
 export async function open({ host, browser }, { address = "", url, first, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
   context.setDefaultTimeout(PATIENCE);
+  // A service worker would fetch the whole site for each test. Playwright's own way to block it prints a warning.
+  if (options.serviceWorkers !== "allow") await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
   if (first) await context.addInitScript(first);
   const page = await context.newPage();
   page.complaints = listen(page);

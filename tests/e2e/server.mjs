@@ -25,10 +25,11 @@ const KINDS = {
 /**
  * Serves `folder` at `http://127.0.0.1:<free port><base>`. `pages` are further documents by their
  * path, for instance one that embeds the page in a frame. `compress`: files are sent in
- * gzip; `cache`: browsers may keep files for ten minutes, as with GitHub Pages.
+ * gzip; `cache`: browsers may keep files for ten minutes, as with GitHub Pages. `headers(path)` returns headers that replace
+ * the usual ones; `null` leaves one out.
  * @returns {Promise<{origin: string, url: string, requests: string[], close: () => Promise<void>}>}
  */
-export async function serve({ folder = DIST, base = "/some/sub-path/", pages = {}, compress = false, cache = false } = {}) {
+export async function serve({ folder = DIST, base = "/some/sub-path/", pages = {}, compress = false, cache = false, headers } = {}) {
   const requests = [];
   const compressed = new Map();
   const gzip = (path, body) => {
@@ -40,14 +41,16 @@ export async function serve({ folder = DIST, base = "/some/sub-path/", pages = {
     requests.push(path);
     const zipped = compress && /\bgzip\b/.test(request.headers["accept-encoding"]);
     const send = (status, kind, body) => {
-      response.writeHead(status, {
+      const all = {
         "Content-Type": kind,
         "Cache-Control": cache ? "max-age=600" : "no-store",
         // Module scripts in a sandboxed frame need this header. GitHub Pages sends it, too.
         "Access-Control-Allow-Origin": "*",
         "X-Content-Type-Options": "nosniff",
         ...(zipped && { "Content-Encoding": "gzip" }),
-      });
+        ...headers?.(path),
+      };
+      response.writeHead(status, Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null)));
       response.end(zipped ? gzip(path, body) : body);
     };
     if (Object.hasOwn(pages, path)) return send(200, KINDS[".html"], pages[path]);

@@ -51,7 +51,7 @@ test("at most 1.6 MB of gzip are transferred before the first moving frame", asy
 test("the page says so if its program cannot be loaded", async () => {
   const context = await stage.browser.newContext();
   const page = await context.newPage();
-  await page.route("**/*.wasm", (route) => route.abort());
+  await page.route("**/*.wasm*", (route) => route.abort());
   await page.goto(stage.host.url);
   await says(page.getByRole("alert"), /could not start/);
   await context.close();

@@ -1,39 +1,79 @@
 // Completes the site around the program that Trunk has built: `node xtask/site/build.mjs [FOLDER]`.
 // Trunk runs it after each build. It needs no Rust, and can be run again on a site that is complete.
-import { build } from "esbuild";
-import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { transform } from "esbuild";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
-import { CLASSIC_SCRIPTS, DERIVED, FOLDERS } from "./contents.mjs";
+import { checksum } from "../../www/site/checksum.mjs";
+import { BINDINGS, FILE_LIST, PROGRAM, SERVICE_WORKER, SINGLE_FILE } from "../../www/site/names.mjs";
+import { bundle, PLACEHOLDER, WWW } from "./bundles.mjs";
+import { CLASSIC_SCRIPTS, DERIVED, FOLDERS, FOR_OTHERS, ON_FIRST_USE } from "./contents.mjs";
+import { filesIn } from "./folder.mjs";
+import { hostedPage } from "./html.mjs";
+import { singleFile } from "./single-file.mjs";
+import { stampModule, stampProgram, stampStyles, unstampModule, unstampProgram } from "./stamps.mjs";
 
-const www = fileURLToPath(new URL("../../www", import.meta.url));
-const site = resolve(process.argv[2] ?? process.env.TRUNK_STAGING_DIR ?? join(www, "../dist"));
-
-const bundles = readdirSync(www).filter((name) => existsSync(join(www, name, "index.js")));
-await Promise.all([
-  ...["boot", "worker", "playground"].map((name) => bundle(name, `${name}.js`)),
-  ...bundles.map((name) => bundle(name, `${name}/index.js`)),
-]);
-for (const folder of FOLDERS.filter((folder) => existsSync(join(www, folder)))) {
-  cpSync(join(www, folder), join(site, folder), { recursive: true });
-}
-for (const [name, derive] of Object.entries(DERIVED)) {
-  mkdirSync(dirname(join(site, name)), { recursive: true });
-  writeFileSync(join(site, name), await derive());
+const folder = resolve(process.argv[2] ?? process.env.TRUNK_STAGING_DIR ?? join(WWW, "../dist"));
+if (!existsSync(join(folder, PROGRAM))) {
+  console.error(`${folder} has no ${PROGRAM}. Build it first: cargo xtask build`);
+  process.exit(1);
 }
 
-/**
- * @param {string} name
- * @param {string} entry
- */
-function bundle(name, entry) {
-  return build({
-    entryPoints: [join(www, entry)],
-    outfile: join(site, `${name}.js`),
-    bundle: true,
-    minify: true,
-    format: CLASSIC_SCRIPTS.includes(name) ? "iife" : "esm",
-    external: ["./consensus-playground.js", "node:*"],
-    logLevel: "warning",
-  });
+/** @type {Map<string, Buffer>} */
+const data = new Map();
+for (const name of FOLDERS.filter((name) => existsSync(join(WWW, name)))) {
+  for (const [path, bytes] of filesIn(join(WWW, name))) data.set(`${name}/${path}`, bytes);
+}
+for (const [name, derive] of Object.entries(DERIVED)) data.set(name, Buffer.from(await derive()));
+
+const program = unstampProgram(readFileSync(join(folder, PROGRAM)), PLACEHOLDER);
+const sources = readdirSync(WWW).sort();
+
+/** What `load` imports. */
+const modules = new Map([[BINDINGS, await bindings()]]);
+/** What a browser starts itself. */
+const entries = new Map([["index.html", await hostedPage()]]);
+/** @type {Map<string, string>} */
+const styles = new Map();
+for (const name of sources.filter((name) => existsSync(join(WWW, name, "index.js")))) {
+  const classic = CLASSIC_SCRIPTS.includes(name);
+  (classic ? entries : modules).set(`${name}.js`, await bundle(`${name}/index.js`, { format: classic ? "iife" : "esm" }));
+}
+for (const name of ["boot.js", "worker.js", "playground.js"]) {
+  entries.set(name, await bundle(name, {}, { CHECKSUMS: checksums([...data].filter(([name]) => !FOR_OTHERS.test(name))) }));
+}
+for (const name of sources.filter((name) => name.endsWith(".css"))) styles.set(name, await bundle(name));
+
+const digest = createHash("sha256").update(program);
+for (const [name, content] of [...data, ...modules, ...entries, ...styles]) digest.update(name).update(content);
+const id = digest.digest("hex").slice(0, PLACEHOLDER.length);
+
+/** @type {Map<string, Buffer | string>} */
+const site = new Map([...data, [PROGRAM, stampProgram(program, id)]]);
+for (const [name, text] of modules) site.set(name, stampModule(text, id));
+for (const [name, text] of entries) site.set(name, text.replaceAll(PLACEHOLDER, id));
+for (const [name, text] of styles) site.set(name, stampStyles(text, id));
+const packed = new Map([...data, /** @type {const} */ ([PROGRAM, program])].filter(([name]) => !FOR_OTHERS.test(name)));
+site.set(SINGLE_FILE, await singleFile({ id, modules, styles, data: packed }));
+site.set(FILE_LIST, JSON.stringify({ build: id, files: checksums([...site]) }));
+
+const STORED_AT_ONCE = [...site.keys()].filter((name) => !FOR_OTHERS.test(name) && !ON_FIRST_USE.test(name));
+const constants = { BUILD: id, CHECKSUMS: checksums([...site]), STORED_AT_ONCE };
+site.set(SERVICE_WORKER, await bundle(`site/${SERVICE_WORKER}`, { format: "iife" }, constants));
+
+for (const [name, content] of site) {
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  writeFileSync(join(folder, name), content);
+}
+
+/** Returns the JavaScript of wasm-bindgen, minified. */
+async function bindings() {
+  const text = readFileSync(join(folder, BINDINGS), "utf8");
+  const earlier = unstampModule(text);
+  return earlier === text ? (await transform(text, { minify: true, format: "esm" })).code : earlier;
+}
+
+/** @param {[string, Buffer | string][]} files */
+function checksums(files) {
+  return Object.fromEntries(files.map(([name, content]) => [name, checksum(Buffer.from(content))]));
 }

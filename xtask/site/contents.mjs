@@ -12,3 +12,9 @@ export const FOLDERS = ["schemas", "lessons", "challenges", "decks", "exercises"
  * @type {Record<string, () => Uint8Array | string | Promise<Uint8Array | string>>}
  */
 export const DERIVED = { "interpreter.wasm": interpreterWasm };
+
+/** The files that a visitor downloads only by using them. The service worker fetches the rest after the first start. */
+export const ON_FIRST_USE = /^(editor|interpreter|exercises|consensus-playground\.html)/;
+
+/** The files for other pages and for editors. They are neither stored for offline use nor part of the single file. */
+export const FOR_OTHERS = /^(schemas\/|embed\.js$|playground\.js$)/;

@@ -3,11 +3,13 @@
 //! * [`project`]: where things are, and how a command is run;
 //! * [`tools`]: what the tasks need, whether it is there, how it is installed;
 //! * [`page`]: building the page;
+//! * [`download`]: packing the page for people without Rust;
 //! * [`packages`]: packaging the crates, and installing the command line;
 //! * [`serve`]: a small web server for the built page;
 //! * [`stages`]: everything that must pass before a change is good.
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
 
+mod download;
 mod packages;
 mod page;
 mod project;
@@ -27,9 +29,12 @@ Usage: cargo xtask <task>
                   build the release page and serve it at http://127.0.0.1:8080/
   build [--no-opt]
                   build the release page into dist/, ready for any static host
+  package [--no-build] [--address URL]
+                  pack the release page, or the one in dist/, into target/download/: the site as an
+                  archive, as one HTML file whose links lead to URL, and as an npm package
   test [stage…]   run the stages format, javascript, clippy, clippy-wasm, doc, native, page,
                   browser and end-to-end, or the named ones
-  test slow       run the stages packages, fresh-seeds, ignored and deny
+  test slow       run the stages packages, other-browsers, fresh-seeds, ignored and deny
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
   bench           measure the engine beside its peers, and the page
@@ -62,6 +67,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
     match task.as_str() {
         "serve" => serve(rest),
         "build" => build(rest),
+        "package" => package(rest),
         "test" => stages::test(rest),
         "update" => update(rest),
         "bench" => none(rest).and_then(|()| bench()),
@@ -120,6 +126,24 @@ fn build(arguments: &[String]) -> Result<()> {
     };
     tools::ensure(Tool::FOR_PAGE)?;
     page::build(optimise)
+}
+
+fn package(arguments: &[String]) -> Result<()> {
+    let (mut fresh, mut address) = (true, None);
+    let mut rest = arguments.iter().map(String::as_str);
+    while let Some(argument) = rest.next() {
+        match argument {
+            "--no-build" => fresh = false,
+            "--address" => address = Some(rest.next().ok_or("--address expects the address of your site")?),
+            _ => return Err(format!("package knows --no-build and --address, not `{argument}`")),
+        }
+    }
+    tools::ensure(&[Tool::Node, Tool::NpmPackages])?;
+    if fresh {
+        tools::ensure(Tool::FOR_PAGE)?;
+        page::build(Optimise::Yes)?;
+    }
+    download::package(address)
 }
 
 /// Runs the tests that write the generated files: see `engine/tests/common/generated.rs`.

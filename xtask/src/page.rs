@@ -7,7 +7,8 @@ use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
 /// The sources of the page, for `--watch`.
-const SOURCES: &[&str] = &["src", "engine/src", "presentation/src", "www", "index.html", "Trunk.toml", "Cargo.toml"];
+const SOURCES: &[&str] =
+    &["src", "engine/src", "presentation/src", "www", "xtask/site", "index.html", "Trunk.toml", "Cargo.toml"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Optimise {
@@ -23,18 +24,8 @@ pub fn build(optimise: Optimise) -> Result<()> {
         Optimise::Yes => "--release",
         Optimise::No => "--cargo-profile=quick",
     });
-    // It warns that it cannot minify the script of wasm-bindgen, and does little to the others.
-    trunk.env("RUST_LOG", "info,trunk::processing::minify=error");
     // Trunk reads this common variable as one of its options and refuses the value.
-    run(trunk.env_remove("NO_COLOR"))?;
-    if optimise == Optimise::No {
-        return Ok(());
-    }
-    let folder = project::dist();
-    let mut esbuild = command("esbuild");
-    esbuild.args(["--minify", "--format=esm", "--log-level=warning", "--allow-overwrite"]);
-    esbuild.arg(format!("--outdir={}", folder.display()));
-    run(esbuild.args(["consensus-playground.js", "style.css"].map(|file| folder.join(file))))
+    run(trunk.env_remove("NO_COLOR"))
 }
 
 /// Builds the page again whenever one of its sources has changed.

@@ -1,7 +1,7 @@
 //! Where things are, and how a command is run.
 
 use std::env;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -41,9 +41,17 @@ pub fn search_path() -> OsString {
         .expect("no folder of the search path contains its separator")
 }
 
-/// The first file of this name on the search path.
+/// The endings of programs on Windows. There npm installs `x.cmd` beside a shell script `x`, which Windows cannot start.
+const WINDOWS_ENDINGS: &[&str] = &[".exe", ".cmd", ".bat"];
+
+/// The first program of this name on the search path.
 pub fn find(program: &str) -> Option<PathBuf> {
-    env::split_paths(&search_path()).map(|folder| folder.join(program)).find(|file| file.is_file())
+    find_in(&search_path(), program, if cfg!(windows) { WINDOWS_ENDINGS } else { &[""] })
+}
+
+fn find_in(search_path: &OsStr, program: &str, endings: &[&str]) -> Option<PathBuf> {
+    let candidates = |folder: PathBuf| endings.iter().map(move |ending| folder.join(format!("{program}{ending}")));
+    env::split_paths(search_path).flat_map(candidates).find(|file| file.is_file())
 }
 
 /// A command that runs in the project's folder, sees our tools and never waits for input.
@@ -90,4 +98,21 @@ pub fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_name().unwrap_or(program.as_os_str());
     std::iter::once(name).chain(command.get_args()).map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn on_windows_a_program_is_found_by_its_ending() {
+        let folder = env::temp_dir().join(format!("xtask-find-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        for file in ["npm", "npm.cmd", "node.exe"] {
+            std::fs::write(folder.join(file), "").unwrap();
+        }
+        let found = ["npm", "node", "trunk"].map(|program| find_in(folder.as_os_str(), program, WINDOWS_ENDINGS));
+        std::fs::remove_dir_all(&folder).unwrap();
+        assert_eq!(found, [Some(folder.join("npm.cmd")), Some(folder.join("node.exe")), None]);
+    }
 }

@@ -23,7 +23,7 @@ struct Stage {
 
 const STAGES: &[Stage] = &[
     Stage { name: "format", beside: false, needs: &[Tool::RustComponents], run: formatted },
-    Stage { name: "javascript", beside: false, needs: &[Tool::Node, Tool::Linters], run: javascript },
+    Stage { name: "javascript", beside: false, needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
     Stage {
         name: "clippy",
         beside: false,
@@ -58,6 +58,12 @@ const STAGES: &[Stage] = &[
 /// The stages that take too long for each change, or whose result changes without one. `slow` names all of them.
 const SLOW: &[Stage] = &[
     Stage { name: "packages", beside: false, needs: &[], run: packages::check },
+    Stage {
+        name: "other-browsers",
+        beside: false,
+        needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
+        run: other_browsers,
+    },
     Stage { name: "fresh-seeds", beside: false, needs: &[], run: fresh_seeds },
     Stage {
         name: "ignored",
@@ -90,7 +96,7 @@ pub fn test(names: &[String]) -> Result<()> {
         });
         for (stage, (outcome, time)) in together.iter().zip(&outcomes) {
             let verdict = if outcome.is_ok() { "passed" } else { "FAILED" };
-            summary += &format!("{verdict}  {:<12} {:>9}\n", stage.name, seconds(*time));
+            summary += &format!("{verdict}  {:<14} {:>9}\n", stage.name, seconds(*time));
         }
         for (stage, (outcome, _)) in together.iter().zip(outcomes) {
             if let Err(sentence) = outcome {
@@ -99,7 +105,7 @@ pub fn test(names: &[String]) -> Result<()> {
             }
         }
     }
-    println!("\n{summary}passed  all          {:>9}", seconds(beginning.elapsed()));
+    println!("\n{summary}passed  all            {:>9}", seconds(beginning.elapsed()));
     Ok(())
 }
 
@@ -160,6 +166,18 @@ fn in_browser() -> Result<()> {
         .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "120")
         // The page is not cross-origin isolated on a static host: neither are its tests.
         .env("WASM_BINDGEN_TEST_NO_ORIGIN_ISOLATION", "1"))
+}
+
+/// The page in `dist/`, in Firefox and WebKit. It is built if it is missing.
+fn other_browsers() -> Result<()> {
+    if !project::dist().join("index.html").is_file() {
+        tools::ensure(Tool::FOR_PAGE)?;
+        page::build(Optimise::Yes)?;
+    }
+    let mut node = command("node");
+    node.env("FIREFOX", tools::firefox().unwrap_or_default());
+    node.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
+    run(node.arg(project::end_to_end().join("other-browsers/page.test.mjs")))
 }
 
 /// Names the browser for the tests of the page.

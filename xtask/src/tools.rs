@@ -13,9 +13,9 @@ const TRUNK: &str = "0.21.14";
 /// The newest that conda-forge has compiled.
 const WASM_PACK: &str = "0.14.0";
 const BINARYEN: &str = "132";
-const ESBUILD: &str = "0.28.2";
 /// The last that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
+const GECKODRIVER: &str = "0.37.1";
 const CARGO_DENY: &str = "0.20.2";
 /// The oldest that the end-to-end tools run on, and what is installed where it is older.
 const NODE_MAJOR: u32 = 20;
@@ -30,26 +30,27 @@ pub enum Tool {
     WasmBindgen,
     Trunk,
     WasmOpt,
-    Esbuild,
     WasmPack,
     Browser,
     EndToEnd,
-    Linters,
+    NpmPackages,
     CargoDeny,
     Lighthouse,
+    Firefox,
+    Geckodriver,
+    WebKit,
 }
 
 impl Tool {
     pub const FOR_PAGE: &[Tool] =
-        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::WasmOpt, Tool::Esbuild, Tool::Linters];
+        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::WasmOpt, Tool::NpmPackages];
     pub const FOR_END_TO_END: &[Tool] = &[
         Tool::WasmTarget,
         Tool::Node,
         Tool::WasmBindgen,
         Tool::Trunk,
         Tool::WasmOpt,
-        Tool::Esbuild,
-        Tool::Linters,
+        Tool::NpmPackages,
         Tool::Browser,
         Tool::EndToEnd,
     ];
@@ -60,9 +61,8 @@ impl Tool {
         Tool::Node,
         Tool::Browser,
         Tool::WasmOpt,
-        Tool::Esbuild,
         Tool::EndToEnd,
-        Tool::Linters,
+        Tool::NpmPackages,
         Tool::WasmBindgen,
         Tool::WasmPack,
         Tool::Trunk,
@@ -76,13 +76,15 @@ impl Tool {
             Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen()),
             Tool::Trunk => format!("trunk {TRUNK}"),
             Tool::WasmOpt => format!("wasm-opt {BINARYEN}"),
-            Tool::Esbuild => format!("esbuild {ESBUILD}"),
             Tool::WasmPack => format!("wasm-pack {WASM_PACK}"),
             Tool::Browser => "Chromium and its driver".into(),
             Tool::EndToEnd => "playwright-core and axe-core".into(),
-            Tool::Linters => "ESLint and TypeScript".into(),
+            Tool::NpmPackages => "the packages of package.json".into(),
             Tool::CargoDeny => format!("cargo-deny {CARGO_DENY}"),
             Tool::Lighthouse => format!("lighthouse {LIGHTHOUSE}"),
+            Tool::Firefox => "Firefox".into(),
+            Tool::Geckodriver => "geckodriver".into(),
+            Tool::WebKit => "WebKitGTK's driver and Xvfb".into(),
         }
     }
 
@@ -91,17 +93,20 @@ impl Tool {
         match self {
             Tool::RustComponents => "rustup component add rustfmt clippy".into(),
             Tool::WasmTarget => "rustup target add wasm32-unknown-unknown".into(),
-            Tool::Node => "apt-get install nodejs npm".into(),
+            Tool::Node if find("apt-get").is_none() => "from https://nodejs.org".into(),
+            Tool::Node => system_source(&["nodejs", "npm"]),
             Tool::WasmBindgen => describe(&cargo_install("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS)),
             Tool::Trunk => describe(&cargo_install("trunk", TRUNK, TRUNK_OPTIONS)),
             Tool::WasmOpt => describe(&npm_install(&format!("binaryen@{BINARYEN}"))),
-            Tool::Esbuild => describe(&npm_install(&format!("esbuild@{ESBUILD}"))),
             Tool::WasmPack => describe(&cargo_install("wasm-pack", WASM_PACK, &["--locked"])),
-            Tool::Browser => "apt-get install chromium chromium-driver".into(),
+            Tool::Browser => system_source(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => "npm ci --prefix tests/e2e".into(),
-            Tool::Linters => "npm ci".into(),
+            Tool::NpmPackages => "npm ci".into(),
             Tool::CargoDeny => describe(&cargo_install("cargo-deny", CARGO_DENY, &["--locked"])),
             Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
+            Tool::Firefox => system_source(FIREFOX),
+            Tool::Geckodriver => describe(&cargo_install("geckodriver", GECKODRIVER, &["--locked"])),
+            Tool::WebKit => system_source(WEBKIT),
         }
     }
 
@@ -117,13 +122,15 @@ impl Tool {
             }
             Tool::Trunk => has_version("trunk", TRUNK),
             Tool::WasmOpt => has_version("wasm-opt", BINARYEN),
-            Tool::Esbuild => has_version("esbuild", ESBUILD),
             Tool::WasmPack => has_version("wasm-pack", WASM_PACK),
             Tool::Browser => browser_matches_driver(),
             Tool::EndToEnd => has_locked_packages(&project::end_to_end()),
-            Tool::Linters => has_locked_packages(&project::root()),
+            Tool::NpmPackages => has_locked_packages(&project::root()),
             Tool::CargoDeny => has_version("cargo-deny", CARGO_DENY),
             Tool::Lighthouse => has_version("lighthouse", LIGHTHOUSE),
+            Tool::Firefox => firefox().is_some(),
+            Tool::Geckodriver => prints("geckodriver", "geckodriver").is_some(),
+            Tool::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].iter().all(|program| find(program).is_some()),
         }
     }
 
@@ -135,20 +142,23 @@ impl Tool {
             Tool::WasmBindgen => install_crate("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS),
             Tool::Trunk => install_crate("trunk", TRUNK, TRUNK_OPTIONS),
             Tool::WasmOpt => run(&mut npm_install(&format!("binaryen@{BINARYEN}"))),
-            Tool::Esbuild => run(&mut npm_install(&format!("esbuild@{ESBUILD}"))),
             Tool::WasmPack => install_crate("wasm-pack", WASM_PACK, &["--locked"]),
             Tool::Browser => apt_install(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => install_end_to_end(),
-            Tool::Linters => install_locked_packages(&project::root()),
+            Tool::NpmPackages => install_locked_packages(&project::root()),
             Tool::CargoDeny => install_crate("cargo-deny", CARGO_DENY, &["--locked"]),
             Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
+            Tool::Firefox => apt_install(FIREFOX),
+            Tool::Geckodriver => install_crate("geckodriver", GECKODRIVER, &["--locked"]),
+            Tool::WebKit => apt_install(WEBKIT),
         }
     }
 }
 
 /// Installs what is missing among these, after telling what that is.
 pub fn ensure(needed: &[Tool]) -> Result<()> {
-    let order = Tool::ALL.iter().chain([&Tool::CargoDeny, &Tool::Lighthouse]);
+    let order =
+        Tool::ALL.iter().chain(&[Tool::CargoDeny, Tool::Lighthouse, Tool::Firefox, Tool::Geckodriver, Tool::WebKit]);
     let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_there()).copied().collect();
     if missing.is_empty() {
         return Ok(());
@@ -239,10 +249,27 @@ fn wasm_bindgen() -> String {
     version.and_then(|rest| rest.strip_suffix('"')).unwrap_or("(not in Cargo.lock)").to_owned()
 }
 
+/// Returns the program of Firefox, if it is installed.
+pub fn firefox() -> Option<PathBuf> {
+    find("firefox-esr").or_else(|| find("firefox"))
+}
+
 /// Chromium without windows. It renders in the same way, and opens a page in half the time.
 pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 // --- installing ---------------------------------------------------------------------------------
+
+/// Debian's packages.
+const FIREFOX: &[&str] = &["firefox-esr"];
+const WEBKIT: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
+
+/// Returns where packages of the system come from.
+fn system_source(packages: &[&str]) -> String {
+    match find("apt-get") {
+        Some(_) => format!("apt-get install {}", packages.join(" ")),
+        None => format!("your system's packages for {}", packages.join(", ")),
+    }
+}
 
 /// It talks to browsers on this machine only: no encryption, which takes longest to build.
 const WASM_BINDGEN_OPTIONS: &[&str] = &["--no-default-features"];
@@ -289,7 +316,14 @@ fn install_from_conda_forge(package: &str, version: &str) -> Result<()> {
     run(create.arg(&unpacked).arg(format!("{package}={version}")))?;
     let folder = project::tools().join("bin");
     fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-    fs::copy(unpacked.join("bin").join(package), folder.join(package)).map_err(|error| error.to_string())?;
+    let program = format!("{package}{}", std::env::consts::EXE_SUFFIX);
+    let copy = folder.join(&program);
+    fs::copy(unpacked.join("bin").join(program), &copy).map_err(|error| error.to_string())?;
+    // Away from its environment, it may miss a library.
+    if prints(package, version).is_none() {
+        let _ = fs::remove_file(copy);
+        return Err(format!("{package} from conda-forge does not run here"));
+    }
     Ok(())
 }
 
@@ -299,12 +333,15 @@ fn npm_install(package: &str) -> Command {
     npm
 }
 
-/// The system's Node, and where that is too old a newer one beside it.
+/// The system's Node, and on Linux, where that is too old, a newer one beside it.
 fn install_node() -> Result<()> {
     if find("node").is_none() || find("npm").is_none() {
         apt_install(&["nodejs", "npm"])?;
     }
     if !node_is_recent() {
+        if !cfg!(target_os = "linux") {
+            return Err("the installed one is too old".into());
+        }
         let architecture = match std::env::consts::ARCH {
             "aarch64" => "arm64",
             _ => "x64",

@@ -1,0 +1,27 @@
+//! The button that saves the playground as one file.
+
+use crate::single_file;
+use consensus_presentation::site::dialog as words;
+use yew::prelude::*;
+
+/// The button, and what became of the download.
+#[component]
+pub fn Download() -> Html {
+    let status = use_state(|| words::SINGLE_FILE_NOTE.to_owned());
+    let onclick = {
+        let status = status.clone();
+        move |_| {
+            let status = status.clone();
+            status.set(words::SINGLE_FILE_LOADING.to_owned());
+            yew::platform::spawn_local(async move {
+                status.set(single_file::save().await.err().unwrap_or_else(|| words::SINGLE_FILE_NOTE.to_owned()));
+            });
+        }
+    };
+    html! {
+        <p class="row">
+            <span><button type="button" class="link" {onclick}>{ words::SINGLE_FILE }</button></span>
+            <span class="soft" role="status">{ &*status }</span>
+        </p>
+    }
+}

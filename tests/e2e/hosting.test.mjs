@@ -1,0 +1,148 @@
+// The site on hosts as they are: offline, during a new deployment, and with wrong headers.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { assertQuiet, button, choose, eventually, launch, open, refused, says, serve, until } from "./lib.mjs";
+import { DIST } from "./server.mjs";
+
+const temporary = mkdtempSync(join(tmpdir(), "hosting-"));
+/** Another build, in which the first group of lessons has another title. */
+const NEXT = join(temporary, "next");
+const COLLECTION = "lessons/collection.json";
+const GROUP = JSON.parse(readFileSync(join(DIST, COLLECTION), "utf8")).groups[0].title;
+const buildOf = (folder) => JSON.parse(readFileSync(join(folder, "files.json"), "utf8")).build;
+const retitle = (folder, title) =>
+  writeFileSync(join(folder, COLLECTION), readFileSync(join(DIST, COLLECTION), "utf8").replace(`"${GROUP}"`, `"${title}"`));
+
+let browser;
+before(async () => {
+  browser = await launch();
+  cpSync(DIST, NEXT, { recursive: true });
+  // A comment in the bindings makes it another build.
+  const bindings = join(NEXT, "consensus-playground.js");
+  writeFileSync(bindings, `// next\n${readFileSync(bindings, "utf8")}`);
+  execFileSync(process.execPath, [fileURLToPath(new URL("../../xtask/site/build.mjs", import.meta.url)), NEXT]);
+  retitle(NEXT, "Of the next build");
+});
+after(async () => {
+  await browser?.close();
+  rmSync(temporary, { recursive: true });
+});
+
+/** Serves a copy of the site until the test ends. `deploy` copies files of the next build over it, or all. */
+async function hosted(t, options = {}) {
+  const folder = mkdtempSync(join(temporary, "site-"));
+  cpSync(DIST, folder, { recursive: true });
+  const host = await serve({ folder, ...options });
+  t.after(() => Promise.all([host.close(), ...browser.contexts().map((context) => context.close())]));
+  const deploy = (name = "") => cpSync(join(NEXT, name), join(folder, name), { recursive: true });
+  return { host, browser, folder, deploy };
+}
+
+const started = (page) => page.locator("[data-event]").waitFor();
+const running = (page) => page.evaluate(() => new URL(document.getElementById("boot").src).searchParams.get("build"));
+const stored = (page) => page.evaluate(async () => (await caches.keys()).map((name) => name.split(" ").at(-1)));
+const fetches = (page, name) => page.evaluate((name) => window.playgroundFiles.file(name).then(({ ok }) => ok, String), name);
+
+test("after one visit the page works offline, also after a new deployment, and has fetched no large extra", async (t) => {
+  const site = await hosted(t, { cache: true });
+  writeFileSync(join(site.folder, "own.json"), "{}");
+  const page = await open(site, { serviceWorkers: "allow", reducedMotion: "reduce" });
+  await started(page);
+  assert.equal(await fetches(page, "own.json"), true);
+  await until(page, () => navigator.serviceWorker.controller);
+  assert.deepEqual(site.host.requests.filter((path) => /editor|interpreter|exercises|playground\.html/.test(path)), []);
+  await eventually(async () => assert(await page.evaluate(() => caches.match("own.json", { ignoreSearch: true }).then(Boolean))));
+
+  site.deploy();
+  await page.reload();
+  await started(page);
+  assert.equal(await running(page), buildOf(NEXT));
+  await eventually(async () => assert.deepEqual(await stored(page), [buildOf(NEXT)]));
+  assertQuiet(page);
+
+  await site.host.close();
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  await page.goto(`${site.host.url}?offline`);
+  await choose(page, "Lessons");
+  await page.getByText("Of the next build").waitFor();
+  await page.locator("[data-lesson]").first().click();
+  await page.locator("#next-step").waitFor();
+  assert.equal(await fetches(page, "own.json"), true, "what was used once stays available");
+  assert.match(await fetches(page, "consensus-playground.html"), /could not be loaded/);
+});
+
+test("an open page takes a file that the host's owner has edited, and refuses those of the next build", async (t) => {
+  const site = await hosted(t);
+  retitle(site.folder, "Edited");
+  const page = await open(site, { reducedMotion: "reduce" });
+  await started(page);
+  assert.equal(await fetches(page, COLLECTION), true);
+  site.deploy();
+  await choose(page, "More");
+  await button(page, "Save as one file").click();
+  await page.getByText("The playground was updated on its host. Reload the page.").waitFor();
+  await page.keyboard.press("Escape");
+  await choose(page, "Lessons");
+  await refused(page, /was updated on its host/);
+  assert.equal(await fetches(page, "lessons/paxos.json"), true, "a file that is the same in both builds");
+});
+
+const FRAME = `<!doctype html><iframe sandbox="allow-scripts" src="/some/sub-path/?view=embed"></iframe>`;
+
+test("a sandboxed frame starts with no mixture of two builds, and starts after the upload", async (t) => {
+  for (const name of ["index.html", "boot.js", "style.css", "consensus-playground.js", "consensus-playground_bg.wasm"]) {
+    const site = await hosted(t, { cache: true, pages: { "/course.html": FRAME } });
+    site.deploy(name);
+    const page = await open(site, { url: `${site.host.origin}/course.html` }).catch((error) => assert.fail(`${name}: ${error}`));
+    await refused(page.frameLocator("iframe"), /files of two versions/);
+    if (name !== "index.html") continue;
+    // The browser's cache now holds old files under new addresses.
+    site.deploy();
+    await page.reload();
+    await started(page.frameLocator("iframe"));
+  }
+});
+
+const everywhere = (name, value) => ({ headers: () => ({ [name]: value }) });
+const typed = (ending, type) => ({ headers: (path) => (path.endsWith(ending) ? { "Content-Type": type } : {}) });
+const policy = (text) => everywhere("Content-Security-Policy", text);
+
+const CAUSES = {
+  "a policy against WebAssembly": [policy("default-src 'self' data:"), /must add 'wasm-unsafe-eval' to script-src/],
+  "a policy against requests": [policy("connect-src 'none'"), /must allow 'self' in connect-src/],
+  "a policy against styles": [policy("style-src 'none'"), /must allow 'self' in style-src/],
+  "scripts as plain text": [typed(".js", "text/plain"), /sends boot\.js with the MIME type “text\/plain”/],
+  "styles as plain text": [typed(".css", "text/plain"), /sends style\.css with the MIME type “text\/plain”/],
+  "a missing file": [{ remove: "consensus-playground_bg.wasm" }, /_bg\.wasm with status 404/],
+  "a missing header": [{ ...everywhere("Access-Control-Allow-Origin", null), framed: true }, /Access-Control-Allow-Origin: \*/],
+  "an old browser": [{ first: () => (CSS.supports = (_, value) => !value) }, /lacks the CSS function light-dark\(\)/],
+  "no WebAssembly": [{ first: () => delete window.WebAssembly }, /WebAssembly is switched off/],
+  "a disk": [{ disk: true }, /From a disk, open consensus-playground\.html/],
+};
+
+for (const [cause, [{ remove, framed, first, disk, headers }, sentence]] of Object.entries(CAUSES)) {
+  test(`a page that cannot start names its cause: ${cause}`, async (t) => {
+    const site = await hosted(t, { headers, pages: { "/course.html": FRAME } });
+    if (remove) rmSync(join(site.folder, remove));
+    const url = disk ? pathToFileURL(join(site.folder, "index.html")).href : framed ? `${site.host.origin}/course.html` : site.host.url;
+    const page = await open(site, { url, first });
+    await says((framed ? page.frameLocator("iframe") : page).getByRole("alert"), sentence);
+  });
+}
+
+test("a host may have a strict policy of its own, send the program under any type, and add styles", async (t) => {
+  const { headers } = typed(".wasm", "application/octet-stream");
+  const strict = { "Content-Security-Policy": "default-src 'self' data: 'wasm-unsafe-eval'" };
+  const site = await hosted(t, { headers: (path) => ({ ...strict, ...headers(path) }) });
+  appendFileSync(join(site.folder, "style.css"), "h1 { color: red }");
+  await started(await open(site));
+});
+
+test("the styles have no text-decoration with several values, which WebKit drops", () => {
+  assert.deepEqual(readFileSync(join(DIST, "style.css"), "utf8").match(/text-decoration:[\w-]+ [^!;}]+/g), null);
+});

@@ -1,0 +1,125 @@
+// The playground as one HTML file, saved from a site and opened from a disk without a network.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { unzipSync } from "fflate";
+import { assertQuiet, button, choose, headless, moment, open, reaches, says, scenarioFile, setUp, until } from "./lib.mjs";
+import { DIST } from "./server.mjs";
+import { countWorkerMessages } from "./workers.mjs";
+
+const NAME = "consensus-playground.html";
+const folder = mkdtempSync(join(tmpdir(), "single file "));
+const { build, files } = JSON.parse(readFileSync(join(DIST, "files.json"), "utf8"));
+
+let stage;
+before(async () => {
+  stage = await setUp();
+  execFileSync(process.execPath, [fileURLToPath(new URL("../../xtask/site/package.mjs", import.meta.url)), DIST, folder]);
+});
+after(async () => {
+  await stage?.tearDown();
+  rmSync(folder, { recursive: true });
+});
+
+async function fromDisk(t, address = "", name = NAME) {
+  const page = await open(stage, { url: pathToFileURL(join(folder, name)) + address, offline: true, reducedMotion: "reduce" });
+  t.after(() => page.context().close());
+  await page.locator("[data-event]").waitFor();
+  return page;
+}
+
+async function shared(page) {
+  await button(page, "Share").click();
+  return page.getByLabel("The link opens").inputValue();
+}
+
+test("it has lessons, marks a class, and holds every file that the page loads on demand", async (t) => {
+  const page = await fromDisk(t);
+  await choose(page, "Lessons");
+  await page.locator("[data-lesson]").first().click();
+  const first = await page.locator("h1").innerText();
+  await page.locator("#next-step").click();
+  await until(page, (first) => document.querySelector("h1").innerText !== first, first);
+  await page.goto(pathToFileURL(join(folder, NAME)).href);
+  await choose(page, "Lessons");
+  await page.locator("[data-lesson]").first().waitFor();
+  const link = headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const buffer = Buffer.from(`Ada,${pathToFileURL(join(folder, NAME))}?challenge=unseat-a-leader${link}`);
+  await page.locator("input[type=file]").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
+  await page.getByText(/1 of 1/).first().waitFor();
+
+  const entries = /^(index\.html|boot\.js|worker\.js|playground\.js|embed\.js|schemas\/.*|.*\.css)$/;
+  const sizes = await page.evaluate(
+    (names) => Promise.all(names.map(async (name) => {
+      const { file, load } = window.playgroundFiles;
+      return /^[^/]+\.js$/.test(name) ? Object.keys(await load(name)).length : (await (await file(name)).blob()).size;
+    })),
+    Object.keys(files).filter((name) => !entries.test(name)),
+  );
+  assert(sizes.length > 70 && sizes.every((size) => size > 0), String(sizes));
+  assertQuiet(page);
+});
+
+test("Check runs in a worker, and the policy admits no other script", async (t) => {
+  writeFileSync(join(folder, "scenario.json"), scenarioFile("paxos-own-value"));
+  const page = await fromDisk(t, headless("link", join(folder, "scenario.json")).trim().replace(/^[^#]*/, ""));
+  await page.evaluate(countWorkerMessages);
+  await choose(page, "Check");
+  await button(page.getByRole("dialog"), "Check").click();
+  await says(page.locator("#check-verdict"), /is violated/);
+  assert(await page.evaluate(() => window.workerMessages > 2), "the worker has answered");
+  assertQuiet(page);
+  const ran = await page.evaluate(async () => {
+    document.head.append(Object.assign(document.createElement("script"), { textContent: "window.ran = true" }));
+    await import(URL.createObjectURL(new Blob(["window.ran = true"], { type: "text/javascript" }))).catch(() => {});
+    return window.ran;
+  });
+  assert.equal(ran, undefined);
+});
+
+test("its copy of itself starts, and takes the files that are put into its head", async (t) => {
+  const copy = await (await fromDisk(t)).evaluate(async (name) => (await window.playgroundFiles.file(name)).text(), NAME);
+  const collection = { version: 1, title: "Own", groups: [{ title: "Week 5", lessons: ["paxos"] }] };
+  const own = `<script type="text/plain" data-file="lessons/collection.json">${btoa(JSON.stringify(collection))}</script>`;
+  writeFileSync(join(folder, "own.html"), copy.replace("</head>", `${own}</head>`));
+  const page = await fromDisk(t, "", "own.html");
+  await choose(page, "Lessons");
+  await page.getByText("Week 5").waitFor();
+  assertQuiet(page);
+});
+
+test("a file that was saved from a site shares links to that site, and another says where its links open", async (t) => {
+  const url = stage.host.url.replace("127.0.0.1", "course.localhost");
+  const site = await open(stage, { url });
+  await choose(site, "More");
+  const download = site.waitForEvent("download");
+  await button(site, "Save as one file").click();
+  assert.equal((await download).suggestedFilename(), NAME);
+  await (await download).saveAs(join(folder, "saved.html"));
+
+  const page = await fromDisk(t, "", "saved.html");
+  await page.keyboard.press("c");
+  const link = await shared(page);
+  assert(link.startsWith(`${url}#v2.`), link);
+  const { event, hash } = await moment(page);
+  await site.goto("about:blank");
+  await site.goto(link);
+  await reaches(site, event);
+  assert.equal((await moment(site)).hash, hash);
+  await site.context().close();
+
+  const homeless = await fromDisk(t);
+  assert.match(await shared(homeless), /^file:.*\.html#v2\./);
+  await homeless.getByText(/names a file on your computer/).waitFor();
+});
+
+test("the archive holds the whole site and its licences", () => {
+  const archive = unzipSync(readFileSync(join(folder, "consensus-playground-site.zip")));
+  const wanted = [...Object.keys(files), "files.json", "service-worker.js", "LICENSE-MIT"];
+  assert.deepEqual(wanted.filter((name) => !archive[`consensus-playground/${name}`]), []);
+  assert(Buffer.from(archive["consensus-playground/index.html"]).includes(build));
+});

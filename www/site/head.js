@@ -1,0 +1,15 @@
+// The script at the top of the page. It runs before the page's content-security policy, also where `boot.js` cannot.
+import { explain, missingFeature, watch } from "./trouble.js";
+
+// A sandboxed frame has no origin, and there WebKit lets 'self' match nothing. So the frame gets the same policy with the
+// page's host spelled out. The comment that is opened here hides the policy that follows this script.
+if (POLICY && self.origin === "null" && location.protocol.startsWith("http")) {
+  const policy = document.createElement("meta");
+  policy.httpEquiv = "Content-Security-Policy";
+  policy.content = POLICY.replace(/'self'/g, `'self' ${location.origin}`);
+  document.write(`${policy.outerHTML}<!--`);
+}
+
+watch();
+if (missingFeature()) explain();
+addEventListener("error", ({ target }) => target instanceof HTMLScriptElement && target.id === "boot" && explain(), true);

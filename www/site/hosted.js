@@ -1,0 +1,71 @@
+// The files of a site that lies on a web server.
+import { provide } from "../files.js";
+import { Outdated, address, fetchChecked } from "./deployment.js";
+import { PROGRAM } from "./names.mjs";
+import { used } from "./offline.js";
+
+const own = new URL(import.meta.url);
+const site = new URL(".", own);
+
+/** The number of failed imports of each bundle. A browser remembers a failure, so the next attempt needs another address. */
+const failures = new Map();
+
+/** @type {Promise<WebAssembly.Module> | undefined} */
+let compiled;
+
+export const source = provide({
+  async file(name) {
+    try {
+      const url = new URL(name, site);
+      if (url.origin !== site.origin || url.search) return await fetch(url);
+      const response = await fetchChecked(address(name, site), site);
+      used.add(address(name, site));
+      return response;
+    } catch (error) {
+      throw error instanceof Outdated ? error : notLoaded(name, error);
+    }
+  },
+
+  async load(name) {
+    const failed = failures.get(name) ?? 0;
+    const bundle = await import(address(name, site) + (failed ? `&attempt=${failed}` : "")).catch((error) => {
+      failures.set(name, failed + 1);
+      throw notLoaded(name, error);
+    });
+    // The page that has asked for this script may be of an earlier build, too.
+    if (bundle.playgroundBuild !== BUILD || (own.searchParams.get("build") ?? BUILD) !== BUILD) throw new Outdated();
+    used.add(address(name, site));
+    return bundle;
+  },
+
+  program: () => (compiled ??= compile()),
+
+  worker: () => new Worker(address("worker.js", site), { type: "module" }),
+});
+
+/** Compiles the program while it arrives. A checksum would have to wait for its end, so the program carries the id. */
+async function compile() {
+  const program = await compileFrom(new URL(address(PROGRAM, site)));
+  const [id] = WebAssembly.Module.customSections(program, "build");
+  if (new TextDecoder().decode(id) !== BUILD) throw new Outdated();
+  return program;
+}
+
+/** @param {URL} url */
+async function compileFrom(url) {
+  // Node imports `playground.js` from a disk, and cannot fetch from there.
+  const disk = url.protocol === "file:" && Reflect.get(globalThis, "process")?.getBuiltinModule("node:fs");
+  if (disk) return WebAssembly.compile(disk.readFileSync(url));
+  const response = await fetch(url);
+  const streams = response.headers.get("Content-Type") === "application/wasm";
+  return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} cause
+ */
+function notLoaded(name, cause) {
+  const reason = globalThis.navigator?.onLine === false ? " You are offline, and it is not stored in this browser yet." : "";
+  return new Error(`${name} could not be loaded.${reason}`, { cause });
+}

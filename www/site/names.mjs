@@ -1,0 +1,16 @@
+// The names on which the build and the page agree.
+
+/** The Rust program, and the JavaScript that binds it to the browser. */
+export const PROGRAM = "consensus-playground_bg.wasm";
+export const BINDINGS = "consensus-playground.js";
+
+/** The whole site as one file. */
+export const SINGLE_FILE = "consensus-playground.html";
+
+/** The id of the build, and the checksum of each file. */
+export const FILE_LIST = "files.json";
+
+export const SERVICE_WORKER = "service-worker.js";
+
+/** The name of the `meta` element by which the single file knows the site that its links lead to. */
+export const HOME = "playground-home";

@@ -1,0 +1,45 @@
+// Starts the page, or says why it cannot start.
+import { Outdated } from "./deployment.js";
+import { keepOffline } from "./offline.js";
+import { startProgram } from "./program.js";
+import { explain, missingFeature, startFiles, watch } from "./trouble.js";
+
+/** Returns whether the page has started. */
+export async function startPage() {
+  watch();
+  try {
+    if (missingFeature()) throw new Error("The browser lacks a feature.");
+    checkStyles();
+    await startProgram();
+  } catch (error) {
+    if (error instanceof Outdated && (await reloadOnce())) return false;
+    console.error(error);
+    await explain(error instanceof Outdated ? MIXED : undefined, error);
+    return false;
+  }
+  if (startFiles().length > 0) keepOffline();
+  return true;
+}
+
+const MIXED =
+  "Its host sends files of two versions. Reload the page in a minute; if that does not help, its owner must upload all files again.";
+
+function checkStyles() {
+  const sheet = document.querySelector("link[rel=stylesheet]");
+  const style = getComputedStyle(document.documentElement);
+  // Firefox computes no style in a hidden frame.
+  if (!(sheet instanceof HTMLLinkElement) || style.length === 0) return;
+  if (!style.getPropertyValue("--paper")) throw new Error("The style sheet is missing.");
+  const build = style.getPropertyValue("--build");
+  if (build && !build.includes(BUILD)) throw new Outdated();
+}
+
+/** Replaces what the browser's cache holds of the page, and reloads it unless it was just reloaded. */
+async function reloadOnce() {
+  const again = [location.href, ...startFiles().map(({ url }) => url)];
+  await Promise.allSettled(again.map(async (url) => (await fetch(url, { cache: "reload" })).blob()));
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  if (!navigation || navigation.type === "reload") return false;
+  location.reload();
+  return true;
+}

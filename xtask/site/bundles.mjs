@@ -1,0 +1,59 @@
+// Bundles the JavaScript and the styles of `www/`.
+import { build } from "esbuild";
+import { fileURLToPath } from "node:url";
+import { BINDINGS } from "../../www/site/names.mjs";
+
+export const WWW = fileURLToPath(new URL("../../www/", import.meta.url));
+
+/** Stands for the id of the build until all files are known from which the id is computed. */
+export const PLACEHOLDER = "__BUILD_ID__";
+
+/** The oldest browsers that the page supports. */
+const BROWSERS = ["chrome123", "firefox121", "safari17.5"];
+
+/**
+ * Returns the bundle of a file in `www/`, or of `options.stdin`.
+ * @param {string | undefined} entry
+ * @param {import("esbuild").BuildOptions} options
+ * @param {Record<string, unknown>} constants See `www/site/defined.d.ts`.
+ */
+export async function bundle(entry, options = {}, constants = {}) {
+  const values = Object.entries({ BUILD: PLACEHOLDER, ...constants }).map(([name, value]) => [name, JSON.stringify(value)]);
+  const { outputFiles } = await build({
+    absWorkingDir: WWW,
+    entryPoints: entry ? [`./${entry}`] : undefined,
+    bundle: true,
+    minify: true,
+    format: "esm",
+    target: BROWSERS,
+    external: ["node:*"],
+    plugins: [bindingsOfThisBuild],
+    logLevel: "warning",
+    ...options,
+    define: { ...Object.fromEntries(values), ...options.define },
+    write: false,
+  });
+  return outputFiles[0].text;
+}
+
+/** @type {import("esbuild").Plugin} */
+const bindingsOfThisBuild = {
+  name: "bindings",
+  setup(build) {
+    const filter = new RegExp(`/${BINDINGS}$`);
+    build.onResolve({ filter }, () => ({ path: `./${BINDINGS}?build=${PLACEHOLDER}`, external: true }));
+  },
+};
+
+/**
+ * Returns the script for the head of the page, which also runs in browsers that are too old for the rest.
+ * @param {string} policy
+ */
+export const headScript = async (policy) =>
+  inline(await bundle("site/head.js", { format: "iife", target: "es2017" }, { POLICY: policy }));
+
+/**
+ * Returns a script that can stand inside a `script` element. esbuild has escaped `</script` already.
+ * @param {string} script
+ */
+export const inline = (script) => script.trim().replaceAll("<!--", "\\x3C!--");

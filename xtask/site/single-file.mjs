@@ -1,0 +1,66 @@
+// Packs the site into one HTML file that works from a disk. `www/site/packed.js` reads it.
+import { createHash } from "node:crypto";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { bundle, headScript, inline, WWW } from "./bundles.mjs";
+import { POLICY, template } from "./html.mjs";
+
+/** A larger file is the program of a quick build, which is not worth the time of the best compression. */
+const LARGE_BYTES = 10_000_000;
+
+/**
+ * Returns the single file.
+ * @param {{id: string, modules: Map<string, string>, styles: Map<string, string>, data: Map<string, Buffer>}} site
+ */
+export async function singleFile({ id, modules, styles, data }) {
+  const [head, script] = await Promise.all([headScript(""), oneScript(id, modules)]);
+  const policy = [
+    "default-src 'none'",
+    `script-src ${hash(head)} ${hash(script)} 'wasm-unsafe-eval'`,
+    // Where the file lies on a host, `?lessons=` can name a file there.
+    "connect-src 'self'",
+    `style-src ${[...styles.values()].map(hash).join(" ")}`,
+    "img-src data:",
+    "worker-src blob:",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join("; ");
+  const files = [...data].map(([name, bytes]) => {
+    const base64 = gzipSync(bytes, { level: bytes.length > LARGE_BYTES ? 1 : 9 }).toString("base64");
+    return `<script type="text/plain" data-file="${name}" data-gzip>${base64}</script>\n`;
+  });
+  const [beginning, end] = template().split("</body>");
+  const page = beginning
+    .replace(/<link rel="(module)?preload"[^>]*>\n|<script id="boot"[^>]*><\/script>\n/g, "")
+    .replace(/<link rel="stylesheet" href="\.\/([^"]+)"([^>]*)>/g, (_, name, rest) => `<style${rest}>${styles.get(name)}</style>`)
+    .replace(POLICY, () => `<meta http-equiv="Content-Security-Policy" content="${policy}">\n<script>${head}</script>`);
+  return `${page}${files.join("")}<script id="boot">${script}</script>\n</body>${end}`;
+}
+
+/** @param {string} text */
+const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+
+/**
+ * Returns a script that starts the page or the worker, and evaluates each bundle when it is first imported. It is no module:
+ * a page from a disk cannot start a worker that is one.
+ * @param {string} id
+ * @param {Map<string, string>} modules
+ */
+async function oneScript(id, modules) {
+  const imports = [...modules.keys()].map((name) => `"${name}": () => import("packed:${name}")`);
+  const sources = new Map([...modules, ["bundles", `export const bundles = {${imports}};`]]);
+  /** @type {import("esbuild").Plugin} */
+  const packed = {
+    name: "packed",
+    setup(build) {
+      build.onResolve({ filter: /\/hosted\.js$/ }, () => ({ path: join(WWW, "site/packed.js") }));
+      build.onResolve({ filter: /^packed:/ }, ({ path }) => ({ path: path.slice("packed:".length), namespace: "packed" }));
+      build.onResolve({ filter: /./, namespace: "packed" }, ({ path }) => ({ path, external: true }));
+      build.onLoad({ filter: /./, namespace: "packed" }, ({ path }) => ({ contents: sources.get(path) }));
+    },
+  };
+  const contents = `typeof document === "undefined" ? import("./worker.js") : import("./boot.js");`;
+  const options = { stdin: { contents, resolveDir: WWW }, plugins: [packed], define: { "import.meta.url": '"file:///"' } };
+  const script = await bundle(undefined, options, { BUILD: id });
+  return inline(`"use strict";(async()=>{${script}})();`);
+}

@@ -1,0 +1,20 @@
+//! Makes the files that people download: the site as an archive, the single file and the npm package.
+
+use crate::project::{self, Result, node_script, run};
+use std::fs;
+
+/// Packs the page in `dist/` into `target/download/`. Links that the single file makes lead to `address`.
+pub fn package(address: Option<&str>) -> Result<()> {
+    let folder = project::root().join("target").join("download");
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let script = |path| node_script(&project::root().join(path));
+    run(script("xtask/site/package.mjs").arg(project::dist()).arg(&folder).args(address))?;
+    run(script("npm/pack.mjs").arg(project::dist()).arg(&folder))?;
+    println!("\n{}:", folder.display());
+    for file in fs::read_dir(&folder).map_err(|error| error.to_string())?.flatten() {
+        let kilobytes = file.metadata().map_or(0, |metadata| metadata.len() / 1000);
+        println!("  {kilobytes:>6} kB  {}", file.file_name().display());
+    }
+    Ok(())
+}
