@@ -2,7 +2,7 @@
 
 use super::dialog::Dialog;
 use crate::actions::{names_lesson, use_actions};
-use crate::dom;
+use crate::{dom, single_file};
 use consensus_presentation::site::dialog as words;
 use gloo::utils::window;
 use wasm_bindgen_futures::JsFuture;
@@ -18,6 +18,9 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
                     Ok(link) => html! {
                         <>
                             <CopyField label={words::SHARE_NOTE} text={address(link)} {playing} />
+                            if address(link).starts_with("file:") {
+                                <p class="soft">{ words::LINK_FROM_DISK }</p>
+                            }
                             // A frame shows the run, and not the challenge to which it belongs.
                             if dom::parameter("challenge").is_none() && !link.is_empty() {
                                 <CopyField label={words::EMBED_NOTE} text={frame(link)} />
@@ -35,15 +38,17 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
 /// Returns the address of the page with `link` at its end. It names the challenge to which the run belongs, but no lesson:
 /// that would open with a run of its own.
 fn address(link: &str) -> String {
-    let href = window().location().href().unwrap_or_default();
+    let href = single_file::public_address();
     let end = if names_lesson() { ['?', '#'].as_slice() } else { &['#'] };
     format!("{}{link}", href.split(end).next().unwrap_or_default())
 }
 
 /// Returns the HTML that shows the run inside another page.
 fn frame(link: &str) -> String {
-    let href = window().location().href().unwrap_or_default();
+    let href = single_file::public_address();
     let page = href.split(['?', '#']).next().unwrap_or_default();
+    // Notes cannot reach into a folder of this computer, but the file can lie beside them.
+    let page = page.rsplit_once('/').filter(|_| page.starts_with("file:")).map_or(page, |(_, name)| name);
     format!(r#"<iframe src="{page}?view=embed{link}" width="100%" height="640"></iframe>"#)
 }
 
