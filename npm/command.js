@@ -2,6 +2,8 @@
 // The command `consensus-playground`: what `headless` cannot do, because it needs JavaScript or the files of the page.
 import { readFileSync } from "node:fs";
 import process from "node:process";
+import * as handout from "./commands/handout.js";
+import * as scorm from "./commands/scorm.js";
 import * as site from "./commands/site.js";
 
 /**
@@ -12,7 +14,7 @@ import * as site from "./commands/site.js";
  */
 
 /** @type {Record<string, Command>} */
-const COMMANDS = { site };
+const COMMANDS = { handout, scorm, site };
 
 const HELP = `Usage: consensus-playground <COMMAND> [--help]
 

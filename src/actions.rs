@@ -1,10 +1,12 @@
 //! What components can do: change the root's state, and act upon the run.
 
 mod deck;
+mod homework;
 mod learning;
 mod practice;
 
 pub use deck::{names_deck, use_deck};
+pub use homework::{markable, named_student};
 pub use learning::{names_course, names_lesson, use_course, use_courses, use_history, with_collection};
 pub use practice::{names_practice, practice_address, use_practice};
 
@@ -298,6 +300,9 @@ impl Actions {
 
     /// Opens the run of a link. If that is not possible, the present run stays, and the page shows why.
     pub fn open_link(&self, text: &str) {
+        if self.open_sheet(text) {
+            return;
+        }
         let opened = address::read(text).and_then(|Opened { recording, perspective, layout, notice }| {
             let scenario = Rc::new(recording.scenario.clone());
             self.playback.change(|player| player.open(recording))?;

@@ -2,7 +2,7 @@
 
 use crate::actions::{Actions, names_course, names_deck, use_course, use_courses, use_deck, use_history, use_practice};
 use crate::components::{
-    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help, keys,
+    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help, homework, keys,
     lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios, settings, share,
     spacetime, stage, top,
 };
@@ -60,11 +60,8 @@ pub fn App(properties: &AppProps) -> Html {
     let awaits_course = state.courses.is_none() && names_course();
     let slide = state.deck.as_ref().and_then(|deck| deck.as_ref().ok());
     let awaits_deck = slide.is_none() && names_deck();
-    use_address(
-        &actions,
-        &state,
-        awaits_course || awaits_deck || state.course.as_ref().is_some_and(Course::has_own_address),
-    );
+    let has_own_address = state.screen == Screen::Homework || state.course.as_ref().is_some_and(Course::has_own_address);
+    use_address(&actions, &state, awaits_course || awaits_deck || has_own_address);
     use_course(&actions, &state);
     use_courses(&actions, &state);
     let notes = help::use_notes(&actions, state.course.as_ref(), view);
@@ -83,7 +80,7 @@ pub fn App(properties: &AppProps) -> Html {
         Some(Course::Lesson(progress)) if state.screen == Screen::Stage => Some(progress.clone()),
         _ => None,
     };
-    let practises = matches!(state.screen, Screen::Practice(..));
+    let practises = matches!(state.screen, Screen::Practice(..) | Screen::Homework);
     keys::use_keys(&actions, state.keys && state.overlay.is_none() && !practises, state.lecture, lesson);
     focus::use_focus_recovery(&page);
     lookahead::use_lookahead(&actions, state.lookahead.is_some(), (view.clock.event, view.hash.clone()));
@@ -116,6 +113,12 @@ pub fn App(properties: &AppProps) -> Html {
         _ if sums_up => html! {},
         Screen::Remember => remember::page(&actions, &state.courses),
         Screen::Practice(kind, seed) => practice::screen(&actions, &state, kind, seed),
+        Screen::Homework => html! {
+            <>
+                { for state.notice.iter().map(|notice| headline::notice_line(&actions, notice)) }
+                { homework::screen(&actions, &state) }
+            </>
+        },
         Screen::Scenarios => html! {
             <>
                 if let Some(notice) = &state.notice {
@@ -222,6 +225,7 @@ fn first_state(playback: &Playback) -> State {
         course: None,
         courses: None,
         marks: None,
+        homework: None,
     }
 }
 

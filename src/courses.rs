@@ -125,6 +125,11 @@ async fn groups<T>(
     Ok(loaded)
 }
 
+/// Loads the text of a file. An error is one sentence.
+pub async fn fetch(address: &str) -> Result<String, String> {
+    text(address, request(address)).await
+}
+
 /// Waits for the answer to a request.
 async fn text(address: &str, request: Promise) -> Result<String, String> {
     let failed = || format!("{address} could not be loaded.");
@@ -183,6 +188,7 @@ impl Done {
         let mut done = Done::stored();
         done.lessons.insert(id.to_owned());
         done.store();
+        crate::results::announce(&serde_json::json!({"kind": "lesson", "id": id}));
     }
 
     /// Notes a challenge that was met.

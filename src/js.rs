@@ -4,6 +4,7 @@
 //! of JavaScript would accept almost anything.
 
 mod figure;
+mod grade;
 mod workbench;
 
 use crate::checker;

@@ -39,6 +39,8 @@ mod panic_panel;
 #[cfg(target_arch = "wasm32")]
 mod playback;
 #[cfg(target_arch = "wasm32")]
+mod results;
+#[cfg(target_arch = "wasm32")]
 mod single_file;
 #[cfg(target_arch = "wasm32")]
 mod state;

@@ -2,6 +2,7 @@
 
 use crate::courses::Courses;
 use consensus_engine::checker::lookahead::LookaheadReport;
+use consensus_engine::learning::Challenge;
 use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scenario;
@@ -9,6 +10,7 @@ use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::compare::Kind;
 use consensus_presentation::deck::{self, Entry, Place};
 use consensus_presentation::details::Details;
+use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Course;
 use consensus_presentation::marks::Class;
 use consensus_presentation::view::View;
@@ -63,6 +65,8 @@ pub enum Screen {
     Remember,
     /// A practice question: the id of its kind, and its seed.
     Practice(&'static str, u64),
+    /// The [`Homework`] of the state.
+    Homework,
     /// Several runs with the same faults.
     Compare(Kind),
     /// Every protocol in every network.
@@ -88,6 +92,17 @@ impl Screen {
             .find(|it| it.name_in_history() == name)
             .unwrap_or(Screen::Stage)
     }
+}
+
+/// What the screen for homework shows.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Homework {
+    /// A personal challenge asks for the student's ID.
+    Challenge(Rc<Challenge>),
+    /// A student answers a practice set.
+    Sheet(Sheet),
+    /// A lecturer makes a handout from a file.
+    Source(Rc<Source>),
 }
 
 /// An action that waits for a node to be clicked.
@@ -186,6 +201,8 @@ pub struct State {
     pub courses: Option<Result<Rc<Courses>, String>>,
     /// The marks of a class, which a lecturer looks at.
     pub marks: Option<Rc<Class>>,
+    /// The homework that was opened last.
+    pub homework: Option<Homework>,
 }
 
 /// A change of the root's state.
@@ -227,6 +244,8 @@ pub enum Action {
     Courses(Result<Rc<Courses>, String>),
     /// Shows the marks of a class, or the lessons again.
     Marks(Option<Rc<Class>>),
+    /// Keeps homework for its screen.
+    Homework(Homework),
     /// Answers the question of the lesson, or a part of it.
     Answer(Answer),
 }
@@ -299,6 +318,7 @@ impl Reducible for State {
             Action::Course(course) => next.course = course,
             Action::Courses(courses) => next.courses = Some(courses),
             Action::Marks(marks) => next.marks = marks,
+            Action::Homework(homework) => next.homework = Some(homework),
             Action::Answer(answer) => {
                 if let Some(Course::Lesson(progress)) = &mut next.course {
                     progress.answer(answer);

@@ -1,7 +1,7 @@
 // The engine for the JavaScript of other pages: `import { Run } from "https://…/playground.js"`; see docs/embedding.md.
-import { Run, check, engine, linearize, list } from "./consensus-playground.js";
+import { Run, check, engine, grade, gradeClass, handout, linearize, list, namedFiles } from "./consensus-playground.js";
 import { startProgram } from "./site/program.js";
 
 await startProgram();
 
-export { Run, check, engine, linearize, list };
+export { Run, check, engine, grade, gradeClass, handout, linearize, list, namedFiles };

@@ -5,6 +5,7 @@ use crate::output::notice;
 use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
+use consensus_presentation::homework;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
@@ -70,6 +71,14 @@ pub fn text(path: &str, most: usize) -> Result<String> {
     let bytes = bytes(path, most)?;
     let text = consensus_engine::input::text(&bytes).map_err(|sentence| format!("{}: {sentence}", name(path)))?;
     Ok(text.into_owned())
+}
+
+/// Reads a lecturer's file, with the files that it names.
+pub fn homework(path: &str) -> Result<homework::Source> {
+    let folder = Path::new(path).parent().unwrap_or(Path::new(""));
+    let load = |named: &str| text(&folder.join(named).to_string_lossy(), bounds::FILE_BYTES).map_err(|Error(why)| why);
+    let source = homework::Source::read(&text(path, bounds::FILE_BYTES)?, &load);
+    source.map_err(|sentence| Error(format!("{}: {sentence}", name(path))))
 }
 
 /// Reads a recording from a scenario file, a file that holds a link, a link, or the name of a shipped scenario. A file

@@ -17,6 +17,7 @@ pub mod figure;
 pub mod geometry;
 pub mod glossary;
 pub mod headline;
+pub mod homework;
 pub mod interventions;
 pub mod learning;
 pub mod map;

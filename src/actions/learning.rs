@@ -1,10 +1,10 @@
 //! What a learner does in lessons and challenges.
 
-use super::Actions;
+use super::{Actions, named_student};
 use crate::courses;
 use crate::courses::{Courses, Done};
 use crate::state::{Action, Screen, State};
-use crate::{address, dom};
+use crate::{address, dom, results};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::CLAIM;
 use consensus_engine::learning::grade::{belongs, grade};
@@ -13,11 +13,13 @@ use consensus_engine::learning::{Challenge, Lesson, rescue};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Condition, Scheduler};
 use consensus_engine::session::Session;
+use consensus_presentation::homework::student_of;
 use consensus_presentation::learning::course::{Attempt, Course, Progress, pages};
 use consensus_presentation::learning::help::{Helped, Offer};
 use consensus_presentation::player::Player;
 use consensus_presentation::{headline, learning};
 use gloo::events::EventListener;
+use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -75,8 +77,9 @@ impl Actions {
         self.show(Screen::Lessons);
     }
 
-    /// Opens a challenge at the beginning of its run.
+    /// Opens a challenge at the beginning of its run. A personal one first asks for the student's ID.
     pub fn open_challenge(&self, challenge: Rc<Challenge>) {
+        let Some(challenge) = self.instance_for(challenge, named_student()) else { return };
         match challenge.open() {
             Ok(session) => {
                 self.take(session);
@@ -113,6 +116,7 @@ impl Actions {
                 return;
             }
         };
+        let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return };
         self.open_link(link);
         if !belongs(&challenge, &recording) {
             return;
@@ -190,6 +194,7 @@ impl Actions {
                 Solution::Steps(_) => link,
             });
             attempt.solved.iter().for_each(|link| address::replace(link));
+            results::announce(&json!({"kind": "challenge", "id": attempt.challenge.id, "link": attempt.solved}));
         }
         self.dispatch(Action::Course(Some(Course::Challenge(attempt))));
     }
@@ -296,10 +301,10 @@ fn show_address(own: &str) {
     }
 }
 
-/// Returns the address of a lesson or a challenge. The collection that it belongs to stays there.
+/// Returns the address of a lesson or a challenge. The collection and the student stay there.
 pub fn with_collection(own: &str) -> String {
-    let collection = dom::escaped_parameter("lessons").map(|address| format!("lessons={address}&"));
-    format!("?{}{own}", collection.unwrap_or_default())
+    let kept = |name| dom::escaped_parameter(name).map(|value| format!("{name}={value}&")).unwrap_or_default();
+    format!("?{}{}{own}", kept("lessons"), kept("student"))
 }
 
 /// Returns whether the address names a lesson or a challenge.
@@ -351,7 +356,8 @@ pub fn use_history(actions: &Actions, state: &State) {
 #[hook]
 pub fn use_courses(actions: &Actions, state: &State) {
     let needed = matches!(state.screen, Screen::Lessons | Screen::Remember) || names_course();
-    use_effect_with((state.courses.is_some(), state.course.is_some()), move |&(loaded, learning)| {
+    let learning = state.course.is_some() || state.screen == Screen::Homework;
+    use_effect_with((state.courses.is_some(), learning), move |&(loaded, learning)| {
         // A reload must not return to a lesson that is over.
         if loaded && !learning && names_course() {
             dom::replace_address(&with_collection(""));

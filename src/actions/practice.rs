@@ -12,9 +12,9 @@ pub fn practice_address(id: &str, seed: u64) -> String {
     with_collection(&format!("practice={id}&seed={seed}"))
 }
 
-/// Returns whether the address names a practice question. The question has a run of its own, so the address needs none.
+/// Returns whether the address names a practice question or a set of them. The address then needs no run.
 pub fn names_practice() -> bool {
-    dom::parameter("practice").is_some()
+    dom::parameter("practice").is_some() || dom::parameter("set").is_some()
 }
 
 /// The address of a frame stays as its host has written it.
@@ -43,7 +43,7 @@ impl Actions {
 
     /// Opens the question that the address names. Returns false if it names none.
     pub(super) fn open_named_practice(&self) -> bool {
-        let Some(id) = dom::parameter("practice") else { return false };
+        let Some(id) = dom::parameter("practice") else { return self.open_named_set() };
         let seed = dom::parameter("seed").map(|seed| seed.parse().map_err(|_| words::bad_seed(&seed)));
         match seed.transpose() {
             Ok(seed) => self.open_practice(&id, seed),
@@ -80,7 +80,7 @@ pub fn use_practice(actions: &Actions, state: &State) {
     use_effect_with(state.screen, move |screen| {
         if !started.replace(true) {
             actions.open_named_practice();
-        } else if names_practice() && !matches!(screen, Screen::Practice(..)) {
+        } else if names_practice() && !matches!(screen, Screen::Practice(..) | Screen::Homework) {
             replace_address(&with_collection(""));
         }
     });

@@ -3,7 +3,7 @@
 use super::claim::Examination;
 use super::glossary::Explained;
 use super::headline::{deliveries, tools};
-use super::help;
+use super::{help, homework};
 use crate::actions::{Actions, use_actions};
 use crate::state::{Action, Overlay, Screen, Tool};
 use consensus_engine::learning::challenge::Solution;
@@ -11,6 +11,7 @@ use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::Reason;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action as Intervention, Verb};
+use consensus_presentation::homework::words as homework_words;
 use consensus_presentation::interventions;
 use consensus_presentation::learning::course::{Attempt, Course, Why};
 use consensus_presentation::learning::words;
@@ -37,7 +38,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
         let (actions, attempt) = (actions.clone(), attempt.clone());
         move |()| {
             // The link of somebody who has made the claim.
-            if attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
+            if !attempt.challenge.handout && attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
                 examine(&actions, &attempt);
             }
         }
@@ -47,6 +48,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
     let give_reason = {
         let (actions, attempt) = (actions.clone(), attempt.clone());
         Callback::from(move |why: Why| match attempt.challenge.solution {
+            _ if attempt.challenge.handout => actions.claim_unjudged(&attempt),
             Solution::Steps(_) => examine(&actions, &attempt),
             Solution::Impossible { .. } if why.suffices() => examine(&actions, &Attempt { why, ..attempt.clone() }),
             Solution::Impossible { .. } => {
@@ -54,6 +56,8 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             }
         })
     };
+    let unjudged = challenge.handout && attempt.solved.as_deref().is_some_and(claims);
+    let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
     let claim = give_reason.reform(|_: MouseEvent| Why::Owed);
     let (written, dead_end) = (use_node_ref(), &notes.dead_end);
     if attempt.helped.watching {
@@ -86,12 +90,13 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 if met {
                     <span>{ &challenge.title }{ ": " }{ &challenge.mission }</span>
                 }
+                { homework::owner(&actions, challenge) }
                 <button type="button" class="link" onclick={all}>{ words::ALL }</button>
             </p>
             if met {
                 <h1 class="right">{ words::SOLVED }</h1>
                 // It would give away which rule is missing.
-                if challenge.rules.is_empty() || attempt.rule == Some(0) {
+                if !challenge.handout && (challenge.rules.is_empty() || attempt.rule == Some(0)) {
                     <p class="lead" role="status"><Explained text={challenge.after.clone()} /></p>
                 }
                 if let (Why::Chosen(_), Some(reason)) = (&attempt.why, challenge.why.first()) {
@@ -105,7 +110,9 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 <h1>{ &challenge.title }</h1>
                 <p class="lead"><Explained text={challenge.mission.clone()} /></p>
                 <div role="status">
-                    if let Some(cause) = dead_end {
+                    if unjudged {
+                        <p><b>{ homework_words::CLAIMED }</b>{ " " }{ homework_words::CLAIM_UNJUDGED }</p>
+                    } else if let Some(cause) = dead_end {
                         <p class="dead-end"><b>{ words::DEAD_END }</b>{ " " }{ cause }</p>
                     }
                 </div>
@@ -147,13 +154,13 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                         { help::again(&actions, &course, false) }
                     }
                     if !met {
-                        if touched && attempt.open() {
+                        if touched && attempt.open() && !challenge.handout {
                             <button type="button" class="link" onclick={rescue}>
                                 { if dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
                             </button>
                         }
                         { help::offer(&actions, &course) }
-                        <button type="button" class="link" id="claim" disabled={*claimed} title={words::CLAIM_NOTE} onclick={claim}>
+                        <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note} onclick={claim}>
                             { if *claimed { words::EXAMINING } else { words::CLAIM } }
                         </button>
                     }

@@ -2,7 +2,7 @@
 
 use super::file::{OpenBytes, save};
 use super::marks::Marks;
-use crate::actions::Actions;
+use crate::actions::{Actions, markable};
 use crate::courses;
 use crate::courses::{Courses, Done};
 use crate::state::{Action, Screen};
@@ -24,25 +24,13 @@ pub fn lessons(
     challenge: Option<&Rc<Challenge>>,
 ) -> Html {
     let back = actions.on(|actions| actions.show(Screen::Stage));
-    let opened = {
-        let (actions, challenge) = (actions.clone(), challenge.cloned());
-        let courses = courses.clone().and_then(Result::ok);
-        Callback::from(move |bytes: Vec<u8>| {
-            let (actions, courses, challenge) = (actions.clone(), courses.clone(), challenge.clone());
-            yew::platform::spawn_local(async move {
-                if let Err(sentence) = open(&actions, &bytes, challenge, courses).await {
-                    actions.refuse(sentence);
-                }
-            });
-        })
-    };
     let files = html! {
         <>
             <p class="foot">
                 <button type="button" class="link" onclick={back}>{ words::BACK }</button>
                 <button type="button" class="link" onclick={|_| save("consensus-progress.json", &Done::stored().to_json())}>{ words::SAVE }</button>
-                <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv"
-                    most={class::bounds::BYTES} open={opened} />
+                { opener(actions, words::OPEN_FILE, courses.clone().and_then(Result::ok), challenge.cloned()) }
+                { super::handout::opener(actions) }
             </p>
             <p class="soft">{ words::CLASS_FILE }</p>
         </>
@@ -56,6 +44,28 @@ pub fn lessons(
                 (None, Some(Ok(courses))) => map(actions, courses, files),
             } }
         </section>
+    }
+}
+
+/// Returns the button that opens a file of any kind, or the table of a class.
+pub fn opener(
+    actions: &Actions,
+    label: &'static str,
+    courses: Option<Rc<Courses>>,
+    challenge: Option<Rc<Challenge>>,
+) -> Html {
+    let actions = actions.clone();
+    let opened = Callback::from(move |bytes: Vec<u8>| {
+        let (actions, courses, challenge) = (actions.clone(), courses.clone(), challenge.clone());
+        yew::platform::spawn_local(async move {
+            if let Err(sentence) = open(&actions, &bytes, challenge, courses).await {
+                actions.refuse(sentence);
+            }
+        });
+    });
+    html! {
+        <OpenBytes {label} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv" most={class::bounds::BYTES}
+            open={opened} />
     }
 }
 
@@ -155,8 +165,12 @@ async fn open(
             // The lessons screen says so if they cannot be loaded, and an open challenge is enough for marking.
             None => Rc::new(courses::load().await.unwrap_or_default()),
         };
-        let class = Class::new(table, challenge.into_iter().chain(courses.all_challenges().cloned()));
+        let class = Class::of(table, &markable(&mut challenge.into_iter().chain(courses.all_challenges().cloned())));
+        actions.dispatch(Action::Screen(Screen::Lessons));
         actions.dispatch(Action::Marks(Some(Rc::new(class))));
+        return Ok(());
+    }
+    if actions.open_set(&text)? {
         return Ok(());
     }
     match Document::from_json(&text)? {

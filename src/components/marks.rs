@@ -8,10 +8,11 @@ use crate::state::Action;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::{self, Mark, Row, Status};
 use consensus_engine::learning::grade::grade_claim;
-use consensus_engine::learning::{Challenge, Grade};
+use consensus_engine::learning::Grade;
 use consensus_presentation::english::upper;
+use consensus_presentation::homework::Assignment;
 use consensus_presentation::learning;
-use consensus_presentation::marks::{Class, words};
+use consensus_presentation::marks::{Class, Marking, words};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -32,19 +33,20 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
         let chosen = chosen.clone();
         move |event: Event| chosen.set(event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok())
     };
-    let option = |(place, challenge): (usize, &Rc<Challenge>)| {
-        html! { <option value={place.to_string()} selected={*chosen == Some(place)}>{ &challenge.title }</option> }
+    let option = |place: usize| {
+        let title = class.assignment(place).title().to_owned();
+        html! { <option value={place.to_string()} selected={*chosen == Some(place)}>{ title }</option> }
     };
-    let challenge = chosen.map(|place| class.challenges[place].clone());
+    let assignment = chosen.map(|place| class.assignment(place));
     let close = use_close();
     html! {
         <>
-            <h1 id="lessons-title">{ challenge.as_ref().map_or(words::TITLE, |challenge| &challenge.title) }</h1>
+            <h1 id="lessons-title">{ assignment.as_ref().map_or(words::TITLE, Assignment::title) }</h1>
             <p class="marking">
                 <label for="marked-challenge">{ words::CHALLENGE }</label>
                 <select id="marked-challenge" {onchange}>
                     <option value="" selected={chosen.is_none()} disabled=true>{ words::NO_CHOICE }</option>
-                    { for class.challenges.iter().enumerate().map(option) }
+                    { for (0..class.choices()).map(option) }
                 </select>
             </p>
             if let Some(doubt) = class.doubt(*chosen) {
@@ -56,8 +58,8 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
                 </ul>
             }
             <div>
-                if let Some(challenge) = challenge {
-                    <Claim key={challenge.id.clone()} class={class.clone()} challenge={challenge.clone()} />
+                if let Some(assignment) = assignment.clone() {
+                    <Claim key={chosen.unwrap_or_default()} class={class.clone()} {assignment} />
                 } else {
                     <p class="foot"><button type="button" class="link" onclick={close}>{ learning::words::ALL }</button></p>
                 }
@@ -69,71 +71,70 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct ClaimProps {
     class: Rc<Class>,
-    challenge: Rc<Challenge>,
+    assignment: Assignment,
 }
 
 /// Waits for the checker if a row needs its answer, and then marks the rows.
 #[component]
-fn Claim(ClaimProps { class, challenge }: &ClaimProps) -> Html {
-    let searches = matches!(challenge.solution, Solution::Impossible { .. }) && class.table.has_claims();
+fn Claim(ClaimProps { class, assignment }: &ClaimProps) -> Html {
+    let searched = assignment.challenge().filter(|challenge| matches!(challenge.solution, Solution::Impossible { .. }));
+    let searched = searched.filter(|_| class.table.has_claims());
     let claim = use_state(|| None::<Grade>);
     use_effect_with((), {
-        let (challenge, claim) = (challenge.clone(), claim.setter());
+        let (challenge, claim) = (searched.cloned(), claim.setter());
         move |()| {
             let done = Callback::from(move |verdict| claim.set(Some(Grade::from(verdict))));
-            let checker = searches.then(|| judge_claim(&challenge, Callback::noop(), done));
+            let checker = challenge.map(|challenge| judge_claim(&challenge, Callback::noop(), done));
             move || drop(checker)
         }
     });
     let close = use_close();
-    if searches && claim.is_none() {
+    if searched.is_some() && claim.is_none() {
         return progress(words::CHECKING, None, close);
     }
-    html! { <Rows class={class.clone()} challenge={challenge.clone()} claim={(*claim).clone()} /> }
+    html! { <Rows class={class.clone()} assignment={assignment.clone()} claim={(*claim).clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct RowsProps {
     class: Rc<Class>,
-    challenge: Rc<Challenge>,
+    assignment: Assignment,
     /// The grade of the claim, if it takes a search.
     claim: Option<Grade>,
 }
 
 /// The progress of the marking, and then the table.
 #[component]
-fn Rows(RowsProps { class, challenge, claim }: &RowsProps) -> Html {
-    let marks = use_mut_ref(Vec::<Mark>::new);
+fn Rows(RowsProps { class, assignment, claim }: &RowsProps) -> Html {
+    let marking = use_mut_ref(|| Marking::new(assignment, &class.table));
     let update = use_force_update();
     let advance = {
-        let (class, challenge, claim, marks) = (class.clone(), challenge.clone(), claim.clone(), marks.clone());
-        move || {
-            let mut marks = marks.borrow_mut();
-            let Some(row) = class.table.rows.get(marks.len()) else { return false };
-            marks.push(class::mark(&challenge, row, || claim.clone().map_or_else(|| grade_claim(&challenge, 1), Ok)));
-            true
-        }
+        let (class, challenge, claim) = (class.clone(), assignment.challenge().cloned(), claim.clone());
+        let judge = move || claim.clone().map(Ok).or_else(|| Some(grade_claim(challenge.as_ref()?, 1)));
+        let marking = marking.clone();
+        move || marking.borrow_mut().advance(&class.table, &mut || judge().unwrap_or(Err(words::NO_SHEET.to_owned())))
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let close = use_close();
     let save_marks = {
-        let (class, marks) = (class.clone(), marks.clone());
-        move |_| save("marks.csv", &class::to_csv(&class.table, &marks.borrow()))
+        let (class, marking) = (class.clone(), marking.clone());
+        move |_| save("marks.csv", &class::to_csv(&class.table, marking.borrow().marks()))
     };
-    let (rows, marks) = (&class.table.rows, marks.borrow());
+    let marking = marking.borrow();
+    let (rows, marks) = (&class.table.rows, marking.marks());
     if marks.len() < rows.len() {
         return progress(words::MARKING, Some((marks.len(), rows.len())), close);
     }
     html! {
         <>
-            <p class="lead" role="status">{ words::summary(&marks) }</p>
+            <p class="lead" role="status">{ words::summary(marks) }</p>
             <p class="marking">
                 <button type="button" class="link" id="save-marks" onclick={save_marks}>{ words::SAVE }</button>
                 <button type="button" class="link" onclick={close}>{ learning::words::ALL }</button>
             </p>
             <table class="marks">
                 <thead><tr>{ for words::COLUMNS.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
-                <tbody>{ for rows.iter().zip(marks.iter()).map(|(own, mark)| row(challenge, own, mark)) }</tbody>
+                <tbody>{ for rows.iter().zip(marks).map(|(own, mark)| row(assignment, own, mark)) }</tbody>
             </table>
         </>
     }
@@ -163,9 +164,10 @@ fn progress(work: &'static str, done: Option<(usize, usize)>, cancel: Callback<M
     }
 }
 
-fn row(challenge: &Challenge, row: &Row, mark: &Mark) -> Html {
-    let run = mark.link.as_ref().map(|link| with_collection(&format!("challenge={}{link}", challenge.id)));
-    let open = matches!(mark.status, Status::Unreadable | Status::Inconclusive);
+fn row(assignment: &Assignment, row: &Row, mark: &Mark) -> Html {
+    let kind = if assignment.challenge().is_some() { "challenge" } else { "set" };
+    let run = mark.link.as_ref().map(|link| with_collection(&format!("{kind}={}{link}", assignment.id())));
+    let open = matches!(mark.status, Status::Unreadable | Status::Inconclusive | Status::OtherId);
     html! {
         <tr class={classes!(open.then_some("open"))}>
             <th scope="row" translate="no">
@@ -175,7 +177,7 @@ fn row(challenge: &Challenge, row: &Row, mark: &Mark) -> Html {
                     { &row.name }
                 }
             </th>
-            <td class="solved">{ mark.status.word() }</td>
+            <td class="solved">{ mark.status.word() }{ mark.score.map(|score| format!(", {}", words::score(score))) }</td>
             <td>
                 { mark.reason() }
                 { for mark.notes.iter().map(|note| html! { <p class="soft">{ sentence(note) }</p> }) }

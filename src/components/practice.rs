@@ -205,7 +205,8 @@ fn rule(explanation: &Explanation) -> Html {
     }
 }
 
-fn table(Table { counts, columns, rows }: &Table) -> Html {
+/// Returns what a question shows.
+pub fn table(Table { counts, columns, rows }: &Table) -> Html {
     let row = |row: &Row| {
         let mut cells = Vec::new();
         let mut next = 0;

@@ -52,6 +52,11 @@ fn frame(link: &str) -> String {
     format!(r#"<iframe src="{page}?view=embed{link}" width="100%" height="640"></iframe>"#)
 }
 
+/// Returns the address of `link` in a field, with a button that copies it.
+pub fn link_field(label: &'static str, link: &str) -> Html {
+    html! { <CopyField {label} text={address(link)} /> }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 struct CopyFieldProps {
     label: &'static str,

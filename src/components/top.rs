@@ -26,6 +26,7 @@ pub fn top(actions: &Actions, screen: Screen, course: Option<&Course>) -> Html {
             let link = match &solved {
                 // The address of the page names the question.
                 _ if matches!(screen, Screen::Practice(..)) => Ok(String::new()),
+                _ if screen == Screen::Homework => Ok(crate::dom::hash()),
                 Some(link) => Ok(link.clone()),
                 None => address::link_with_layout(&actions.playback),
             };

@@ -5,20 +5,18 @@ use crate::exit::{Exit, Result};
 use crate::input;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::Progress;
-use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::claim::Claim;
-use consensus_engine::learning::class::{self, CLAIM, Mark, Row, Status, Table};
-use consensus_engine::learning::grade::{Grade, belongs, grade, grade_claim};
-use consensus_engine::scenario::{bounds, link};
-use serde_json::{Value, json};
+use consensus_engine::learning::class::{self, CLAIM, Mark, Status, Table};
+use consensus_engine::scenario::link;
+use consensus_presentation::homework::{Assignment, Instances, Sheet, Student, instance};
+use consensus_presentation::marks::{report, words};
 
 /// Decide whether a run meets a challenge, or grade a whole class
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The file of the challenge
+    /// The file of the challenge, of a practice set or of a collection
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
-    challenge: String,
+    file: String,
     /// The submission: a link, a file with a link or a scenario, or the word "impossible"
     #[arg(value_name = "LINK", value_hint = clap::ValueHint::FilePath)]
     source: Option<String>,
@@ -34,107 +32,106 @@ pub struct Arguments {
     /// Print the link of the reference solution
     #[arg(long)]
     solution: bool,
+    /// The ID of the student whose personal link or solution this is
+    #[arg(long, value_name = "ID", conflicts_with = "submissions")]
+    student: Option<String>,
+    /// The challenge of a collection; by default the one that most links of the table answer
+    #[arg(long, value_name = "ID")]
+    challenge: Option<String>,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let path = &arguments.challenge;
-    let challenge = Challenge::from_json(&input::text(path, bounds::FILE_BYTES)?);
-    let challenge = challenge.map_err(|sentence| format!("{}: {sentence}", input::name(path)))?;
-    match (arguments.source, arguments.submissions, arguments.solution) {
+    let file = input::homework(&arguments.file)?;
+    let choose = |table: Option<&Table>| {
+        let chosen = report::choose(&file, arguments.challenge.as_deref(), table);
+        chosen.map_err(|sentence| format!("{}: {sentence}", input::name(&arguments.file)))
+    };
+    let student = arguments.student.as_deref().map(Student::new).transpose()?;
+    match (&arguments.source, &arguments.submissions, arguments.solution) {
         (Some(source), None, false) => {
-            let (grade, searched) = grade_one(&challenge, &source)?;
-            let mut report = json!(grade);
-            if let Some(sentence) = searched {
-                report["searched"] = sentence.into();
-            }
-            print_json(&report)?;
-            Ok(Exit::verdict(!grade.met))
+            let text = if source.eq_ignore_ascii_case(CLAIM) { CLAIM.to_owned() } else { input::content(source)? };
+            let progress = class::claims(&text).then(|| Progress::spinner("searching for a solution"));
+            let grade = report::grade_one(&choose(None)?, &text, student.as_ref(), threads())?;
+            drop(progress);
+            grade["notes"].as_array().into_iter().flatten().filter_map(|note| note.as_str()).for_each(notice);
+            print_json(&grade)?;
+            Ok(Exit::verdict(grade["met"] != true))
         }
         (None, Some(submissions), false) => {
-            let (table, marks) = mark_class(&challenge, &submissions)?;
+            let table = read_table(submissions)?;
+            let assignment = choose(Some(&table))?;
+            if file.assignments.len() > 1 {
+                notice(format_args!("the challenge {} is marked", assignment.id()));
+            }
+            let progress = Progress::bar(table.rows.len() as u64, "submissions");
+            let marks = report::mark_table(&assignment, &table, threads(), &|| progress.advance());
+            drop(progress);
             if arguments.csv {
                 output::write(|output| output.write_all(class::to_csv(&table, &marks).as_bytes()))?;
             } else if arguments.json {
-                let rows = table.rows.iter().zip(&marks).map(|(row, mark)| as_json(&table, row, mark));
-                print_json(&rows.collect::<Vec<_>>())?;
+                print_json(&report::rows_json(&table, &marks))?;
             } else {
-                print_marks(&table, &marks)?;
+                print_marks(&table, &marks, matches!(assignment, Assignment::Practice(_)))?;
             }
             Ok(Exit::Success)
         }
-        (None, None, true) => {
-            print(match challenge.solution {
-                Solution::Steps(_) => link::encode(&challenge.solved()?)?,
-                Solution::Impossible { .. } => CLAIM.to_owned(),
-            })?;
-            Ok(Exit::Success)
-        }
+        (None, None, true) => print(solution(choose(None)?, student)?).map(|()| Exit::Success),
         _ => Err("expected one of: a link or a file, --submissions FILE, --solution".into()),
     }
 }
 
-/// Returns the grade, and for a claim that is met the bounds within which it was examined.
-fn grade_one(challenge: &Challenge, source: &str) -> Result<(Grade, Option<String>)> {
-    let text = if source.eq_ignore_ascii_case(CLAIM) { CLAIM.to_owned() } else { input::content(source)? };
-    if !text.trim().eq_ignore_ascii_case(CLAIM) {
-        let recording = input::recording_in(&text)?;
-        if !(link::in_file(&text) && class::claims(&text) && belongs(challenge, &recording)) {
-            return Ok((grade(challenge, &recording), None));
-        }
+/// Returns the link of the reference solution, for the instance of `student` if the assignment is personal.
+fn solution(assignment: Assignment, student: Option<Student>) -> Result<String> {
+    let missing = "each student has another solution; name one with --student ID";
+    let challenge = match assignment {
+        Assignment::Challenge(challenge) => challenge,
+        Assignment::Practice(set) => return Ok(Sheet::new(set, Some(student.ok_or(missing)?)).solved().link()),
+    };
+    if matches!(challenge.solution, Solution::Impossible { .. }) {
+        return Ok(CLAIM.to_owned());
     }
-    let _progress = Progress::spinner("searching for a solution");
-    let Some(claim) = Claim::of(challenge)? else { return Ok((grade_claim(challenge, 1)?, None)) };
-    let verdict = claim.examine(&challenge.scenario, threads())?;
-    let searched = verdict.met.then(|| verdict.sentence.clone());
-    Ok((verdict.into(), searched))
+    let solved = match Instances::of(&challenge).filter(|_| !challenge.handout) {
+        Some(instances) => {
+            let student = student.ok_or(missing)?;
+            instance(&challenge, &student, instances.seed_of(&student)).solved()
+        }
+        None => challenge.solved(),
+    };
+    Ok(link::encode(&solved?)?)
 }
 
-/// Reads a table and marks its rows.
-fn mark_class(challenge: &Challenge, path: &str) -> Result<(Table, Vec<Mark>)> {
+/// Reads a table, and prints its notices.
+fn read_table(path: &str) -> Result<Table> {
     let name = input::name(path);
     let table =
         Table::read(&input::bytes(path, class::bounds::BYTES)?).map_err(|sentence| format!("{name}: {sentence}"))?;
     for sentence in &table.notices {
         notice(format!("{name}: {sentence}"));
     }
-    let progress = Progress::bar(table.rows.len() as u64, "submissions");
-    let marks = class::mark_all(challenge, &table.rows, threads()).inspect(|_| progress.advance()).collect();
-    Ok((table, marks))
+    Ok(table)
 }
 
-/// Prints a line for each row, and the totals.
-fn print_marks(table: &Table, marks: &[Mark]) -> Result<()> {
+/// Prints a line for each row, and the totals. A practice set is `scored`.
+fn print_marks(table: &Table, marks: &[Mark], scored: bool) -> Result<()> {
     let names = table.rows.iter().map(|row| row.name.chars().count()).fold("name".len(), usize::max);
     let words = marks.iter().map(|mark| mark.status.word().len()).fold("met".len(), usize::max);
     let count = |status| marks.iter().filter(|mark| mark.status == status).count();
     output::write(|output| {
-        writeln!(output, "{:names$}  {:words$}  interventions  reason", "name", "met")?;
+        let counted = if scored { "right answers" } else { "interventions" };
+        writeln!(output, "{:names$}  {:words$}  {counted}  reason", "name", "met")?;
         for (row, mark) in table.rows.iter().zip(marks) {
-            let interventions = mark.grade.as_ref().map_or("-".to_owned(), |grade| grade.interventions.to_string());
+            let interventions = mark.grade.as_ref().ok().filter(|_| !scored).map(|grade| grade.interventions.to_string());
+            let number = mark.score.map(words::score).or(interventions).unwrap_or_else(|| "-".to_owned());
             let notes = mark.notes.iter().map(|note| format!(" ({note})"));
             let remarks: String = std::iter::once(mark.reason().to_owned()).chain(notes).collect();
             let (name, met, remarks) = (&row.name, mark.status.word(), remarks.trim_start());
-            writeln!(output, "{}", format!("{name:names$}  {met:words$}  {interventions:>13}  {remarks}").trim_end())?;
+            writeln!(output, "{}", format!("{name:names$}  {met:words$}  {number:>13}  {remarks}").trim_end())?;
         }
         write!(output, "{} of {} met", count(Status::Met), marks.len())?;
-        for status in [Status::Unreadable, Status::Inconclusive].into_iter().filter(|status| count(*status) > 0) {
+        let open = [Status::Unreadable, Status::Inconclusive, Status::OtherId];
+        for status in open.into_iter().filter(|status| count(*status) > 0) {
             write!(output, ", {} {}", count(status), status.word())?;
         }
         writeln!(output)
     })
-}
-
-/// Returns a row with the fields of its grade. A row without a grade has the cause as its only reason.
-fn as_json(table: &Table, row: &Row, mark: &Mark) -> Value {
-    let mut object = match &mark.grade {
-        Ok(grade) => json!(grade),
-        Err(sentence) => json!({"met": false, "reasons": [{"sentence": sentence, "event": null}], "interventions": 0}),
-    };
-    object["name"] = json!(row.name);
-    object["status"] = json!(mark.status);
-    object["notes"] = json!(mark.notes);
-    object["line"] = json!(row.line);
-    let cells = table.columns.iter().zip(&row.cells);
-    object["cells"] = cells.map(|(column, text)| json!({"column": column, "text": text})).collect();
-    object
 }

@@ -9,15 +9,16 @@ use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::collection::{Group, Item};
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::grade::{grade, grade_claim};
+use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Deck, Document, Lesson};
-use consensus_engine::scenario::{bounds, link};
+use consensus_engine::scenario::{bounds, json, link};
 use consensus_engine::session::Session;
 use std::path::Path;
 
 /// Check and play lessons, challenges and collections
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A lesson, a challenge or a collection, or - for standard input
+    /// A lesson, a challenge, a practice set or a collection, or - for standard input
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
 }
@@ -43,6 +44,10 @@ pub fn run(arguments: Arguments) -> exit::Result<Exit> {
 
 /// Checks a file, whose kind shows in its fields.
 fn check_file(path: &Path, text: &str) -> Result<&'static str, String> {
+    let json = json::parse(text.as_bytes())?;
+    if PracticeSet::resembles(&json) {
+        return PracticeSet::read(&json).map(|_| "a practice set");
+    }
     let collection = match Document::from_json(text)? {
         Document::Challenge(challenge) => return check_challenge(&challenge).map(|()| "a challenge"),
         Document::Lesson(lesson) => return lesson.check().map(|()| "a lesson"),
@@ -98,8 +103,11 @@ fn check_items<T>(
     Ok(())
 }
 
-/// The reference solution is met, or the checker finds none within the bounds.
+/// The reference solution is met, or the checker finds none within the bounds. A handout has neither.
 fn check_challenge(challenge: &Challenge) -> Result<(), String> {
+    if challenge.handout {
+        return Ok(());
+    }
     challenge.check_dead_ends()?;
     let grade = match challenge.solution {
         Solution::Steps(_) => grade(challenge, &challenge.solved()?),

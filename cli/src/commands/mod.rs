@@ -5,6 +5,7 @@ mod completions;
 mod explain;
 mod export;
 mod grade;
+mod handout;
 mod history;
 mod lesson;
 mod linearize;
@@ -31,6 +32,7 @@ pub enum Command {
     Linearize(linearize::Arguments),
     List(list::Arguments),
     Grade(grade::Arguments),
+    Handout(handout::Arguments),
     Lesson(lesson::Arguments),
     Completions(completions::Arguments),
 }
@@ -50,6 +52,7 @@ impl Command {
             Command::Linearize(arguments) => linearize::run(arguments),
             Command::List(arguments) => list::run(arguments),
             Command::Grade(arguments) => grade::run(arguments),
+            Command::Handout(arguments) => handout::run(arguments),
             Command::Lesson(arguments) => lesson::run(arguments),
             Command::Completions(arguments) => completions::run(arguments),
         }

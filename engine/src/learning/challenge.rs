@@ -1,6 +1,7 @@
 //! A challenge: a mission in a run, the interventions that are allowed, and a goal.
 
 use super::help::Help;
+use super::personal::Personal;
 use super::{elements, id, optional_elements, scenario, solution, text, value, version};
 use crate::checker::request::CheckRequest;
 use crate::properties::Assumption;
@@ -35,7 +36,13 @@ const FIELDS: &[&str] = &[
     "withhold_solution",
     "dead_ends",
     "after",
+    "personal",
+    "handout",
+    "seeds",
 ];
+
+/// The fields that hold the solution or give it away. A handout has none of them.
+pub const SOLUTION_FIELDS: &[&str] = &["solution", "impossible", "why", "rules", "dead_ends", "after"];
 
 /// The words of `allow`: the verbs of a script that a person can use, and `hold` for a message that waits until it is
 /// released.
@@ -99,6 +106,10 @@ pub struct Challenge {
     pub help: Help,
     /// What the challenge shows, in a sentence or two for the time after it.
     pub after: String,
+    /// The instances, if each student gets a personal one.
+    pub personal: Option<Personal>,
+    /// Whether this is a handout, which does not say how it is won, or whether it can be. Its `solution` has no steps.
+    pub handout: bool,
 }
 
 /// A right or wrong reason why a challenge is impossible.
@@ -169,6 +180,11 @@ impl Challenge {
         if object.get("hint").is_some() {
             help.hints.insert(0, text(&object, "hint", 200)?);
         }
+        let handout = object.given("handout", "true or false", Value::as_bool)?.unwrap_or(false);
+        if let Some(field) = SOLUTION_FIELDS.iter().find(|field| handout && object.get(field).is_some()) {
+            return Err(object.says(field, "a handout does not have this field"));
+        }
+        help.withhold_solution |= handout;
         Ok(Challenge {
             id: object.required("id", super::AN_ID, id)?,
             title: super::text(&object, "title", 60)?,
@@ -178,15 +194,27 @@ impl Challenge {
             keep: keep(&object)?,
             twin: twin(&object, &scenario)?,
             apart_us: object.integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
-            solution: read_solution(&object, &scenario, &goal)?,
-            rules: rules(&object, &scenario)?,
+            solution: if handout { Solution::Steps(Vec::new()) } else { read_solution(&object, &scenario, &goal)? },
+            rules: if handout { Vec::new() } else { rules(&object, &scenario)? },
             why: why(&object)?,
             hint: help.hints.first().cloned().unwrap_or_default(),
             help,
-            after: text(&object, "after", 400)?,
+            after: if handout { String::new() } else { text(&object, "after", 400)? },
+            personal: Personal::read(&object, handout)?,
+            handout,
             scenario,
             goal,
         })
+    }
+
+    /// Returns the same challenge with another seed.
+    pub fn with_seed(&self, seed: u64) -> Challenge {
+        let mut other = self.clone();
+        other.scenario.seed = seed;
+        if let Some(twin) = &mut other.twin {
+            twin.scenario.seed = seed;
+        }
+        other
     }
 
     /// Returns whether interventions of this kind are allowed.
@@ -231,6 +259,9 @@ impl Challenge {
 
     /// Returns a recording of the reference solution, up to the moment at which it reaches the goal.
     pub fn solved(&self) -> Result<Recording, String> {
+        if self.handout {
+            return Err("this is a handout, so it has no solution".to_owned());
+        }
         let Solution::Steps(steps) = &self.solution else {
             return Err("this challenge is impossible, so it has no solution".to_owned());
         };

@@ -12,7 +12,7 @@ mod records;
 mod table;
 
 pub use export::{MARK_COLUMNS, to_csv};
-pub use marks::{Mark, Status, likely_challenges, mark};
+pub use marks::{Mark, Score, Status, likely_challenges, mark, mark_link, mark_row};
 pub use table::{Row, Table};
 
 use super::challenge::Challenge;

@@ -108,6 +108,9 @@ pub fn belongs(challenge: &Challenge, recording: &Recording) -> bool {
 /// Judges the claim that a challenge is impossible: the checker searches for a run that reaches the goal. An error is one
 /// sentence.
 pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
+    if challenge.handout {
+        return Ok(ClaimVerdict::failed("A handout cannot judge a claim. Mark it with the full file.").into());
+    }
     let Some(claim) = Claim::of(challenge)? else {
         return Ok(Grade::refused("The challenge is possible.".to_owned()));
     };

@@ -8,6 +8,8 @@
 //! - [`document`]: a file of any of these kinds, or a learner's progress.
 //! - [`grade`](mod@grade): whether a recording meets a challenge.
 //! - [`help`]: hints and dead ends.
+//! - [`personal`]: the instances of a challenge, one for each student.
+//! - [`practice`]: the kinds of practice question, and sets of them.
 //! - [`rescue`]: the last moment at which a challenge could still be won.
 //! - [`solution`]: plays the steps of a reference solution as a person would.
 //!
@@ -22,6 +24,7 @@ pub mod document;
 pub mod grade;
 pub mod help;
 pub mod lesson;
+pub mod personal;
 pub mod practice;
 pub mod rescue;
 pub mod solution;

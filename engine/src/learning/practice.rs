@@ -1,4 +1,9 @@
-//! The kinds of practice question that a lesson can name. `docs/practice.md` describes them.
+//! The kinds of practice question that a lesson can name, and sets of them as homework. `docs/practice.md` describes both.
+
+use super::{AN_ID, elements, id, text, version};
+use crate::scenario::fields::{Object, list, unexpected};
+use crate::scenario::json::{Path, is_word};
+use serde_json::{Value, json};
 
 /// The id of each kind.
 pub const KINDS: &[&str] = &[
@@ -17,3 +22,65 @@ pub const KINDS: &[&str] = &[
     "zab-history",
     "vr-log",
 ];
+
+/// The greatest number of questions in a set.
+pub const MOST_QUESTIONS: usize = 50;
+
+const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass"];
+
+/// Practice questions as homework. The set names their kinds, and each student gets other questions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PracticeSet {
+    /// Its name, which stays the same for ever. The questions depend on it.
+    pub id: String,
+    /// The title.
+    pub title: String,
+    /// The kind of each question, one of [`KINDS`].
+    pub questions: Vec<&'static str>,
+    /// The number of right answers with which the set is met.
+    pub pass: usize,
+}
+
+impl PracticeSet {
+    /// Returns whether the content of a file is meant as a set.
+    pub fn resembles(json: &Value) -> bool {
+        json.get("questions").is_some()
+    }
+
+    /// Reads a set. The error is one sentence that begins with the field's path.
+    pub fn read(json: &Value) -> Result<PracticeSet, String> {
+        let root = Path::Root("the practice set");
+        let object = Object::raw(json, &root)?;
+        version(&object)?;
+        object.check(FIELDS, || format!("unknown field; a practice set has {}", list(FIELDS)))?;
+        let questions = elements(&object, "questions", "an array of kinds of question", questions)?.concat();
+        let count = questions.len();
+        if count > MOST_QUESTIONS {
+            return Err(object.says("questions", format!("expected at most {MOST_QUESTIONS}, found {count}")));
+        }
+        Ok(PracticeSet {
+            id: object.required("id", AN_ID, id)?,
+            title: text(&object, "title", 60)?,
+            pass: object.integer("pass", "a number of right answers", 1, count as u64)?.map_or(count, |it| it as usize),
+            questions,
+        })
+    }
+
+    /// Returns the content of its file.
+    pub fn to_value(&self) -> Value {
+        json!({"version": 1, "id": self.id, "title": self.title, "questions": self.questions, "pass": self.pass})
+    }
+}
+
+/// Reads a kind, or an object with a `kind` and a `count`.
+fn questions(json: &Value, path: &Path<'_>) -> Result<Vec<&'static str>, String> {
+    let kind = |json: &Value| KINDS.iter().copied().find(|kind| is_word(json, kind));
+    let expected = format!("one of {}", list(KINDS));
+    if !json.is_object() {
+        return kind(json).map(|kind| vec![kind]).ok_or_else(|| unexpected(path, expected, json));
+    }
+    let object = Object::open(json, path, "a group of questions", &["kind", "count"])?;
+    let count = object.integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
+    Ok(vec![object.required("kind", expected, kind)?; count as usize])
+}

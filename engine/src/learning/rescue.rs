@@ -7,9 +7,10 @@ use crate::session::Session;
 use std::ops::Range;
 
 /// Returns the number of events up to the last moment of `recording` from which the reference solution, or its end, still
-/// meets the challenge. There can be a later one, from which only another solution does. `None` for an impossible challenge.
+/// meets the challenge. There can be a later one, from which only another solution does. `None` for an impossible challenge,
+/// and for a handout.
 pub fn last_chance(challenge: &Challenge, recording: &Recording) -> Option<u64> {
-    let Solution::Steps(steps) = &challenge.solution else { return None };
+    let (Solution::Steps(steps), false) = (&challenge.solution, challenge.handout) else { return None };
     let begin = u64::from(challenge.open().ok()?.world().events());
     let end =
         recording.cursor.unwrap_or(u64::MAX).min(u64::from(Session::open(recording.clone()).ok()?.head().events()));

@@ -59,9 +59,20 @@ pub fn carry(recording: &Recording) -> Result<String, String> {
     if parse::recording(&json)? != *recording {
         return Err("the recording holds a time that is not a whole number of milliseconds".to_string());
     }
+    Ok(pack(&json))
+}
+
+/// Writes any JSON as a link, such as the answers to a practice set.
+pub fn pack(json: &Value) -> String {
     let mut bytes = compress_to_vec(json.to_string().as_bytes(), LEVEL);
     bytes.extend(CRC_32.checksum(&bytes).to_le_bytes());
-    Ok(format!("{PREFIX}{}", BASE64URL.encode(bytes)))
+    format!("{PREFIX}{}", BASE64URL.encode(bytes))
+}
+
+/// Returns the JSON in a link that [`find`] has found, or `None` if the link is damaged or has an older encoding.
+pub fn unpack(link: &Found) -> Option<Value> {
+    let text = link.run.strip_prefix(PREFIX).filter(|_| link.run.len() <= bounds::LINK_BYTES)?;
+    inflate(&open(text).ok()?).ok()
 }
 
 /// Reads a link, or the first intact link in an address or another text. An error is one sentence.

@@ -1,6 +1,7 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
-use consensus_engine::learning::class::{Mark, Status};
+use crate::english::joined;
+use consensus_engine::learning::class::{Mark, Score, Status};
 
 pub const TITLE: &str = "Mark a class";
 pub const CHALLENGE: &str = "Challenge";
@@ -13,6 +14,13 @@ pub const CHECKING: &str = "Checking the claim that the challenge is impossible 
 pub const CANCEL: &str = "Cancel";
 pub const SAVE: &str = "Save as a table (CSV)";
 pub const NOT_STORED: &str = "This browser does not let the page store your progress";
+pub const NOTHING_TO_MARK: &str = "the file has no challenge and no practice set";
+pub const NO_RUN: &str = "The link holds the answers to a practice set, and no run.";
+pub const NO_SHEET: &str = "The submission holds no answers to a practice set.";
+pub const WITHOUT_ID: &str = "The link was made without a student ID.";
+
+/// A note names at most this many other students.
+const NAMES: usize = 3;
 
 fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
@@ -45,7 +53,10 @@ pub fn summary(marks: &[Mark]) -> String {
         text += &format!(" {} could not be read, and may be right or wrong.", count(unreadable, "answer"));
     }
     if let unsettled @ 1.. = with(Status::Inconclusive) {
-        text += &format!(" The checker could not settle {}.", count(unsettled, "claim"));
+        text += &format!(" {} could not be settled.", count(unsettled, "claim"));
+    }
+    if let others @ 1.. = with(Status::OtherId) {
+        text += &format!(" Check the ID of {}: no row has it.", count(others, "right answer"));
     }
     text
 }
@@ -56,4 +67,83 @@ pub fn merged([lessons, challenges]: [usize; 2]) -> String {
         return "Your progress already has everything in this file.".to_owned();
     }
     format!("Added {} and {} to your progress.", count(lessons, "lesson"), count(challenges, "challenge"))
+}
+
+/// Asks for the challenge of a collection.
+pub fn choose_among(ids: &[&str]) -> String {
+    format!("name the challenge to mark; the file has {}", ids.join(", "))
+}
+
+/// Says that the lecturer's own file of a practice set is not open.
+pub fn set_from_links(pass: usize, all: usize) -> String {
+    format!("The links say that {pass} of {all} answers must be right. Check that this is the set that you handed out.")
+}
+
+/// Counts the right answers to a practice set.
+pub fn score(Score { right, of }: Score) -> String {
+    format!("{right} of {of}")
+}
+
+/// Counts the right answers in a link of another student.
+pub fn score_for(counted: Score, id: &str) -> String {
+    format!("for the ID “{id}”, {} answers are right", score(counted))
+}
+
+/// Says why a practice set is not met. The numbers of the `wrong` answers count from 0.
+pub fn too_few(pass: usize, wrong: &[usize]) -> String {
+    let numbers: Vec<String> = wrong.iter().map(|number| (number + 1).to_string()).collect();
+    let questions = if wrong.len() == 1 { "question" } else { "questions" };
+    format!("A pass takes {}. Wrong or unanswered: {questions} {}.", count(pass, "right answer"), joined(&numbers))
+}
+
+/// Says that a link has the answers to other questions.
+pub fn other_set(title: &str) -> String {
+    format!("The answers do not belong to the practice set “{title}”: its id or its questions differ.")
+}
+
+/// Says that a link carries an ID that its row does not have, and whether it is `right` for that ID.
+pub fn other_id(id: &str, right: bool) -> String {
+    let rest = if right { " For that ID it is right." } else { "" };
+    format!("The link was made for the ID “{id}”, which is not listed for this student.{rest}")
+}
+
+/// Says that a link carries the ID of another row.
+pub fn copied(id: &str, owner: &str) -> String {
+    format!("The link was made for the ID “{id}”, which belongs to {owner}.")
+}
+
+/// Notes a personal link for a challenge that is not personal.
+pub fn not_personal(id: &str) -> String {
+    format!("the link was made for the ID “{id}”, but your file is not personal")
+}
+
+/// Notes a run whose seed is not the one that the file gives its student.
+pub fn other_seed(seed: u64, expected: u64) -> String {
+    format!("the run has the seed {seed}, but this ID gets {expected}: your file or the student’s was changed")
+}
+
+/// Notes the other rows whose links carry the same ID.
+pub fn same_id(names: &str) -> String {
+    format!("a link for the same ID was handed in by {names}")
+}
+
+/// Notes the other rows with the same run.
+pub fn same_moves(names: &str) -> String {
+    format!("the same moves as {names}, which independent work can also lead to")
+}
+
+/// Lists the first few different names. Returns `None` if there are none.
+pub fn names(names: &mut dyn Iterator<Item = &str>) -> Option<String> {
+    let mut listed: Vec<String> = Vec::new();
+    for name in names.map(|name| format!("“{name}”")) {
+        if listed.contains(&name) {
+            continue;
+        }
+        if listed.len() == NAMES {
+            listed.push("others".to_owned());
+            break;
+        }
+        listed.push(name);
+    }
+    (!listed.is_empty()).then(|| joined(&listed))
 }

@@ -24,7 +24,7 @@ impl Player {
     fn access(&self) -> Access {
         match &self.challenge {
             None => Access::Full,
-            Some(challenge) if challenge.rules.is_empty() => Access::Fixed,
+            Some(challenge) if challenge.scenario.variant == "correct" => Access::Fixed,
             Some(_) => Access::Concealed,
         }
     }

@@ -26,6 +26,8 @@ pub enum Status {
     Unreadable,
     /// The answer is a claim that the checker could not settle.
     Inconclusive,
+    /// The answer is right, but for a student ID that no row has. The student may have mistyped it.
+    OtherId,
 }
 
 impl Status {
@@ -36,6 +38,7 @@ impl Status {
             Status::NotMet | Status::Missing => "no",
             Status::Unreadable => "unreadable",
             Status::Inconclusive => "inconclusive",
+            Status::OtherId => "other ID",
         }
     }
 }
@@ -52,6 +55,19 @@ pub struct Mark {
     pub link: Option<String>,
     /// Sentences that a lecturer should read before relying on the mark.
     pub notes: Vec<String>,
+    /// The student ID for which the link was made, if the homework is personal.
+    pub student: Option<String>,
+    /// The right answers to a practice set.
+    pub score: Option<Score>,
+}
+
+/// How many questions a student has answered correctly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Score {
+    /// The number of right answers.
+    pub right: usize,
+    /// The number of questions.
+    pub of: usize,
 }
 
 impl Mark {
@@ -63,17 +79,19 @@ impl Mark {
         }
     }
 
-    fn ungraded(status: Status, sentence: impl Into<String>) -> Mark {
-        Mark { status, grade: Err(sentence.into()), link: None, notes: Vec::new() }
+    /// Returns a mark without a grade, and with the `sentence` that says why.
+    pub fn ungraded(status: Status, sentence: impl Into<String>) -> Mark {
+        Mark { status, ..Mark::graded(Err(sentence.into())) }
     }
 
-    fn graded(grade: Result<Grade, String>) -> Mark {
+    /// Returns the mark for a grade. Without a grade it is inconclusive.
+    pub fn graded(grade: Result<Grade, String>) -> Mark {
         let status = match &grade {
             Ok(grade) if grade.met => Status::Met,
             Ok(grade) if !grade.is_inconclusive() => Status::NotMet,
             _ => Status::Inconclusive,
         };
-        Mark { status, grade, link: None, notes: Vec::new() }
+        Mark { status, grade, link: None, notes: Vec::new(), student: None, score: None }
     }
 }
 
@@ -81,18 +99,28 @@ impl Mark {
 ///
 /// Of several links the best one counts. A damaged link comes before a wrong one, because it may have been right.
 pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<Grade, String>) -> Mark {
+    mark_row(row, &mut |link| match link {
+        Some(link) => mark_link(challenge, link, &mut claim),
+        None => (Mark::graded(claim()), true),
+    })
+}
+
+/// Marks a row as [`mark`] does, for any kind of homework. `judge` gets a link, or `None` for a claim without a link. It
+/// returns the mark, and whether the answer belongs to the homework.
+pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
     match &row.answers[..] {
         [] => return Mark::ungraded(Status::Missing, "there is no link to a run"),
         [Answer::Address(_)] => return Mark::ungraded(Status::Unreadable, "the address has no run in it"),
-        [Answer::Claim] => return Mark::graded(claim()),
+        [Answer::Claim] => return judge(None).0,
         links if links.len() > bounds::LINKS => {
             return Mark::ungraded(Status::Unreadable, format!("the row has more than {} links", bounds::LINKS));
         }
         _ => {}
     }
-    let marks = (1..).zip(row.links()).map(|(number, link)| (number, mark_link(challenge, link, &mut claim)));
+    let marks = (1..).zip(row.links()).map(|(number, link)| (number, judge(Some(link))));
     let rank = |(_, (mark, belongs)): &(usize, (Mark, bool))| {
-        (mark.status != Status::Met, mark.status == Status::NotMet, !belongs)
+        let wrong = mark.score.map_or(0, |score| score.of - score.right);
+        (mark.status != Status::Met, mark.status == Status::NotMet, !belongs, wrong)
     };
     let (number, (mut best, _)) = marks.min_by_key(rank).expect("the other answers are links");
     if row.answers.len() > 1 {
@@ -102,7 +130,7 @@ pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<
 }
 
 /// Returns the mark of a link, and whether its run belongs to the challenge.
-fn mark_link(challenge: &Challenge, link: &Found, claim: impl FnOnce() -> Result<Grade, String>) -> (Mark, bool) {
+pub fn mark_link(challenge: &Challenge, link: &Found, claim: &mut dyn FnMut() -> Result<Grade, String>) -> (Mark, bool) {
     let (recording, notice) = match link::decode(&link.run) {
         Ok(decoded) => decoded,
         Err(sentence) => return (Mark::ungraded(Status::Unreadable, sentence), false),
@@ -146,7 +174,11 @@ fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
     let Ok((recording, _)) = link::decode(&link.run) else { return Vec::new() };
     // Comparing whole scenarios is slow, and most challenges differ in the protocol.
     let fits = |challenge: &Challenge| {
-        challenge.scenario.protocol.id == recording.scenario.protocol.id && belongs(challenge, &recording)
+        challenge.scenario.protocol.id == recording.scenario.protocol.id
+            && match challenge.personal {
+                Some(_) => belongs(&challenge.with_seed(recording.scenario.seed), &recording),
+                None => belongs(challenge, &recording),
+            }
     };
     let fitting: Vec<usize> = (0..challenges.len()).filter(|place| fits(challenges[*place])).collect();
     let among_them = |keep: &dyn Fn(&Challenge) -> bool| {

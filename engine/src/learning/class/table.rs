@@ -101,6 +101,11 @@ impl Table {
         Ok(Table { columns, rows, notices, has_heading, separator })
     }
 
+    /// Returns whether the heading of a column says that it holds a name, an ID or an address of a student.
+    pub fn identifies(&self, column: usize) -> bool {
+        self.has_heading && self.columns.get(column).is_some_and(|heading| heading::identifies(heading))
+    }
+
     /// Returns whether a student claims that the challenge is impossible.
     pub fn has_claims(&self) -> bool {
         let claims =
@@ -126,7 +131,7 @@ impl Row {
     }
 
     /// Returns a row with this name and this text as its answer.
-    pub(super) fn of_answer(name: &str, answer: &str) -> Row {
+    pub fn of_answer(name: &str, answer: &str) -> Row {
         Row::new(1, &[name], vec![name.to_owned()], &[Cell::read(answer, 1, false)])
     }
 

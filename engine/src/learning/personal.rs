@@ -1,0 +1,41 @@
+//! The fields of a challenge that give each student an instance of it.
+
+use super::optional_elements;
+use crate::scenario::fields::{Object, unexpected};
+use crate::scenario::json::unsigned;
+use serde_json::Value;
+
+/// The number of instances for which `"personal": true` stands. It never changes: marks depend on it.
+pub const INSTANCES: u64 = 500;
+
+/// The greatest number of instances.
+pub const MOST_INSTANCES: u64 = 10_000;
+
+/// The instances of a personal challenge. They differ in the seed of their scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Personal {
+    /// The number of instances, at least two.
+    pub instances: u64,
+    /// In a handout, the seed of each instance. It is empty in a full file, and if all students get the same run.
+    pub seeds: Vec<u64>,
+}
+
+impl Personal {
+    /// Reads the fields `personal` and `seeds`.
+    pub(super) fn read(challenge: &Object<'_>, handout: bool) -> Result<Option<Personal>, String> {
+        let instances = |json: &Value| match json {
+            Value::Bool(personal) => Some(personal.then_some(INSTANCES)),
+            _ => unsigned(json, 2, MOST_INSTANCES).map(Some),
+        };
+        let expected = format_args!("true, false, or a number of instances from 2 to {MOST_INSTANCES}");
+        let instances = challenge.given("personal", expected, instances)?.flatten();
+        let seeds = optional_elements(challenge, "seeds", "an array of seeds", |json, path| {
+            json.as_u64().ok_or_else(|| unexpected(path, "a seed", json))
+        })?;
+        if !seeds.is_empty() && (!handout || instances != Some(seeds.len() as u64)) {
+            return Err(challenge.says("seeds", "expected only in a personal handout, with one seed for each instance"));
+        }
+        Ok(instances.map(|instances| Personal { instances, seeds }))
+    }
+}

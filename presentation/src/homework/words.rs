@@ -1,0 +1,89 @@
+//! The words of handouts, personal instances and practice sets.
+
+pub const HOMEWORK: &str = "Homework";
+pub const ID: &str = "Your student ID";
+pub const PERSONAL: &str = "This homework is personal.";
+pub const ID_NOTE: &str = "Enter the ID that your teacher has asked for: the link that you hand in counts only for this ID.";
+pub const BEGIN: &str = "Begin";
+pub const CHANGE_ID: &str = "Change the ID";
+pub const CLAIMED: &str = "You claim that it cannot be done.";
+pub const CLAIM_NOTE: &str = "Some challenges are impossible. Your teacher judges the claim.";
+pub const CLAIM_UNJUDGED: &str = "This handout does not say whether that is right. Your teacher judges the claim.";
+pub const SELECT_ONE: &str = "Select one.";
+pub const SELECT_ALL: &str = "Select all that apply.";
+pub const HAND_IN: &str = "Hand in your answers";
+pub const HAND_IN_NOTE: &str = "The link holds your ID and your answers. If you change an answer, copy it again.";
+pub const NONE_OF_THEM: &str = "None of them";
+pub const PREVIOUS: &str = "Previous question";
+pub const PREPARE: &str = "Make homework from a file";
+pub const PREPARE_NOTE: &str = "Give students the handout, and keep your own file: it marks their links.";
+pub const SET_NOTE: &str = "Give students this link. Each of them gets other questions.";
+pub const FINDING: &str = "Replaying your solution on each instance …";
+pub const READY: &str = "Ready to hand out";
+pub const NO_HANDOUT: &str = "This file makes no handout.";
+pub const MARK: &str = "Open your students’ links";
+pub const KEEP_HINTS: &str = "Keep the hints";
+pub const SAVE_HANDOUT: &str = "Save the handout";
+pub const SAVE_PACKAGE: &str = "Save as a SCORM package";
+
+pub const PROGRESS: &str = "the file is saved progress, which only the page reads";
+pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
+
+// These follow the title of a challenge.
+pub const ALREADY_A_HANDOUT: &str = "is a handout already, and stays as it is.";
+pub const NOT_PERSONAL: &str =
+    "is the same for all students, and a link does not show who made it. To change that, add \"personal\": true.";
+pub const CLAIMS: &str = "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
+
+pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
+pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
+
+/// Says why all students get the same run.
+pub fn shared(cause: &str) -> String {
+    format!(
+        "cannot be made personal: {cause}. All students get the same run. Each link carries its student’s ID, so a copied \
+         link is noticed, but copied moves are not."
+    )
+}
+
+/// Says how many of `all` instances have a seed of their `own`, and whether a solution was `replayed` on them.
+pub fn instances(own: usize, all: usize, replayed: bool) -> String {
+    let mut text = format!("has {all} instances");
+    if replayed {
+        text += ", and your solution meets each of them";
+    }
+    if own < all {
+        text += &format!(". For {} of them no other seed was found, so they have your run", all - own);
+    }
+    text + "."
+}
+
+/// Says that the author's solution does not meet a challenge.
+pub fn unsolved(id: &str, reason: &str) -> String {
+    format!("{id}: the reference solution is not met: {reason}")
+}
+
+/// Says why a text is no ID.
+pub fn bad_id(most: usize) -> String {
+    format!("A student ID has at least one letter or digit, and at most {most} characters.")
+}
+
+/// Shows whose homework this is.
+pub fn student(id: &str) -> String {
+    format!("ID: {id}")
+}
+
+/// Says where a student is in a practice set. `number` counts from 0.
+pub fn place(number: usize, all: usize) -> String {
+    if number < all { format!("Question {} of {all}", number + 1) } else { "After the last question".to_owned() }
+}
+
+/// Says how many questions a student has answered.
+pub fn answered(answered: usize, all: usize) -> String {
+    format!("You have answered {answered} of {all}. The page does not say which answers are right.")
+}
+
+/// Says that the address names another kind of file.
+pub fn no_set(file: &str) -> String {
+    format!("{file} is not a practice set.")
+}

@@ -1,0 +1,56 @@
+//! Finds the IDs by which the rows of a table know their students.
+
+use crate::homework::{Student, id_key};
+use consensus_engine::learning::class::{Row, Table};
+use indexmap::IndexSet;
+
+/// The columns of a table that can hold an ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Roster {
+    columns: Vec<usize>,
+}
+
+impl Roster {
+    /// Takes each column whose heading says so, and each one that tells most rows apart. So neither a course's number nor
+    /// a comment makes a link that of the row's student.
+    pub fn of(table: &Table) -> Roster {
+        let differs = |column: usize| {
+            let cells = table.rows.iter().filter_map(|row| row.cells.get(column).cloned());
+            let values: IndexSet<String> = cells.filter(|cell| !cell.is_empty()).collect();
+            // A student who has handed in several times has several rows.
+            let names: IndexSet<String> = table.rows.iter().map(|row| row.name.clone()).collect();
+            values.len() * 2 > names.len()
+        };
+        let all = 0..table.columns.len();
+        Roster { columns: all.filter(|column| table.identifies(*column) || differs(*column)).collect() }
+    }
+
+    /// Returns the keys of the IDs in a row: its name, its cells, and the numbers and addresses within them.
+    pub fn keys(&self, row: &Row) -> Vec<String> {
+        let mut keys = vec![id_key(&row.name)];
+        for cell in self.columns.iter().filter_map(|column| row.cells.get(*column)) {
+            let words = cell.split(|letter: char| letter.is_whitespace() || ",;:()<>[]".contains(letter));
+            // The groups of digits in "12 345 678" are no IDs of their own.
+            let has_letters = cell.contains(char::is_alphabetic);
+            let ids = words.filter(|word| has_letters && word.contains(|it: char| it.is_ascii_digit() || it == '@'));
+            for id in ids.chain([cell.as_str()]) {
+                keys.push(id_key(id));
+                keys.extend(login(id));
+            }
+        }
+        keys
+    }
+
+    /// Returns whether a row has this student's ID.
+    pub fn has(&self, row: &Row, student: &Student) -> bool {
+        let keys = self.keys(row);
+        // Addresses at two hosts are two students, but a login is the same student as the address.
+        let by_login = |login: String| keys.contains(&login) && !row.cells.iter().any(|cell| cell.contains('@'));
+        keys.iter().any(|key| key == student.key()) || login(student.id()).is_some_and(by_login)
+    }
+}
+
+/// Returns the key of the part of an e-mail address before its `@`.
+fn login(address: &str) -> Option<String> {
+    address.split_once('@').map(|(login, _)| id_key(login)).filter(|key| !key.is_empty())
+}

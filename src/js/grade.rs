@@ -1,0 +1,140 @@
+//! Marking and handouts for JavaScript, with the results of `headless grade` and `headless handout`.
+
+use super::{error, is_binary, object, text, text_or_object};
+use consensus_engine::learning::class::{self, Table};
+use consensus_presentation::homework::{Handout, Source, Student};
+use consensus_presentation::marks::report;
+use js_sys::{Reflect, Uint8Array};
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+export interface HomeworkOptions {
+  /** The files that a collection names, by their paths from its folder, such as `../challenges/unseat.json`. */
+  files?: Record<string, string | Uint8Array | ArrayBuffer | object>;
+}
+export interface GradeClassOptions extends HomeworkOptions {
+  /** The id of the challenge to mark, if the file is a collection. */
+  challenge?: string;
+}
+export interface GradeOptions extends GradeClassOptions {
+  /** The ID for which a personal link must have been made. */
+  student?: string;
+}
+export interface HandoutOptions extends HomeworkOptions {
+  /** Keeps the hints. */
+  hints?: boolean;
+}
+export interface Grade {
+  met: boolean;
+  reasons: { sentence: string; event: number | null }[];
+  interventions: number;
+  /** The ID for which a personal link was made. */
+  student?: string;
+  /** The right answers to a practice set. */
+  score?: { right: number; of: number };
+  /** The bounds within which a claim that is met was examined. */
+  searched?: string;
+  notes?: string[];
+}
+export interface Mark extends Grade {
+  name: string;
+  status: "met" | "not-met" | "missing" | "unreadable" | "inconclusive" | "other-id";
+  notes: string[];
+  line: number;
+  cells: { column: string; text: string }[];
+}
+export interface Marks {
+  marks: Mark[];
+  /** The guesses that the reader of the table made. */
+  notices: string[];
+  csv: string;
+}
+export interface Handout {
+  text: string;
+  /** What the lecturer should read before handing it out. */
+  notices: string[];
+}
+"#;
+
+/// Grades one submission to a challenge or a practice set: a link, or the word "impossible". Returns the object that
+/// `headless grade` prints.
+#[wasm_bindgen(unchecked_return_type = "Grade")]
+pub fn grade(
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] submission: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "GradeOptions")] options: Option<JsValue>,
+) -> Result<JsValue, JsError> {
+    let options = options.unwrap_or_default();
+    let assignment = report::choose(&source(file, &options)?, word(&options, "challenge")?.as_deref(), None);
+    let student = word(&options, "student")?.as_deref().map(Student::new).transpose().map_err(error)?;
+    let submission = text(submission, "grade expects the text of a link")?;
+    object(&assignment.and_then(|it| report::grade_one(&it, &submission, student.as_ref(), 1)).map_err(error)?)
+}
+
+/// Marks a table with a link in each row. `marks` and `csv` are what `headless grade --submissions` prints with `--json`
+/// and with `--csv`.
+#[wasm_bindgen(js_name = gradeClass, unchecked_return_type = "Marks")]
+pub fn grade_class(
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "GradeClassOptions")] options: Option<JsValue>,
+) -> Result<JsValue, JsError> {
+    let options = options.unwrap_or_default();
+    let source = source(file, &options)?;
+    // The reader of tables says which encoding it has guessed.
+    let bytes = match is_binary(table) {
+        true => Uint8Array::new(table).to_vec(),
+        false => text(table, "gradeClass expects the text of a table")?.into_bytes(),
+    };
+    let table = Table::read(&bytes).map_err(error)?;
+    let assignment = report::choose(&source, word(&options, "challenge")?.as_deref(), Some(&table)).map_err(error)?;
+    let marks = report::mark_table(&assignment, &table, 1, &|| {});
+    let (rows, csv) = (report::rows_json(&table, &marks), class::to_csv(&table, &marks));
+    object(&json!({"marks": rows, "notices": table.notices, "csv": csv}))
+}
+
+/// Returns the file that students get, as `headless handout` prints it.
+#[wasm_bindgen(unchecked_return_type = "Handout")]
+pub fn handout(
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "HandoutOptions")] options: Option<JsValue>,
+) -> Result<JsValue, JsError> {
+    let options = options.unwrap_or_default();
+    let mut handout = Handout::begin(&source(file, &options)?).map_err(error)?;
+    while handout.advance() {}
+    object(&json!({"text": handout.text(field(&options, "hints").is_truthy()), "notices": handout.notices()}))
+}
+
+/// Returns the paths of the files that a collection names.
+#[wasm_bindgen(js_name = namedFiles)]
+pub fn named_files(
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
+) -> Result<Vec<String>, JsError> {
+    Ok(Source::named_files(&text_or_object(file, A_FILE)?))
+}
+
+const A_FILE: &str = "expected the text of a challenge, a practice set or a collection, or the object in it";
+
+fn source(file: &JsValue, options: &JsValue) -> Result<Source, JsError> {
+    let files = field(options, "files");
+    let load = |path: &str| {
+        text_or_object(&field(&files, path), A_FILE).map_err(|_| format!("the option files lacks the text of {path}"))
+    };
+    Source::read(&text_or_object(file, A_FILE)?, &load).map_err(error)
+}
+
+fn field(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
+}
+
+/// Returns an option that is a string. An ID that was ignored would let any student's link pass.
+fn word(options: &JsValue, name: &str) -> Result<Option<String>, JsError> {
+    if !options.is_undefined() && !options.is_object() {
+        return Err(JsError::new("the options must be an object"));
+    }
+    let value = field(options, name);
+    let wrong = || error(format!("the option {name} must be a string"));
+    (!value.is_undefined()).then(|| value.as_string().ok_or_else(wrong)).transpose()
+}
