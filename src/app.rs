@@ -60,7 +60,8 @@ pub fn App(properties: &AppProps) -> Html {
     let awaits_course = state.courses.is_none() && names_course();
     let slide = state.deck.as_ref().and_then(|deck| deck.as_ref().ok());
     let awaits_deck = slide.is_none() && names_deck();
-    let has_own_address = state.screen == Screen::Homework || state.course.as_ref().is_some_and(Course::has_own_address);
+    let has_own_address =
+        state.screen == Screen::Homework || state.course.as_ref().is_some_and(Course::has_own_address);
     use_address(&actions, &state, awaits_course || awaits_deck || has_own_address);
     use_course(&actions, &state);
     use_courses(&actions, &state);

@@ -127,7 +127,7 @@ async fn groups<T>(
 
 /// Loads the text of a file. An error is one sentence.
 pub async fn fetch(address: &str) -> Result<String, String> {
-    text(address, request(address)).await
+    text(address, files::file(address)).await
 }
 
 /// Waits for the answer to a request.

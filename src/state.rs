@@ -101,6 +101,8 @@ pub enum Homework {
     Challenge(Rc<Challenge>),
     /// A student answers a practice set.
     Sheet(Sheet),
+    /// A lecturer chooses a file.
+    Choice,
     /// A lecturer makes a handout from a file.
     Source(Rc<Source>),
 }

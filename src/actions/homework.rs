@@ -22,7 +22,8 @@ thread_local! {
 pub fn markable(others: &mut dyn Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
     let others = others.filter(|challenge| student_of(&challenge.scenario).is_none()).map(Assignment::Challenge);
     let all = OPENED.with_borrow(Vec::clone).into_iter().chain(others);
-    let (handouts, mut full): (Vec<_>, Vec<_>) = all.partition(|it| matches!(it, Assignment::Challenge(it) if it.handout));
+    let (handouts, mut full): (Vec<_>, Vec<_>) =
+        all.partition(|it| matches!(it, Assignment::Challenge(it) if it.handout));
     full.extend(handouts);
     full
 }
@@ -40,7 +41,8 @@ pub fn named_student() -> Option<Student> {
 }
 
 impl Actions {
-    fn show_homework(&self, homework: Homework) {
+    /// Shows the screen for homework.
+    pub fn show_homework(&self, homework: Homework) {
         self.playback.pause();
         self.dispatch(Action::Course(None));
         self.dispatch(Action::Notice(None));
@@ -123,7 +125,8 @@ impl Actions {
         for path in Source::named_files(text) {
             files.push((courses::fetch(&format!("lessons/{path}")).await?, path));
         }
-        let load = |path: &str| Ok(files.iter().find(|(_, own)| own == path).map(|it| it.0.clone()).unwrap_or_default());
+        let load =
+            |path: &str| Ok(files.iter().find(|(_, own)| own == path).map(|it| it.0.clone()).unwrap_or_default());
         let source = Source::read(text, &load)?;
         source.assignments.iter().rev().cloned().for_each(note_opened);
         self.show_homework(Homework::Source(Rc::new(source)));

@@ -3,6 +3,7 @@
 use super::file::{OpenFile, save};
 use super::share;
 use crate::actions::{Actions, use_actions};
+use crate::state::Homework;
 use crate::{dom, files};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::homework::{Assignment, Handout, Sheet, Source, words};
@@ -17,14 +18,28 @@ use yew::prelude::*;
 /// The time for finding instances between two frames, ms.
 const SLICE_MS: f64 = 50.0;
 
-/// Returns the button that opens a lecturer's file.
-pub fn opener(actions: &Actions) -> Html {
+/// Returns the button that leads to [`choice`].
+pub fn link(actions: &Actions) -> Html {
+    let onclick = actions.on(|actions| actions.show_homework(Homework::Choice));
+    html! { <button type="button" class="link" {onclick}>{ words::PREPARE }</button> }
+}
+
+/// Returns the screen that asks for a lecturer's file.
+pub fn choice(actions: &Actions) -> Html {
     let actions = actions.clone();
     let open = Callback::from(move |text: String| {
         let actions = actions.clone();
         spawn_local(async move { actions.prepare(&text).await.unwrap_or_else(|sentence| actions.refuse(sentence)) });
     });
-    html! { <OpenFile label={words::PREPARE} accept=".json,application/json" most={bounds::FILE_BYTES} {open} /> }
+    html! {
+        <>
+            <h1>{ words::PREPARE }</h1>
+            <p class="lead">{ words::CHOOSE_NOTE }</p>
+            <p class="marking">
+                <OpenFile label={words::CHOOSE} accept=".json,application/json" most={bounds::FILE_BYTES} {open} />
+            </p>
+        </>
+    }
 }
 
 /// Returns the screen for a file. `mark` is the button that opens a class's table.
@@ -68,12 +83,15 @@ fn Preparation(PreparationProps { source, mark }: &PreparationProps) -> Html {
     let handout = handout.borrow();
     let handout = match &*handout {
         Ok(handout) => handout,
-        Err(sentence) => return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ sentence }</p></> },
+        Err(sentence) => {
+            return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ sentence }</p></> };
+        }
     };
     if let (found, all) = handout.progress()
         && found < all
     {
-        let progress = html! { <progress aria-label={words::FINDING} value={found.to_string()} max={all.to_string()} /> };
+        let progress =
+            html! { <progress aria-label={words::FINDING} value={found.to_string()} max={all.to_string()} /> };
         return html! { <><h1>{ words::FINDING }</h1><p class="marking">{ progress }</p></> };
     }
     let first = source.assignments.first();
@@ -89,7 +107,7 @@ fn Preparation(PreparationProps { source, mark }: &PreparationProps) -> Html {
             <p class="marking">
                 if let Some(Assignment::Challenge(_)) = first {
                     <button type="button" class="button" id="save-handout" onclick={saver(false)}>{ words::SAVE_HANDOUT }</button>
-                    <label><input type="checkbox" id="keep-hints" ref={hints} />{ " " }{ words::KEEP_HINTS }</label>
+                    <label><input type="checkbox" id="keep-hints" ref={hints.clone()} />{ " " }{ words::KEEP_HINTS }</label>
                 }
                 <button type="button" class="link" id="save-package" onclick={saver(true)}>{ words::SAVE_PACKAGE }</button>
                 if first.is_some() {

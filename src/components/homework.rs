@@ -34,6 +34,7 @@ pub fn screen(actions: &Actions, state: &State) -> Html {
             let key = Sheet::new(sheet.set.clone(), sheet.student.clone()).link();
             (sheet.set.title.as_str(), html! { <Questions {key} sheet={sheet.clone()} /> })
         }
+        Some(Homework::Choice) => ("", handout::choice(actions)),
         Some(Homework::Source(source)) => {
             let mark = lessons::opener(actions, words::MARK, state.courses.clone().and_then(Result::ok), None);
             (source.title(), handout::screen(source, mark))
@@ -170,7 +171,9 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
                 </>
             }
         }
-        None => html! { <><p class="lead">{ words::answered(answered, all) }</p>{ share::link_field(words::HAND_IN_NOTE, &sheet.link()) }</> },
+        None => {
+            html! { <><p class="lead">{ words::answered(answered, all) }</p>{ share::link_field(words::HAND_IN_NOTE, &sheet.link()) }</> }
+        }
     };
     let onward = if number + 1 < all { practice_words::NEXT } else { learning::words::HAND_IN };
     html! {

@@ -30,7 +30,7 @@ pub fn lessons(
                 <button type="button" class="link" onclick={back}>{ words::BACK }</button>
                 <button type="button" class="link" onclick={|_| save("consensus-progress.json", &Done::stored().to_json())}>{ words::SAVE }</button>
                 { opener(actions, words::OPEN_FILE, courses.clone().and_then(Result::ok), challenge.cloned()) }
-                { super::handout::opener(actions) }
+                { super::handout::link(actions) }
             </p>
             <p class="soft">{ words::CLASS_FILE }</p>
         </>

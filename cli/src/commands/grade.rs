@@ -120,7 +120,8 @@ fn print_marks(table: &Table, marks: &[Mark], scored: bool) -> Result<()> {
         let counted = if scored { "right answers" } else { "interventions" };
         writeln!(output, "{:names$}  {:words$}  {counted}  reason", "name", "met")?;
         for (row, mark) in table.rows.iter().zip(marks) {
-            let interventions = mark.grade.as_ref().ok().filter(|_| !scored).map(|grade| grade.interventions.to_string());
+            let interventions =
+                mark.grade.as_ref().ok().filter(|_| !scored).map(|grade| grade.interventions.to_string());
             let number = mark.score.map(words::score).or(interventions).unwrap_or_else(|| "-".to_owned());
             let notes = mark.notes.iter().map(|note| format!(" ({note})"));
             let remarks: String = std::iter::once(mark.reason().to_owned()).chain(notes).collect();

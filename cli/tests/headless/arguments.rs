@@ -49,7 +49,7 @@ fn bad_input_is_one_line_and_exit_2() {
     starts(&["linearize", &file("bytes.jsonl", [0xff])], "bytes.jsonl: line 1");
 }
 
-const COMMANDS: [&str; 13] = [
+const COMMANDS: [&str; 14] = [
     "run",
     "check",
     "link",
@@ -61,6 +61,7 @@ const COMMANDS: [&str; 13] = [
     "linearize",
     "list",
     "grade",
+    "handout",
     "lesson",
     "completions",
 ];

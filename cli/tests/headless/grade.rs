@@ -53,7 +53,7 @@ fn a_class_of_two_hundred_becomes_a_table() {
     assert_eq!((code, error.as_str()), (0, ""));
     let rows: Vec<&str> = table.lines().collect();
     assert_eq!(rows[0], "name      met  interventions  reason");
-    assert_eq!(rows[1], "Ada 0     yes              1");
+    assert!(rows[1].starts_with("Ada 0     yes              1  (the same moves as “Ada 1”, "), "{}", rows[1]);
     assert_eq!(
         rows[2],
         "line 2    no               0  The run does not belong to the challenge “Unseat a leader”: protocol differs."

@@ -6,6 +6,7 @@ mod check;
 mod explain;
 mod files;
 mod grade;
+mod homework;
 mod lesson;
 mod linearize;
 mod link;

@@ -65,7 +65,10 @@ impl Sheet {
     /// Returns the same sheet with all answers right.
     pub fn solved(&self) -> Sheet {
         let bits = |question: Question| question.answer.iter().map(|choice| 1 << choice).sum();
-        Sheet { answers: (0..self.answers.len()).map(|number| self.question(number).map(bits)).collect(), ..self.clone() }
+        Sheet {
+            answers: (0..self.answers.len()).map(|number| self.question(number).map(bits)).collect(),
+            ..self.clone()
+        }
     }
 
     /// Returns the numbers of the questions, from 0, whose answer is wrong or missing.

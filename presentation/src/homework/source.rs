@@ -1,10 +1,10 @@
 //! A lecturer's file: a challenge, a practice set, a lesson or a collection.
 
 use super::words;
+use consensus_engine::input;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document};
 use consensus_engine::scenario::{bounds, json};
-use consensus_engine::input;
 use serde_json::Value;
 use std::rc::Rc;
 

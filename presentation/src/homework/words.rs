@@ -3,7 +3,8 @@
 pub const HOMEWORK: &str = "Homework";
 pub const ID: &str = "Your student ID";
 pub const PERSONAL: &str = "This homework is personal.";
-pub const ID_NOTE: &str = "Enter the ID that your teacher has asked for: the link that you hand in counts only for this ID.";
+pub const ID_NOTE: &str =
+    "Enter the ID that your teacher has asked for: the link that you hand in counts only for this ID.";
 pub const BEGIN: &str = "Begin";
 pub const CHANGE_ID: &str = "Change the ID";
 pub const CLAIMED: &str = "You claim that it cannot be done.";
@@ -15,7 +16,9 @@ pub const HAND_IN: &str = "Hand in your answers";
 pub const HAND_IN_NOTE: &str = "The link holds your ID and your answers. If you change an answer, copy it again.";
 pub const NONE_OF_THEM: &str = "None of them";
 pub const PREVIOUS: &str = "Previous question";
-pub const PREPARE: &str = "Make homework from a file";
+pub const PREPARE: &str = "Make homework";
+pub const CHOOSE: &str = "Open your file";
+pub const CHOOSE_NOTE: &str = "Open a challenge, a practice set, a lesson or a collection. You get a handout without the solutions, or a package for your learning platform. The file stays in your browser.";
 pub const PREPARE_NOTE: &str = "Give students the handout, and keep your own file: it marks their links.";
 pub const SET_NOTE: &str = "Give students this link. Each of them gets other questions.";
 pub const FINDING: &str = "Replaying your solution on each instance …";
@@ -33,7 +36,8 @@ pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answe
 pub const ALREADY_A_HANDOUT: &str = "is a handout already, and stays as it is.";
 pub const NOT_PERSONAL: &str =
     "is the same for all students, and a link does not show who made it. To change that, add \"personal\": true.";
-pub const CLAIMS: &str = "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
+pub const CLAIMS: &str =
+    "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
 
 pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
 pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";

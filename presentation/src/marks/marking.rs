@@ -17,7 +17,7 @@ pub struct Marking {
     marker: Marker,
     roster: Roster,
     marks: Vec<Mark>,
-    /// For each mark, what its student did. It is empty if all such answers are necessarily equal.
+    /// For each mark, what its student did. It is empty for a wrong answer, and if all such answers are necessarily equal.
     moves: Vec<String>,
 }
 
@@ -36,7 +36,8 @@ impl Marking {
         let Some(row) = table.rows.get(self.marks.len()) else { return false };
         let is_own = |student: &_| self.roster.has(row, student);
         let mark = class::mark_row(row, &mut |link| self.marker.mark(link, &is_own, claim));
-        self.moves.push(mark.link.as_deref().and_then(moves).unwrap_or_default());
+        let right = matches!(mark.status, Status::Met | Status::OtherId);
+        self.moves.push(mark.link.as_deref().filter(|_| right).and_then(moves).unwrap_or_default());
         self.marks.push(mark);
         if self.marks.len() == table.rows.len() {
             self.compare(&table.rows);

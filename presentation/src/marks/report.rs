@@ -30,7 +30,12 @@ pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Resul
 
 /// Grades one submission: a text with a link, a scenario, or the word [`CLAIM`]. Without a `student`, a personal link
 /// counts for the ID that it carries. An error is one sentence.
-pub fn grade_one(assignment: &Assignment, text: &str, student: Option<&Student>, threads: usize) -> Result<Value, String> {
+pub fn grade_one(
+    assignment: &Assignment,
+    text: &str,
+    student: Option<&Student>,
+    threads: usize,
+) -> Result<Value, String> {
     let found = link::best(text).filter(|_| link::in_file(text));
     let mut searched = None;
     let mark = match assignment {

@@ -130,7 +130,11 @@ pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)
 }
 
 /// Returns the mark of a link, and whether its run belongs to the challenge.
-pub fn mark_link(challenge: &Challenge, link: &Found, claim: &mut dyn FnMut() -> Result<Grade, String>) -> (Mark, bool) {
+pub fn mark_link(
+    challenge: &Challenge,
+    link: &Found,
+    claim: &mut dyn FnMut() -> Result<Grade, String>,
+) -> (Mark, bool) {
     let (recording, notice) = match link::decode(&link.run) {
         Ok(decoded) => decoded,
         Err(sentence) => return (Mark::ungraded(Status::Unreadable, sentence), false),

@@ -1,0 +1,267 @@
+//! `headless handout`, and the marks of personal homework.
+
+use super::*;
+use consensus_engine::learning::Challenge;
+use consensus_engine::scenario::link;
+use consensus_presentation::homework::{Instances, Sheet, Student, id_key, instance, student_of};
+use std::rc::Rc;
+
+fn json_of(path: &str) -> Value {
+    serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap()
+}
+
+/// Writes a shipped challenge with personal instances to the file `name`.
+fn personal(name: &str, id: &str, instances: u64) -> String {
+    let mut json = json_of(&challenge(id));
+    json["personal"] = instances.into();
+    file(name, json.to_string())
+}
+
+/// Returns the handout of a file, and the notices.
+fn handout(path: &str) -> (Value, String) {
+    let (code, handout, notices) = outcome(&["handout", path]);
+    assert_eq!(code, 0, "{notices}");
+    (serde_json::from_str(&handout).unwrap(), notices)
+}
+
+fn solution(path: &str, student: &str) -> String {
+    good(&["grade", path, "--solution", "--student", student]).trim().to_owned()
+}
+
+fn marks(path: &str, name: &str, table: impl AsRef<[u8]>) -> Vec<Value> {
+    let (code, rows, error) = outcome(&["grade", path, "--submissions", &file(name, table), "--json"]);
+    assert_eq!(code, 0, "{error}");
+    serde_json::from_str(&rows).unwrap()
+}
+
+fn statuses(marks: &[Value]) -> Vec<&str> {
+    marks.iter().map(|mark| mark["status"].as_str().unwrap()).collect()
+}
+
+fn reason(mark: &Value) -> &str {
+    mark["reasons"][0]["sentence"].as_str().unwrap()
+}
+
+#[test]
+fn no_handout_of_a_shipped_challenge_gives_it_away() {
+    let (collection, _) = handout(&repository("www/lessons/collection.json"));
+    let groups = collection["challenges"].as_array().unwrap();
+    let all: Vec<&Value> = groups.iter().flat_map(|group| group["challenges"].as_array().unwrap()).collect();
+    assert!(all.len() >= 45);
+    let allowed = [
+        "$schema", "version", "id", "title", "mission", "scenario", "allow", "limits", "keep", "twin", "apart_ms",
+        "goal", "handout",
+    ];
+    for own in all {
+        let id = own["id"].as_str().unwrap();
+        assert!(own.as_object().unwrap().keys().all(|field| allowed.contains(&field.as_str())), "{own}");
+        assert_eq!((&own["scenario"]["title"], &own["scenario"]["watch"]), (&json!(""), &Value::Null), "{id}");
+        let full = Challenge::from_json(&json_of(&challenge(id)).to_string()).unwrap();
+        let own = Challenge::from_json(&own.to_string()).unwrap();
+        let run = own.open().unwrap().recording();
+        assert!(consensus_engine::learning::grade::belongs(&full, &run), "{id}");
+        assert!(own.solved().is_err() && own.help.withhold_solution, "{id}");
+    }
+}
+
+#[test]
+fn a_handout_keeps_hints_on_request_and_judges_no_claim() {
+    let path = challenge("two-orders-through-a-sequencer");
+    let (_, text, notices) = outcome(&["handout", &path, "--hints"]);
+    assert!(text.contains("\"hint") && !text.contains("\"impossible\""), "{text}");
+    assert!(notices.contains("is impossible, which only your own file knows"), "{notices}");
+    let own = file("claim-handout.json", &text);
+    assert_eq!(outcome(&["handout", &own]).1, text);
+    assert_eq!(statuses(&marks(&own, "claims.csv", "Ada,impossible\n")), ["inconclusive"]);
+    assert!(bad(&["grade", &own, "--solution"]).contains("handout"));
+    assert_eq!(good(&["lesson", &own]), format!("{own}: a challenge without mistakes\n"));
+}
+
+#[test]
+fn a_wrong_solution_makes_no_handout() {
+    let mut json = json_of(&challenge("unseat-a-leader"));
+    json["solution"][0]["by_ms"] = 1.into();
+    assert!(bad(&["handout", &file("wrong.json", json.to_string())]).contains("the reference solution is not met"));
+}
+
+#[test]
+fn each_instance_of_a_handout_is_solvable_and_fits_its_mission() {
+    let path = personal("twelve.json", "unseat-a-leader", 12);
+    let (json, notices) = handout(&path);
+    assert!(notices.contains("has 12 instances, and your solution meets each of them."), "{notices}");
+    let full = Rc::new(Challenge::from_json(&json_of(&path).to_string()).unwrap());
+    let own = Rc::new(Challenge::from_json(&json.to_string()).unwrap());
+    let seeds = &own.personal.as_ref().unwrap().seeds;
+    assert_eq!(seeds.iter().collect::<std::collections::BTreeSet<_>>().len(), 12);
+    for seed in seeds {
+        let challenge = full.with_seed(*seed);
+        assert!(consensus_engine::learning::grade(&challenge, &challenge.solved().unwrap()).met, "{seed}");
+        let leads = challenge.open().unwrap().world().leadership(consensus_engine::protocol::NodeId(1)).is_some();
+        assert!(leads, "the mission says that n1 leads: {seed}");
+    }
+    let (marker, page) = (Instances::of(&full).unwrap(), Instances::of(&own).unwrap());
+    for id in ["ada", "grace", "alan", "4711"] {
+        let student = Student::new(id).unwrap();
+        assert_eq!(marker.seed_of(&student), page.seed_of(&student), "{id}");
+    }
+}
+
+#[test]
+fn a_challenge_whose_seed_does_not_matter_says_so_and_still_carries_the_id() {
+    let path = personal("by-hand.json", "paxos-second-value", 12);
+    let (json, notices) = handout(&path);
+    assert!(json.get("seeds").is_none() && notices.contains("cannot be made personal: the seed does not"), "{notices}");
+    let (ada, grace) = (solution(&path, "a1"), solution(&path, "g2"));
+    let marks = marks(&path, "by-hand.csv", format!("a1,{ada}\ng2,{grace}\nx3,{ada}\n"));
+    assert_eq!(statuses(&marks), ["met", "met", "not-met"]);
+    assert!(marks[1]["notes"][0].as_str().unwrap().starts_with("the same moves as “a1”"), "{}", marks[1]);
+}
+
+#[test]
+fn a_personal_link_counts_only_for_its_student() {
+    let path = personal("class.json", "unseat-a-leader", 500);
+    let [ada, jose, typo] = ["0012345", " JOSE\u{301} ", "77778"].map(|id| solution(&path, id));
+    let public = good(&["grade", &challenge("unseat-a-leader"), "--solution"]);
+    let table = format!(
+        "Name,Student ID,Comment,Link\nAda,12345,,{ada}\nBob,222,12345,{ada}\nJosé,333,,{jose}\nEve,77777,,{typo}\n\
+         Kim,555,,{public}Tom,666,,{ada} {}\n",
+        solution(&path, "666")
+    );
+    let marks = marks(&path, "personal.csv", table);
+    assert_eq!(statuses(&marks), ["met", "not-met", "met", "other-id", "not-met", "met"]);
+    assert_eq!(reason(&marks[1]), "The link was made for the ID “0012345”, which belongs to “Ada, 12345”.");
+    assert!(reason(&marks[3]).ends_with("For that ID it is right.") && marks[3]["met"] == false);
+    assert_eq!(reason(&marks[4]), "The link was made without a student ID.");
+    assert_eq!(marks[0]["notes"], json!(["a link for the same ID was handed in by “Bob, 222”"]));
+    assert_eq!(outcome(&["grade", &path, &ada, "--student", "12345"]).0, 0);
+    assert_eq!(outcome(&["grade", &path, &ada, "--student", "222"]).0, 3);
+}
+
+#[test]
+fn an_id_is_found_in_any_form_of_table() {
+    let path = personal("forms.json", "paxos-second-value", 2);
+    for (id, table, status) in [
+        ("ada.l", "E-mail,Link\nAda.L@example.org,LINK", "met"),
+        ("ada.l@example.org", "Login,Link\nada.l,LINK", "met"),
+        ("ada@example.org", "E-mail,Link\nada@example.com,LINK", "other-id"),
+        ("s123", "Ada Lovelace (s123): LINK", "met"),
+        ("Ada Lovelace", "First name,Last name,Link\nAda,Lovelace,LINK", "met"),
+        ("123", "Name,学号,Link\nAda,123,LINK\nBob,456,\nEve,789,", "met"),
+        ("cs101", "Name,Course,Link\nAda,CS101,LINK\nBob,CS101,\nEve,CS101,", "other-id"),
+        ("12", "ID,Link\n12 345 678,LINK", "other-id"),
+    ] {
+        assert_eq!(
+            statuses(&marks(&path, "forms.csv", table.replace("LINK", &solution(&path, id))))[0],
+            status,
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn a_link_with_another_id_written_into_it_has_the_wrong_seed() {
+    let path = personal("edited.json", "unseat-a-leader", 500);
+    let full = Challenge::from_json(&json_of(&path).to_string()).unwrap();
+    let (mut run, _) = link::decode(&solution(&path, "ada")).unwrap();
+    run.scenario = instance(&full, &Student::new("bob").unwrap(), run.scenario.seed).scenario;
+    let marks = marks(&path, "edited.csv", format!("bob,{}\n", link::encode(&run).unwrap()));
+    assert!(reason(&marks[0]).ends_with("seed differs."), "{}", marks[0]);
+}
+
+#[test]
+fn marks_stay_when_the_solution_is_changed_after_the_handout() {
+    let path = personal("before.json", "two-leaders-at-once", 500);
+    let rows: String = (1..=4).map(|id| format!("{id},{}\n", solution(&path, &id.to_string()))).collect();
+    let mut json = json_of(&path);
+    json["solution"] = json!([{"at_ms": 3000, "do": "heal", "optional": true}]);
+    let marks = marks(&file("after.json", json.to_string()), "changed.csv", rows);
+    assert_eq!(statuses(&marks), ["met"; 4]);
+    assert!(marks[0]["notes"][0].as_str().unwrap().contains("was changed"), "{}", marks[0]);
+}
+
+#[test]
+fn equal_runs_are_pointed_out_but_not_equal_claims() {
+    let path = challenge("unseat-a-leader");
+    let link = good(&["grade", &path, "--solution"]);
+    let rows = marks(&path, "equal.csv", format!("Ada,{link}Grace,https://example.org/{link}Ada,{link}"));
+    assert_eq!(statuses(&rows), ["met"; 3]);
+    assert_eq!(rows[1]["notes"], json!(["the same moves as “Ada”, which independent work can also lead to"]));
+    assert_eq!(marks(&path, "twice.csv", format!("Ada,{link}Ada,{link}"))[0]["notes"], json!([]));
+    let path = challenge("two-orders-through-a-sequencer");
+    let run = Challenge::from_json(&json_of(&path).to_string()).unwrap().open().unwrap().recording();
+    let claim = link::encode(&run).unwrap() + "&impossible";
+    let rows = marks(&path, "equal-claims.csv", format!("Ada,{claim}\nGrace,{claim}\n"));
+    assert_eq!((statuses(&rows), &rows[0]["notes"]), (vec!["met"; 2], &json!([])));
+}
+
+#[test]
+fn a_collection_marks_the_challenge_that_the_links_answer() {
+    let collection = repository("www/lessons/collection.json");
+    let link = good(&["grade", &collection, "--challenge", "one-slow-node", "--solution"]);
+    assert_eq!(statuses(&marks(&collection, "of-collection.csv", format!("Ada,{link}"))), ["met"]);
+    assert!(bad(&["grade", &collection, "--solution"]).contains("name the challenge to mark"));
+}
+
+const SET: &str =
+    r#"{"version": 1, "id": "week", "title": "Week", "questions": [{"kind": "fifo-deliver", "count": 3}], "pass": 2}"#;
+
+fn sheet(text: &str) -> Sheet {
+    Sheet::from_link(&link::best(text).unwrap()).unwrap().unwrap()
+}
+
+#[test]
+fn a_practice_set_is_scored_for_its_student() {
+    let path = file("set.json", SET);
+    let with_wrong = |id: &str, wrong: usize| {
+        let mut sheet = sheet(&solution(&path, id));
+        sheet.answers.iter_mut().take(wrong).for_each(|answer| *answer = answer.map(|bits| bits ^ 1));
+        sheet.link()
+    };
+    assert_ne!(sheet(&solution(&path, "a1")).question(0), sheet(&solution(&path, "b2")).question(0));
+    let easier = solution(&file("easier.json", SET.replace(": 3", ": 2")), "e5");
+    let (blank, run) =
+        (good(&["handout", &path, "--link"]), good(&["grade", &challenge("one-slow-node"), "--solution"]));
+    let table = format!(
+        "ID,Link\na1,{}\nb2,{} {}\nc3,{}\nd4,{}\ne5,{easier}\nf6,{blank}g7,{run}h8,{}\n",
+        with_wrong("a1", 1),
+        with_wrong("b2", 3),
+        with_wrong("b2", 2),
+        with_wrong("c3", 0),
+        with_wrong("c3", 0),
+        &with_wrong("h8", 0)[..60],
+    );
+    let rows = marks(&path, "set.csv", &table);
+    assert_eq!(statuses(&rows), ["met", "not-met", "met", "not-met", "not-met", "not-met", "not-met", "unreadable"]);
+    assert_eq!(reason(&rows[1]), "A pass takes 2 right answers. Wrong or unanswered: questions 1 and 2.");
+    let (_, csv, _) = outcome(&["grade", &path, "--submissions", &file("set.csv", &table), "--csv"]);
+    let points: Vec<&str> = csv.lines().map(|line| line.split(',').nth(1).unwrap().trim_matches('"')).collect();
+    assert_eq!(points, ["Right answers", "2", "1", "3", "", "", "", "", ""]);
+    assert!(
+        bad(&["grade", &file("none.json", SET.replace("fifo", "lifo")), "--solution"]).contains("questions[0].kind")
+    );
+}
+
+#[test]
+fn spellings_of_an_id_have_one_key() {
+    for spellings in [
+        &["Ada.L", " ada l ", "ＡＤＡＬ", "ada\u{200b}l"][..],
+        &["José", "Jose\u{301}", "JOSE"],
+        &["김민준", "\u{1100}\u{1175}\u{11b7}\u{1106}\u{1175}\u{11ab}\u{110c}\u{116e}\u{11ab}"],
+        &["Strauß", "STRAUSS", "STRAUẞ"],
+        &["Işık", "IŞIK", "işik"],
+        &["0012345", "12345", "12345.0", "'12345", "12 345", "۱۲۳۴۵"],
+    ] {
+        assert!(spellings.iter().all(|id| id_key(id) == id_key(spellings[0])), "{spellings:?}");
+    }
+    assert_ne!(id_key("123450"), id_key("12345"));
+    assert!(Student::new(" - ").is_err() && Student::new(&"a".repeat(101)).is_err());
+}
+
+/// Classes have handed in links that depend on these values.
+#[test]
+fn an_id_keeps_its_instance_and_its_questions() {
+    let (run, _) = link::decode(&solution(&personal("kept.json", "unseat-a-leader", 500), "Ada")).unwrap();
+    assert_eq!((run.scenario.seed, run.scenario.title.as_str()), (0, "Student ID: Ada"));
+    assert_eq!(student_of(&run.scenario).unwrap().id(), "Ada");
+    assert_eq!(sheet(&solution(&file("kept-set.json", SET), "Ada")).answers, [Some(0), Some(0), Some(0)]);
+}
