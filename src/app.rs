@@ -2,9 +2,9 @@
 
 use crate::actions::{Actions, names_course, names_deck, use_course, use_courses, use_deck, use_history, use_practice};
 use crate::components::{
-    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help, homework, keys,
-    lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios, settings, share,
-    spacetime, stage, top,
+    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help,
+    homework, keys, lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios,
+    settings, share, spacetime, stage, top,
 };
 use crate::playback::Playback;
 use crate::state::{Action, LookaheadStatus, Notice, Overlay, Screen, State, Theme, Tool};
