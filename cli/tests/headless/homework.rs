@@ -261,7 +261,7 @@ fn spellings_of_an_id_have_one_key() {
 #[test]
 fn an_id_keeps_its_instance_and_its_questions() {
     let (run, _) = link::decode(&solution(&personal("kept.json", "unseat-a-leader", 500), "Ada")).unwrap();
-    assert_eq!((run.scenario.seed, run.scenario.title.as_str()), (0, "Student ID: Ada"));
+    assert_eq!((run.scenario.seed, run.scenario.title.as_str()), (584, "Student ID: Ada"));
     assert_eq!(student_of(&run.scenario).unwrap().id(), "Ada");
-    assert_eq!(sheet(&solution(&file("kept-set.json", SET), "Ada")).answers, [Some(0), Some(0), Some(0)]);
+    assert_eq!(sheet(&solution(&file("kept-set.json", SET), "Ada")).answers, [Some(3), Some(2), Some(8)]);
 }

@@ -17,7 +17,7 @@ pub struct Marking {
     marker: Marker,
     roster: Roster,
     marks: Vec<Mark>,
-    /// For each mark, what its student did. It is empty for a wrong answer, and if all such answers are necessarily equal.
+    /// For each mark, what its student did. It is empty for a claim, and for a run of another challenge.
     moves: Vec<String>,
 }
 
@@ -36,8 +36,8 @@ impl Marking {
         let Some(row) = table.rows.get(self.marks.len()) else { return false };
         let is_own = |student: &_| self.roster.has(row, student);
         let mark = class::mark_row(row, &mut |link| self.marker.mark(link, &is_own, claim));
-        let right = matches!(mark.status, Status::Met | Status::OtherId);
-        self.moves.push(mark.link.as_deref().filter(|_| right).and_then(moves).unwrap_or_default());
+        let replayed = mark.grade.as_ref().is_ok_and(|grade| grade.interventions > 0);
+        self.moves.push(mark.link.as_deref().filter(|_| replayed).and_then(moves).unwrap_or_default());
         self.marks.push(mark);
         if self.marks.len() == table.rows.len() {
             self.compare(&table.rows);
@@ -72,10 +72,10 @@ impl Marking {
 }
 
 /// Returns the run of a link without what two copies of it can differ in: its texts, and the moment at which it opens.
-/// A claim and a run without interventions have no moves.
+/// A claim has no moves: all right claims are equal.
 fn moves(link: &str) -> Option<String> {
     let (mut recording, _) = link::decode(link).ok()?;
-    if recording.interventions.is_empty() || class::claims(link) {
+    if class::claims(link) {
         return None;
     }
     recording.scenario.title.clear();
