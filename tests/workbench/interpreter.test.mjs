@@ -66,13 +66,11 @@ test("effects name their lines on request, and a read falls back to onRequest", 
   assert.deepEqual([effects, handler], [[["reply", "c", { line: 5 }]], "onRequest"]);
 });
 
-test("the lines of the handlers are known, and asking for them keeps the loaded program", () => {
-  load(program("state.kept = true;"));
-  const other = 'function begin() {\r\n  return {};\r\n}\r\nprotocol({\r\n  start: begin,\r\n  onTimer: () => {},\r\n  show(s) {\r\n  },\r\n});';
-  const lines = { start: { from: 1, to: 3 }, onTimer: { from: 6, to: 6 }, show: { from: 7, to: 8 } };
-  assert.deepEqual(interpreter.handlerLines(other), lines);
-  assert.deepEqual(interpreter.handlerLines("protocol({"), {});
-  assert.deepEqual(call().state, { kept: true });
+test("lines are counted alike with every kind of line break, and after a byte order mark", () => {
+  for (const end of ["\n", "\r\n", "\r"]) {
+    load(`\ufeff${program("missing();")}`.replaceAll("\n", end));
+    assert.equal(call().error.line, 5);
+  }
 });
 
 test("a misspelt field is a warning", () => {

@@ -8,8 +8,6 @@ import { INTERPRETER_BROKEN, NOT_ASYNCHRONOUS, OUT_OF_FUEL, TOO_DEEP } from "./s
  * @typedef {object} Interpreter
  * @property {(code: string) => string} load Replaces the program. Returns its description or `{error}`, as JSON.
  * @property {(request: string) => string} call Runs a handler. Returns its result, `{choose}` or `{error}`, as JSON.
- * @property {(code: string) => Record<string, {from: number, to: number}>} handlerLines Returns the first and the last
- *   line of each handler, or `{}` if the code does not load. It runs the code, and keeps the loaded program.
  */
 
 /** Sealing looks at every name in the program, which may take longer than a call. */
@@ -69,19 +67,14 @@ export async function createInterpreter(wasm) {
     }
   }
 
-  /** @param {string} text */
-  function describe(text) {
-    const code = text.replace(/\r\n?/g, "\n");
-    return attempt(empty, () => {
-      machine.evaluate(code, FILE_NAME);
-      machine.refuel(SEALING_FUEL);
-      return machine.call(seal, code);
-    });
-  }
-
   return {
-    load(code) {
-      const description = describe(code);
+    load(text) {
+      const code = text.replace(/\r\n?/g, "\n");
+      const description = attempt(empty, () => {
+        machine.evaluate(code, FILE_NAME);
+        machine.refuel(SEALING_FUEL);
+        return machine.call(seal, code);
+      });
       program = description.error ? empty : machine.snapshot();
       return JSON.stringify(description);
     },
@@ -90,7 +83,6 @@ export async function createInterpreter(wasm) {
       if (answer.state) answer.fuel = machine.usedFuel() + program.length / BYTES_PER_FUEL;
       return JSON.stringify(withSortedKeys(answer));
     },
-    handlerLines: (code) => describe(code).handlers ?? {},
   };
 }
 

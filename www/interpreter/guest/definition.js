@@ -1,4 +1,4 @@
-// Checks the argument of `protocol({…})`, and describes it for the engine and the editor.
+// Checks the argument of `protocol({…})`, and describes it for the engine.
 import { NOT_ASYNCHRONOUS } from "../sentences.js";
 import { isPlainObject, toJson } from "./data.js";
 import { Advice } from "./failure.js";
@@ -26,19 +26,16 @@ export function checkDefinition(definition) {
 }
 
 /**
- * Returns the description as JSON: the fields, the lines of the handlers, and warnings.
+ * Returns the description as JSON: the fields, and warnings.
  * @param {Record<string, any>} definition
  * @param {string} code
  */
 export function describe(definition, code) {
   /** @type {Record<string, any>} */
-  const description = { handlers: {}, warnings: [] };
+  const description = { warnings: [] };
   for (const [name, value] of Object.entries(definition)) {
     if (FIELDS.includes(name)) {
       description[name] = value;
-    } else if (HANDLERS.includes(name)) {
-      const from = value.lineNumber;
-      if (from) description.handlers[name] = { from, to: from + `${value}`.split("\n").length - 1 };
     } else if (typeof value !== "function") {
       const line = code.split("\n").findIndex((text) => text.includes(`${name}:`)) + 1 || undefined;
       description.warnings.push({ sentence: `The field ${name} has no effect. The fields are ${FIELDS.join(", ")}.`, line });

@@ -1,0 +1,127 @@
+// Typical wrong solutions. Each is the reference solution of its exercise with a few edits.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+/** Returns the reference solution of an exercise. */
+export const solution = (id) => readFileSync(new URL(`solutions/${id}.js`, import.meta.url), "utf8");
+
+/** Returns the code of a wrong solution. */
+export function wrongSolution(id, { edits }) {
+  return edits.reduce((code, [right, wrong]) => {
+    assert.ok(code.includes(right), `the solution of ${id} lacks ${right}`);
+    return code.replace(right, () => wrong);
+  }, solution(id));
+}
+
+const REARM = 'if (state.unacknowledged.length > 0) ctx.setTimer("Resend", RESEND_MS);';
+const PERSIST_THEN_SYNC = "ctx.persist({ log: state.log });\n      sync(state, ctx);";
+const NO_NOOP = ['append(state, "noop", ctx);', "state.match[ctx.me] = state.log.length;\n  replicateToAll(state, ctx);"];
+
+/** By exercise: each mistake, and a pattern for the sentence of its verdict. */
+export const MISTAKES = {
+  broadcast: [
+    { name: "delivers every copy", reason: /No duplication/, edits: [["if (state.delivered.includes(command)) return;", ""]] },
+    { name: "repeats only once", reason: /Validity/, edits: [[REARM, ""]] },
+    {
+      name: "takes one acknowledgement for all",
+      reason: /Validity/,
+      edits: [["sent.to !== from || sent.command !== command", "sent.command !== command"]],
+    },
+    {
+      name: "acknowledges only the first copy",
+      reason: /fall silent/,
+      edits: [['ctx.send(from, { type: "Ack"', 'if (!state.delivered.includes(command)) ctx.send(from, { type: "Ack"']],
+    },
+  ],
+  "fifo-broadcast": [
+    {
+      name: "does not relay",
+      reason: /Agreement/,
+      edits: [["(node) => node !== origin", "() => ctx.me === origin"]],
+    },
+    {
+      name: "delivers in the order of arrival",
+      reason: /FIFO order/,
+      edits: [
+        ["if (number > state.delivered[origin] + 1) return;", ""],
+        ["if (number > state.delivered[origin]) deliver", "if (!state.seen.includes(command)) deliver"],
+        ["unacknowledged: [] }", "unacknowledged: [], seen: [] }"],
+        ["ctx.deliver(command);", "ctx.deliver(command);\n  state.seen.push(command);"],
+      ],
+    },
+    {
+      name: "relays only once",
+      reason: /Agreement/,
+      edits: [["state.unacknowledged.push(", "if (origin === ctx.me) state.unacknowledged.push("]],
+    },
+  ],
+  "primary-backup": [
+    {
+      name: "sends before it persists",
+      reason: /State Machine Safety|Total order/,
+      edits: [[PERSIST_THEN_SYNC, "sync(state, ctx);\n      ctx.persist({ log: state.log });"]],
+    },
+    { name: "ignores a repeated request", reason: /lost answer|Validity/, edits: [["ctx.reply(command);", ""]] },
+    {
+      name: "answers before the backups have the command",
+      reason: /wait for/,
+      edits: [[PERSIST_THEN_SYNC, `${PERSIST_THEN_SYNC}\n      deliverUpTo(state, state.log.length, ctx);`]],
+    },
+  ],
+  election: [
+    {
+      name: "forgets its vote at a restart",
+      reason: /Election Safety/,
+      edits: [["votedFor: disk.votedFor ?? null", "votedFor: null"]],
+    },
+    { name: "counts a vote twice", reason: /Election Safety/, edits: [[" && !state.votes.includes(from)", ""]] },
+    {
+      name: "counts the votes of an earlier term",
+      reason: /Election Safety/,
+      edits: [["if (message.term < state.term) return;", 'if (message.term < state.term && message.type !== "Vote") return;']],
+    },
+    { name: "has no random timeout", reason: /goal is not met/, edits: [['"Election", 400, 800', '"Election", 400']] },
+  ],
+  paxos: [
+    {
+      name: "ignores an accepted value",
+      reason: /Agreement|Integrity/,
+      edits: [["if (message.accepted?.ballot > round.best.ballot) round.best = message.accepted;", ""]],
+    },
+    {
+      name: "forgets an accepted value at a restart",
+      reason: /Agreement|Integrity/,
+      edits: [["ctx.persist({ promised: ballot, accepted: state.accepted });", "ctx.persist({ promised: ballot });"]],
+    },
+    {
+      name: "accepts despite its promise",
+      reason: /Agreement|Integrity/,
+      edits: [['type === "Accept" && ballot >= state.promised', 'type === "Accept"']],
+    },
+    {
+      name: "uses a ballot again after a restart",
+      reason: /Agreement|Integrity/,
+      edits: [['ctx.persist({ promised: ballot });\n  ctx.send(ctx.nodes', "ctx.send(ctx.nodes"]],
+    },
+    { name: "never asks for a missed decision", reason: /Termination/, edits: [['ctx.send(ctx.others, { type: "Ask" });', ""]] },
+  ],
+  "raft-log": [
+    {
+      name: "commits the entry of an earlier term",
+      reason: /Figure 8.*Leader Completeness/,
+      edits: [NO_NOOP, ["if (termAt(state, stored) === state.term) commitUpTo", "commitUpTo"]],
+    },
+    { name: "votes for a stale log", reason: /Leader Completeness/, edits: [["!upToDate || ", ""]] },
+    {
+      name: "lets a late message shorten the log",
+      reason: /Leader Completeness|State Machine Safety|Total order/,
+      edits: [["if (differs) {", "if (differs || previous + entries.length < state.log.length) {"]],
+    },
+    {
+      name: "keeps a follower's entries in memory only",
+      reason: /Leader Completeness|State Machine Safety|Total order|Agreement/,
+      edits: [["...entries];\n    ctx.persist({ log: state.log });", "...entries];"]],
+    },
+    { name: "never commits what an earlier leader left", reason: /Agreement/, edits: [NO_NOOP] },
+  ],
+};
