@@ -58,10 +58,10 @@ export const MISTAKES = {
   "primary-backup": [
     {
       name: "sends before it persists",
-      reason: /State Machine Safety|Total order/,
+      reason: /Total order/,
       edits: [[PERSIST_THEN_SYNC, "sync(state, ctx);\n      ctx.persist({ log: state.log });"]],
     },
-    { name: "ignores a repeated request", reason: /lost answer|Validity/, edits: [["ctx.reply(command);", ""]] },
+    { name: "ignores a repeated request", reason: /lost answer/, edits: [["ctx.reply(command);", ""]] },
     {
       name: "answers before the backups have the command",
       reason: /wait for/,
@@ -80,28 +80,32 @@ export const MISTAKES = {
       reason: /Election Safety/,
       edits: [["if (message.term < state.term) return;", 'if (message.term < state.term && message.type !== "Vote") return;']],
     },
-    { name: "has no random timeout", reason: /goal is not met/, edits: [['"Election", 400, 800', '"Election", 400']] },
+    { name: "has no random timeout", reason: /A leader is elected.*goal is not met/, edits: [['"Election", 400, 800', '"Election", 400']] },
   ],
   paxos: [
     {
       name: "ignores an accepted value",
-      reason: /Agreement|Integrity/,
+      reason: /Agreement/,
       edits: [["if (message.accepted?.ballot > round.best.ballot) round.best = message.accepted;", ""]],
     },
     {
       name: "forgets an accepted value at a restart",
-      reason: /Agreement|Integrity/,
+      reason: /Agreement/,
       edits: [["ctx.persist({ promised: ballot, accepted: state.accepted });", "ctx.persist({ promised: ballot });"]],
     },
     {
       name: "accepts despite its promise",
-      reason: /Agreement|Integrity/,
+      reason: /Agreement/,
       edits: [['type === "Accept" && ballot >= state.promised', 'type === "Accept"']],
     },
     {
       name: "uses a ballot again after a restart",
-      reason: /Agreement|Integrity/,
-      edits: [['ctx.persist({ promised: ballot });\n  ctx.send(ctx.nodes', "ctx.send(ctx.nodes"]],
+      reason: /Agreement/,
+      edits: [
+        ["Math.floor(state.promised / size)", "Math.floor((state.round?.ballot ?? 0) / size)"],
+        ["state.promised = ballot;\n  state.round", "state.round"],
+        ["ctx.persist({ promised: ballot });\n  ctx.send(ctx.nodes", "ctx.send(ctx.nodes"],
+      ],
     },
     { name: "never asks for a missed decision", reason: /Termination/, edits: [['ctx.send(ctx.others, { type: "Ask" });', ""]] },
   ],
@@ -114,12 +118,13 @@ export const MISTAKES = {
     { name: "votes for a stale log", reason: /Leader Completeness/, edits: [["!upToDate || ", ""]] },
     {
       name: "lets a late message shorten the log",
-      reason: /Leader Completeness|State Machine Safety|Total order/,
+      // The leader never again sends what the follower has acknowledged.
+      reason: /Agreement/,
       edits: [["if (differs) {", "if (differs || previous + entries.length < state.log.length) {"]],
     },
     {
       name: "keeps a follower's entries in memory only",
-      reason: /Leader Completeness|State Machine Safety|Total order|Agreement/,
+      reason: /restart.*Leader Completeness/,
       edits: [["...entries];\n    ctx.persist({ log: state.log });", "...entries];"]],
     },
     { name: "never commits what an earlier leader left", reason: /Agreement/, edits: [NO_NOOP] },
