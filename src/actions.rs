@@ -300,24 +300,25 @@ impl Actions {
 
     /// Opens the run of a link. If that is not possible, the present run stays, and the page shows why.
     pub fn open_link(&self, text: &str) {
+        if let Err(sentence) = self.try_open_link(text) {
+            self.refuse(sentence);
+        }
+    }
+
+    /// Opens the run of a link. If that is not possible, the present run stays, and the error is one sentence.
+    pub fn try_open_link(&self, text: &str) -> Result<(), String> {
         if self.open_sheet(text) {
-            return;
+            return Ok(());
         }
-        let opened = address::read(text).and_then(|Opened { recording, perspective, layout, notice }| {
-            let scenario = Rc::new(recording.scenario.clone());
-            self.playback.change(|player| player.open(recording))?;
-            Ok((scenario, perspective, layout, notice))
-        });
-        match opened {
-            Err(sentence) => self.refuse(sentence),
-            Ok((scenario, perspective, layout, notice)) => {
-                self.dispatch(Action::Run(scenario, notice.map(|notice| Notice::Refused(notice.to_string()))));
-                self.dispatch(Action::Perspective(perspective));
-                if !dom::embedded() {
-                    self.arrange(layout);
-                }
-            }
+        let Opened { recording, perspective, layout, notice } = address::read(text)?;
+        let scenario = Rc::new(recording.scenario.clone());
+        self.playback.change(|player| player.open(recording))?;
+        self.dispatch(Action::Run(scenario, notice.map(|notice| Notice::Refused(notice.to_string()))));
+        self.dispatch(Action::Perspective(perspective));
+        if !dom::embedded() {
+            self.arrange(layout);
         }
+        Ok(())
     }
 
     /// Opens the screen and the details that a link names, as far as its run has them.

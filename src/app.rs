@@ -69,6 +69,7 @@ pub fn App(properties: &AppProps) -> Html {
     use_history(&actions, &state);
     use_practice(&actions, &state);
     use_deck(&actions, &state);
+    crate::host::use_host(&actions, &state, embed);
     use_theme(state.theme, &actions.playback);
     use_goal_notice(&actions, view.clock.run_until, problem);
     // While a lesson asks, time stands still.
@@ -313,7 +314,8 @@ fn use_theme(theme: Theme, playback: &Playback) {
             Theme::Dark => Some("dark"),
         };
         dom::set_root_attribute("data-theme", name);
-        if dom::stored(THEME).as_deref().unwrap_or_default() != name.unwrap_or_default() {
+        // The scheme of a frame is that of its host, and not the visitor's choice for the whole page.
+        if !dom::embedded() && dom::stored(THEME).as_deref().unwrap_or_default() != name.unwrap_or_default() {
             dom::store(THEME, name.unwrap_or_default());
         }
         playback.reload_colours();

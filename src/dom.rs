@@ -55,24 +55,31 @@ pub fn scroll_to_top() {
     window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
-/// Replaces the part of the address from its `#` or its `?` on, without loading it. Some frames refuse this.
+/// Replaces the part of the address from its `#` or its `?` on, without loading it. An embedded page stays
+/// embedded. Some frames refuse this.
 pub fn replace_address(part: &str) {
+    let part = match part.strip_prefix('?') {
+        Some(query) if embedded() && !query.contains(EMBEDDED) => format!("?{EMBEDDED}&{query}"),
+        _ => part.to_owned(),
+    };
     if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&history_state(), "", Some(part));
+        let _ = history.replace_state_with_url(&history_state(), "", Some(&part));
     }
 }
 
-/// Adds an entry for the run to the browser's history, with another address from its `#` or its `?` on. Some frames refuse
-/// this.
+/// Adds an entry for the run to the browser's history, with another address from its `#` or its `?` on. An embedded page
+/// replaces its address instead: the back button belongs to its host.
 pub fn push_address(part: &str) {
-    if let Ok(history) = window().history() {
+    if embedded() {
+        replace_address(part);
+    } else if let Ok(history) = window().history() {
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(part));
     }
 }
 
-/// Adds an entry for a screen to the browser's history. Some frames refuse this.
+/// Adds an entry for a screen to the browser's history, unless the page is embedded.
 pub fn push_screen(name: &str) {
-    if let Ok(history) = window().history() {
+    if let (false, Ok(history)) = (embedded(), window().history()) {
         let _ = history.push_state(&name.into(), "");
     }
 }
@@ -105,6 +112,14 @@ pub fn escaped_parameter(name: &str) -> Option<String> {
     let search = search();
     let value = search.trim_start_matches('?').split('&').find_map(|part| part.strip_prefix(name)?.strip_prefix('='));
     value.map(str::to_owned)
+}
+
+/// The parameter of an embedded page.
+pub const EMBEDDED: &str = "view=embed";
+
+/// Returns whether the page may move the focus by itself. A frame must not take it from its host, which would scroll there.
+pub fn may_take_focus() -> bool {
+    !embedded() || gloo::utils::document().has_focus().unwrap_or(false)
 }
 
 /// Returns whether the address asks for the embedded view.

@@ -6,6 +6,7 @@
 //! - `components`, `canvas`: what a person sees; canvases are drawn outside the virtual DOM.
 //! - `checker`: searches, in a worker or in slices on the page.
 //! - `files`: the site's own files and bundles, loaded on demand.
+//! - `host`: what the page around a frame can do.
 //! - `js`: the engine for the JavaScript of other pages.
 //!
 //! These modules exist in the browser only.
@@ -32,6 +33,8 @@ mod courses;
 mod dom;
 #[cfg(target_arch = "wasm32")]
 pub mod files;
+#[cfg(target_arch = "wasm32")]
+mod host;
 #[cfg(target_arch = "wasm32")]
 pub mod js;
 #[cfg(target_arch = "wasm32")]

@@ -30,12 +30,23 @@ pub mod act {
     }
 }
 
+/// What a frame answers to the page around it.
+pub mod host {
+    pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
+
+    /// Says that no scenario of the playground has this name.
+    pub fn unknown_scenario(name: &str) -> String {
+        format!("no scenario called \"{name}\" comes with the playground; a file of your own goes into src")
+    }
+}
+
 /// Dialogs.
 pub mod dialog {
     pub const CLOSE: &str = "Close";
     pub const SHARE: &str = "Share this run";
     pub const SHARE_NOTE: &str = "The link opens the same run at the same moment.";
-    pub const EMBED_NOTE: &str = "For course notes, as HTML:";
+    pub const ELEMENT_NOTE: &str = "For course notes and slides; it adapts its colours and its height:";
+    pub const EMBED_NOTE: &str = "Where scripts are not allowed, as a plain HTML frame:";
     pub const COPY: &str = "Copy";
     pub const COPIED: &str = "Copied.";
     pub const COPY_BY_HAND: &str = "The browser does not allow the page to copy. Press Ctrl+C.";

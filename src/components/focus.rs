@@ -43,7 +43,7 @@ pub fn use_focus_recovery(page: &NodeRef) {
         });
         let recover = Closure::<dyn FnMut()>::new(move || {
             let target = focused.borrow().as_ref().and_then(Focused::successor);
-            if let Some(target) = target {
+            if let Some(target) = target.filter(|_| crate::dom::may_take_focus()) {
                 let options = FocusOptions::new();
                 options.set_prevent_scroll(true);
                 let _ = target.focus_with_options(&options);

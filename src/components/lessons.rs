@@ -150,7 +150,7 @@ fn map(actions: &Actions, courses: &Rc<Courses>, files: Html) -> Html {
 }
 
 /// Opens a file by what it holds. `challenge` is the one that was opened last. An error is one sentence.
-async fn open(
+pub async fn open(
     actions: &Actions,
     bytes: &[u8],
     challenge: Option<Rc<Challenge>>,

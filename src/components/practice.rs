@@ -74,7 +74,8 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
         <section class="practice" aria-label={words::PRACTICE}>
             <p class="where">
                 <b>{ words::PRACTICE }</b>
-                <a class="link" href={practice_address(kind.id, seed)} title={words::LINK}>{ words::number(seed) }</a>
+                <a class="link" href={practice_address(kind.id, seed)} title={words::LINK}
+                    target={dom::embedded().then_some("_blank")}>{ words::number(seed) }</a>
                 if answered > 0 {
                     <span>{ words::score(right, answered) }</span>
                 }
@@ -108,7 +109,8 @@ fn Exercise(ExerciseProps { question, on_answer, on_next }: &ExerciseProps) -> H
     use_effect_with(*answered, {
         let (heading, outcome) = (heading.clone(), outcome.clone());
         move |answered| {
-            if let Some(element) = (if *answered { outcome } else { heading }).cast::<HtmlElement>() {
+            let element = (if *answered { outcome } else { heading }).cast::<HtmlElement>();
+            if let Some(element) = element.filter(|_| dom::may_take_focus()) {
                 let _ = element.focus();
             }
         }

@@ -23,6 +23,9 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
                             }
                             // A frame shows the run, and not the challenge to which it belongs.
                             if dom::parameter("challenge").is_none() && !link.is_empty() {
+                                if let Some(text) = element(link) {
+                                    <CopyField label={words::ELEMENT_NOTE} {text} />
+                                }
                                 <CopyField label={words::EMBED_NOTE} text={frame(link)} />
                             }
                         </>
@@ -36,14 +39,24 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
 }
 
 /// Returns the address of the page with `link` at its end. It names the challenge to which the run belongs, but no lesson:
-/// that would open with a run of its own.
+/// that would open with a run of its own. From a frame, it leads to the whole page.
 fn address(link: &str) -> String {
     let href = single_file::public_address();
+    let href = href.replace(&format!("{}&", dom::EMBEDDED), "").replace(&format!("&{}", dom::EMBEDDED), "");
     let end = if names_lesson() { ['?', '#'].as_slice() } else { &['#'] };
     format!("{}{link}", href.split(end).next().unwrap_or_default())
 }
 
-/// Returns the HTML that shows the run inside another page.
+/// Returns the HTML that shows the run as `<consensus-playground>`, or `None` if the page is not part of a site with `embed.js`.
+fn element(link: &str) -> Option<String> {
+    let href = single_file::public_address();
+    let (folder, file) = href.split(['?', '#']).next()?.rsplit_once('/')?;
+    let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
+    let hosted = folder.starts_with("http") && matches!(file, "" | "index.html");
+    hosted.then(|| format!(r#"<script src="{folder}/embed.js"></script>{element}"#))
+}
+
+/// Returns the HTML that shows the run in a plain frame.
 fn frame(link: &str) -> String {
     let href = single_file::public_address();
     let page = href.split(['?', '#']).next().unwrap_or_default();

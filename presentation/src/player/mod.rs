@@ -4,6 +4,7 @@ mod advance;
 pub mod ahead;
 mod algorithm;
 pub mod goal;
+mod jump;
 mod navigate;
 pub mod pace;
 pub mod scene;

@@ -1,0 +1,41 @@
+// Helpers for the tests of pages that embed the playground.
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { setUp } from "./lib.mjs";
+import { DIST } from "./server.mjs";
+
+/**
+ * Copies a folder of `examples/` and the built site, lets `build` complete them, and serves the folder that it returns.
+ * `site` is the place of the site in the example.
+ */
+export async function setUpExample(name, site, build) {
+  const folder = mkdtempSync(join(tmpdir(), `${name}-`));
+  cpSync(fileURLToPath(new URL(`../../examples/${name}`, import.meta.url)), folder, { recursive: true });
+  cpSync(DIST, join(folder, site), { recursive: true });
+  const stage = await setUp({ folder: build(folder), base: "/course/" });
+  const tearDown = async () => {
+    await stage.tearDown();
+    rmSync(folder, { recursive: true });
+  };
+  return { ...stage, tearDown };
+}
+
+/** Returns the elements of a page. */
+export const elements = (page) => page.locator("consensus-playground");
+
+/** Waits until an element has started by itself, and returns its frame. */
+export async function frameOf(element) {
+  const frame = await element.locator(".ready iframe").elementHandle();
+  return frame.contentFrame();
+}
+
+/** Calls a method of an element, and returns its result. */
+export const call = (element, method, value) => element.evaluate((it, [method, value]) => it[method](value), [method, value]);
+
+/** Returns the colour scheme of a frame. */
+export const scheme = (frame) => frame.evaluate(() => getComputedStyle(document.documentElement).colorScheme);
+
+/** Returns the number of pixels by which the page in a frame is higher than the frame. */
+export const overflow = (frame) => frame.evaluate(() => document.documentElement.scrollHeight - innerHeight);

@@ -1,0 +1,118 @@
+// Reads what an element is to show from its attributes and its content.
+import * as words from "./words.js";
+
+/** @import { Source } from "../frame/messages.js" */
+
+/** The attributes of which an element has at most one. */
+const SOURCES = ["link", "src", "scenario", "lesson", "challenge", "practice"];
+/** The attributes that become parameters of the frame's address. */
+const PARAMETERS = ["lesson", "step", "challenge", "practice", "seed"];
+/** All attributes whose change opens the element again. */
+export const ATTRIBUTES = [...SOURCES, "step", "seed", "at", "stops", "page", "sandbox"];
+
+/** The address of this script. A module has no `currentScript`. */
+const SCRIPT =
+  /** @type {HTMLScriptElement | null} */ (document.currentScript)?.src ||
+  [...document.scripts].find(({ src }) => /\/embed\.js($|\?)/.test(src))?.src;
+
+/**
+ * @typedef {object} Content
+ * @property {URL} address The address of the frame.
+ * @property {boolean} sandbox
+ * @property {boolean} inAddress Whether the address names a lesson, a challenge or a practice question.
+ * @property {Source} source What the frame opens once it has started.
+ * @property {string} [file] The name of the file that `source` holds.
+ */
+
+/**
+ * Returns the content of an element, with the file that it names. Throws an error of one sentence.
+ * @param {Element} element
+ * @returns {Promise<Content>}
+ */
+export async function read(element) {
+  await parsed();
+  const inline = (element.querySelector("script")?.textContent ?? ownText(element)).trim();
+  const named = SOURCES.filter((name) => element.hasAttribute(name));
+  const all = element.querySelector("script") ? [...named, "a script inside"] : named;
+  if (all.length > 1) throw new Error(words.severalSources(all));
+  const [name] = named;
+  const value = element.getAttribute(name)?.trim() ?? "";
+  if (name && !value) throw new Error(words.empty(name));
+
+  const address = pageAddress(element);
+  const linked = name === "link" && URL.canParse(value, address) ? new URL(value, address) : null;
+  if (linked && namesExercise(linked)) [address.search, address.hash] = [linked.search, linked.hash];
+  for (const parameter of PARAMETERS) {
+    const given = element.getAttribute(parameter);
+    if (given !== null) address.searchParams.set(parameter, given.trim());
+  }
+  address.searchParams.set("view", "embed");
+
+  const inAddress = namesExercise(address);
+  /** @type {Source} */
+  const source = { at: times(element, "at")[0], stops: times(element, "stops") };
+  if (name === "link" && !inAddress) source.link = value;
+  else if (name === "scenario") source.scenario = value;
+  else if (name === "src") source.file = await download(value);
+  else if (all.length > named.length || (!name && inline)) source.file = inline;
+  return { address, sandbox: element.hasAttribute("sandbox"), inAddress, source, file: name === "src" ? value : undefined };
+}
+
+/** Waits for the end of the document: the parser creates an element before its content. */
+async function parsed() {
+  if (document.readyState !== "loading") return;
+  await new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
+}
+
+/**
+ * Returns the text in an element if it can be JSON. Other text is for readers without JavaScript.
+ * @param {Element} element
+ */
+function ownText({ textContent }) {
+  return textContent?.trim().startsWith("{") ? textContent : "";
+}
+
+/** @param {URL} address */
+function namesExercise({ searchParams }) {
+  return ["lesson", "challenge", "practice"].some((name) => searchParams.has(name));
+}
+
+/**
+ * Returns the address of the playground: the one that the element names, or the folder of this script.
+ * @param {Element} element
+ */
+function pageAddress(element) {
+  const page = element.getAttribute("page");
+  if (page) return new URL(page, document.baseURI);
+  if (!SCRIPT) throw new Error(words.NO_PAGE);
+  if (SCRIPT.startsWith("file:")) throw new Error(words.FROM_DISK);
+  return new URL("./", SCRIPT);
+}
+
+/**
+ * Returns the times in an attribute, ms.
+ * @param {Element} element
+ * @param {"at" | "stops"} name
+ */
+function times(element, name) {
+  const value = element.getAttribute(name)?.trim() ?? "";
+  // In "3,500" the comma may separate thousands or decimals, so it separates times only before a space.
+  const parts = name === "stops" ? value.split(/,?\s+/) : [value];
+  return parts.filter(Boolean).map((part) => {
+    if (!/^\d+(\.\d+)?$/.test(part)) throw new Error(words.notATime(name, part));
+    return Number(part);
+  });
+}
+
+/**
+ * Returns the bytes of a file. The playground decodes them, whatever their encoding is.
+ * @param {string} address
+ */
+async function download(address) {
+  const response = await fetch(address).catch(() => {
+    throw new Error(words.notLoaded(address, location.protocol === "file:" ? words.FILE_ON_DISK : words.UNREACHABLE));
+  });
+  if (!response.ok) throw new Error(words.notLoaded(address, words.answers(response.status)));
+  if (response.headers.get("Content-Type")?.startsWith("text/html")) throw new Error(words.notLoaded(address, words.WEB_PAGE));
+  return response.arrayBuffer();
+}

@@ -1,0 +1,138 @@
+// The commands that a frame obeys. Each one checks its arguments, and throws one sentence.
+
+/** @import { Height } from "./height.js" */
+/** @import { Command, Status } from "./messages.js" */
+
+/**
+ * The page, as `src/host.rs` offers it.
+ * @typedef {object} Remote
+ * @property {() => Status} status
+ * @property {() => string | undefined} refusal
+ * @property {(link: string) => void} openLink
+ * @property {(name: string) => void} openShipped
+ * @property {(bytes: Uint8Array) => Promise<void>} openFile
+ * @property {() => void} beginHere
+ * @property {() => void} publish
+ * @property {() => void} play
+ * @property {() => void} pause
+ * @property {(event: number) => void} seek
+ * @property {(ms: number) => void} seekTime
+ * @property {() => boolean} next
+ * @property {() => boolean} previous
+ * @property {() => string} link
+ * @property {() => string} figure
+ * @property {(dark: boolean | undefined) => void} setDark
+ * @property {(lecture: boolean) => void} setLecture
+ */
+
+/** The highest number of an event that the page can be asked for. */
+const LAST_EVENT = 2 ** 32 - 1;
+
+/** Waits until the page has rendered what was just changed. */
+const rendered = () => new Promise((done) => setTimeout(done));
+
+/**
+ * Returns the commands by their names. A command that returns nothing is answered with the status.
+ * @param {Remote} remote
+ * @param {{height: Height, forwardKeys: () => void}} frame
+ * @returns {Record<string, (command: Command) => unknown>}
+ */
+export function commands(remote, { height, forwardKeys }) {
+  /** The times at which the author wants a clicker to stop, from the opening moment on. Empty for the run's own stops. */
+  let ownStops = /** @type {number[]} */ ([]);
+
+  /** @param {number} event */
+  const seek = (event) => remote.seek(Math.min(Math.max(event, 0), LAST_EVENT));
+
+  /**
+   * Goes to one of the author's stops. Returns false if there is none, or if the run ends before it.
+   * @param {number | undefined} stop
+   */
+  function stopAt(stop) {
+    const before = remote.status().ms;
+    if (stop !== undefined) remote.seekTime(stop);
+    return remote.status().ms !== before;
+  }
+
+  return {
+    async open({ link, scenario, file, at, stops = [] }) {
+      if (!Array.isArray(stops)) throw "stops expects a list of times in milliseconds";
+      const times = stops.map((stop) => time("stops", stop)).sort((a, b) => a - b);
+      const opensAt = at === undefined ? undefined : time("at", at);
+      if (link !== undefined) remote.openLink(text("link", link));
+      else if (scenario !== undefined) remote.openShipped(text("scenario", scenario));
+      else if (file !== undefined) await remote.openFile(bytes(file));
+      await rendered();
+      ownStops = [];
+      height.reset();
+      if (remote.status().kind !== "run") return;
+      if (opensAt !== undefined) remote.seekTime(opensAt);
+      remote.beginHere();
+      const { ms } = remote.status();
+      if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
+    },
+    play: () => remote.play(),
+    pause: () => remote.pause(),
+    seek({ event, ms }) {
+      if (ms !== undefined) return remote.seekTime(time("seek", ms));
+      if (!Number.isInteger(event) || Number(event) < 0) throw "seek expects the number of an event, or a time as ms";
+      seek(Number(event));
+    },
+    step({ count = 1 }) {
+      if (!Number.isInteger(count)) throw "step expects a whole number of events";
+      seek(remote.status().event + Number(count));
+    },
+    async next() {
+      const { ms } = remote.status();
+      const moved = ownStops.length > 0 ? stopAt(ownStops.find((stop) => stop > ms)) : remote.next();
+      await rendered();
+      return moved;
+    },
+    async previous() {
+      const { ms } = remote.status();
+      const moved = ownStops.length > 0 ? stopAt(ownStops.findLast((stop) => stop < ms)) : remote.previous();
+      await rendered();
+      return moved;
+    },
+    status: () => remote.status(),
+    link: () => remote.link(),
+    figure: () => remote.figure(),
+    configure({ theme, lecture, fit, clicker }) {
+      if (theme !== undefined) {
+        if (theme !== "light" && theme !== "dark" && theme !== "system") throw "theme expects light, dark or system";
+        remote.setDark(theme === "system" ? undefined : theme === "dark");
+      }
+      if (lecture !== undefined) {
+        remote.setLecture(Boolean(lecture));
+        height.reset();
+      }
+      if (fit) height.start();
+      if (clicker) forwardKeys();
+    },
+  };
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} value
+ */
+function time(name, value) {
+  if (typeof value === "number" && value >= 0 && value < Infinity) return value;
+  throw `${name} expects a time in milliseconds, such as 3500`;
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} value
+ */
+function text(name, value) {
+  if (typeof value === "string") return value;
+  throw `${name} expects a text`;
+}
+
+/** @param {unknown} file */
+function bytes(file) {
+  if (typeof file === "string") return new TextEncoder().encode(file);
+  if (file instanceof ArrayBuffer || file instanceof Uint8Array) return new Uint8Array(file);
+  throw "file expects the text or the bytes of a file";
+}

@@ -1,0 +1,52 @@
+// The page's side of a frame: it obeys the page around it, and reports to it. `src/host.rs` loads this in frames only.
+import { commands } from "./commands.js";
+import { Height } from "./height.js";
+import { forwardKeys } from "./keys.js";
+
+/** @import { Remote } from "./commands.js" */
+/** @import { Command, Report } from "./messages.js" */
+
+/** @param {Report} report */
+const post = (report) => parent.postMessage(report, "*");
+
+/**
+ * Connects the frame with its parent. Returns the function to call whenever the status may have changed.
+ * @param {Remote} remote
+ */
+export function connect(remote) {
+  const height = new Height((height) => post({ playground: "height", height }));
+  const known = commands(remote, { height, forwardKeys: () => forwardKeys(post) });
+  let reported = "";
+  let queue = Promise.resolve();
+
+  /** @param {Command} command */
+  async function obey(command) {
+    const { playground: name, id } = command;
+    try {
+      if (!Object.hasOwn(known, name)) throw `there is no command "${name}", only ${Object.keys(known).join(", ")}`;
+      const result = (await known[name](command)) ?? remote.status();
+      remote.publish();
+      changed();
+      post({ playground: "reply", id, result });
+    } catch (error) {
+      post({ playground: "reply", id, error: error instanceof Error ? error.message : String(error) });
+    }
+  }
+
+  function changed() {
+    const status = remote.status();
+    const text = JSON.stringify(status);
+    if (status.kind === "loading" || text === reported) return;
+    post(reported ? { playground: "change", status } : { playground: "ready", status, error: remote.refusal() });
+    reported = text;
+    height.follow(status);
+  }
+
+  addEventListener("message", ({ source, data }) => {
+    if (source === parent && typeof data?.playground === "string") queue = queue.then(() => obey(data));
+  });
+  addEventListener("playground-result", (event) => {
+    post({ playground: "result", result: /** @type {CustomEvent} */ (event).detail });
+  });
+  return changed;
+}

@@ -1,0 +1,41 @@
+// The messages between a frame and the page around it, as types. docs/embedding.md describes them.
+
+/**
+ * What a frame shows at one moment.
+ * @typedef {object} Status
+ * @property {"loading" | "run" | "lesson" | "challenge" | "practice" | "list"} kind
+ * @property {string} title The title of the scenario, the lesson or the challenge.
+ * @property {number} event The number of events up to the cursor.
+ * @property {number} ms The virtual time.
+ * @property {string} hash The hash of the trace up to the cursor.
+ * @property {boolean} playing
+ * @property {boolean} ended Whether the run rests at its end.
+ * @property {number} step The step of a lesson, from 1; otherwise 0.
+ */
+
+/**
+ * What `open` opens. Without a `link`, a `scenario` or a `file`, the present run stays.
+ * @typedef {object} Source
+ * @property {string} [link]
+ * @property {string} [scenario] The name of a scenario that comes with the playground.
+ * @property {string | ArrayBuffer} [file] The content of a scenario, a lesson or a challenge.
+ * @property {number} [at] The virtual time at which the run opens, ms.
+ * @property {number[]} [stops] The virtual times at which `next` and `previous` stop, ms.
+ */
+
+/**
+ * A message to a frame: the name of a command, and its arguments.
+ * @typedef {{playground: string, id?: unknown, [argument: string]: unknown}} Command
+ */
+
+/**
+ * A message from a frame.
+ * @typedef {{playground: "ready", status: Status, error?: string}
+ *   | {playground: "reply", id: unknown, result?: any, error?: string}
+ *   | {playground: "change", status: Status}
+ *   | {playground: "height", height: number}
+ *   | {playground: "result", result: object}
+ *   | {playground: "key", key: string, keyCode: number}} Report
+ */
+
+export {};
