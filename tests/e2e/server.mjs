@@ -54,7 +54,7 @@ export async function serve({ folder = DIST, base = "/some/sub-path/", pages = {
       response.end(zipped ? gzip(path, body) : body);
     };
     if (Object.hasOwn(pages, path)) return send(200, KINDS[".html"], pages[path]);
-    const inside = normalize(path.slice(base.length) || "index.html");
+    const inside = normalize(path.slice(base.length) + (path.endsWith("/") ? "index.html" : ""));
     if (!path.startsWith(base) || inside.startsWith("..")) return send(404, "text/plain", "not found");
     try {
       const kind = KINDS[extname(inside)] ?? "application/octet-stream";

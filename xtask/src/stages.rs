@@ -52,7 +52,12 @@ const STAGES: &[Stage] = &[
         needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
         run: in_browser,
     },
-    Stage { name: "end-to-end", beside: false, needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd], run: end_to_end },
+    Stage {
+        name: "end-to-end",
+        beside: false,
+        needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
+        run: end_to_end,
+    },
 ];
 
 /// The stages that take too long for each change, or whose result changes without one. `slow` names all of them.

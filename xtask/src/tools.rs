@@ -17,6 +17,7 @@ const BINARYEN: &str = "132";
 const LIGHTHOUSE: &str = "12.8.2";
 const GECKODRIVER: &str = "0.37.1";
 const CARGO_DENY: &str = "0.20.2";
+const MDBOOK: &str = "0.5.2";
 /// The oldest that the end-to-end tools run on, and what is installed where it is older.
 const NODE_MAJOR: u32 = 20;
 const NODE: &str = "22.23.3";
@@ -39,6 +40,7 @@ pub enum Tool {
     Firefox,
     Geckodriver,
     WebKit,
+    Mdbook,
 }
 
 impl Tool {
@@ -65,6 +67,7 @@ impl Tool {
         Tool::NpmPackages,
         Tool::WasmBindgen,
         Tool::WasmPack,
+        Tool::Mdbook,
         Tool::Trunk,
     ];
 
@@ -85,6 +88,7 @@ impl Tool {
             Tool::Firefox => "Firefox".into(),
             Tool::Geckodriver => "geckodriver".into(),
             Tool::WebKit => "WebKitGTK's driver and Xvfb".into(),
+            Tool::Mdbook => format!("mdbook {MDBOOK}"),
         }
     }
 
@@ -107,6 +111,7 @@ impl Tool {
             Tool::Firefox => system_source(FIREFOX),
             Tool::Geckodriver => describe(&cargo_install("geckodriver", GECKODRIVER, &["--locked"])),
             Tool::WebKit => system_source(WEBKIT),
+            Tool::Mdbook => describe(&cargo_install("mdbook", MDBOOK, MDBOOK_OPTIONS)),
         }
     }
 
@@ -131,6 +136,7 @@ impl Tool {
             Tool::Firefox => firefox().is_some(),
             Tool::Geckodriver => prints("geckodriver", "geckodriver").is_some(),
             Tool::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].iter().all(|program| find(program).is_some()),
+            Tool::Mdbook => has_version("mdbook", &format!("v{MDBOOK}")),
         }
     }
 
@@ -151,6 +157,7 @@ impl Tool {
             Tool::Firefox => apt_install(FIREFOX),
             Tool::Geckodriver => install_crate("geckodriver", GECKODRIVER, &["--locked"]),
             Tool::WebKit => apt_install(WEBKIT),
+            Tool::Mdbook => install_crate("mdbook", MDBOOK, MDBOOK_OPTIONS),
         }
     }
 }
@@ -273,6 +280,8 @@ fn system_source(packages: &[&str]) -> String {
 
 /// It talks to browsers on this machine only: no encryption, which takes longest to build.
 const WASM_BINDGEN_OPTIONS: &[&str] = &["--no-default-features"];
+/// It builds the example book, and neither serves nor watches it.
+const MDBOOK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "search"];
 const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "rustls"];
 
 fn cargo_install(package: &str, version: &str, options: &[&str]) -> Command {
