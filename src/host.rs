@@ -68,6 +68,7 @@ impl Remote {
         let (state, playback) = (self.state(), &self.actions.playback);
         let (kind, title, step) = match (&state.course, state.screen) {
             (_, Screen::Practice(..)) => ("practice", "", 0),
+            (_, Screen::Homework) => ("homework", "", 0),
             (_, Screen::Lessons | Screen::Remember | Screen::Scenarios | Screen::Map) => ("list", "", 0),
             (Some(Course::Lesson(Progress { lesson, step, .. })), _) => ("lesson", &*lesson.title, step + 1),
             (Some(Course::Challenge(attempt)), _) => ("challenge", &*attempt.challenge.title, 0),
@@ -230,6 +231,9 @@ async fn open_file(actions: &Actions, bytes: &[u8]) -> Result<(), String> {
     }
     if is_scenario(&text) {
         return open_scenario(actions, Scenario::from_json(bytes)?);
+    }
+    if actions.open_set(&text)? {
+        return Ok(());
     }
     match Document::from_json(&text)? {
         Document::Lesson(_) | Document::Challenge(_) => lessons::open(actions, bytes, None, None).await,

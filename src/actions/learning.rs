@@ -372,7 +372,8 @@ pub fn use_courses(actions: &Actions, state: &State) {
             yew::platform::spawn_local(async move {
                 let courses = courses::load().await.map(Rc::new);
                 let named = match &courses {
-                    _ if !names_course() => Ok(()),
+                    // A lesson or a challenge from a file has written the address itself.
+                    _ if learning || !names_course() => Ok(()),
                     Ok(courses) if open_named(&actions, courses) => Ok(()),
                     Ok(_) => Err(learning::words::NOT_IN_COLLECTION.to_owned()),
                     Err(sentence) => Err(sentence.clone()),

@@ -37,7 +37,7 @@ async function print(page, name) {
   mkdirSync(folder, { recursive: true });
   const pdf = await page.pdf({ format: "A4", path: join(folder, name) });
   const { text } = await extractText(new Uint8Array(pdf), { mergePages: true });
-  return text.replace(/\s+/g, " ");
+  return text.normalize("NFKC").replace(/\s+/g, " ");
 }
 
 test("a chapter starts only the runs near the window, prints all ten, and follows the reader's theme", async () => {
@@ -74,10 +74,11 @@ test("exercises fit a phone, and leave the focus, the scrolling and the back but
 
   const entries = await page.evaluate(() => history.length);
   assert.equal(await call(elements(page).first(), "next"), true);
-  await lesson.getByText(/^Step 2 of/i).waitFor();
+  await lesson.getByText("2 of 5").waitFor();
   assert.equal((await call(elements(page).first(), "load")).step, 2);
   assert.equal(await page.evaluate(() => history.length), entries);
   assert.match(lesson.url(), /view=embed.*step=2/);
+  assert.equal(await challenge.getByRole("alert").count(), 0, "a challenge from a file need not be in the collection");
   for (const frame of frames) await eventually(async () => assert.equal(await overflow(frame), 0));
   assertQuiet(page);
   await page.context().close();

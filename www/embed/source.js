@@ -74,7 +74,7 @@ function ownText({ textContent }) {
 
 /** @param {URL} address */
 function namesExercise({ searchParams }) {
-  return ["lesson", "challenge", "practice"].some((name) => searchParams.has(name));
+  return ["lesson", "challenge", "practice", "set"].some((name) => searchParams.has(name));
 }
 
 /**

@@ -43,7 +43,7 @@ export class Height {
    */
   follow({ kind, step }) {
     const content = `${kind} ${step}`;
-    this.#reserve = kind === "practice" || kind === "list" ? 0 : RESERVE;
+    this.#reserve = ["run", "lesson", "challenge"].includes(kind) ? RESERVE : 0;
     if (content !== this.#content) this.reset();
     this.#content = content;
     this.#measureSoon();

@@ -3,7 +3,7 @@
 /**
  * What a frame shows at one moment.
  * @typedef {object} Status
- * @property {"loading" | "run" | "lesson" | "challenge" | "practice" | "list"} kind
+ * @property {"loading" | "run" | "lesson" | "challenge" | "practice" | "homework" | "list"} kind
  * @property {string} title The title of the scenario, the lesson or the challenge.
  * @property {number} event The number of events up to the cursor.
  * @property {number} ms The virtual time.
