@@ -134,6 +134,19 @@ pub fn set_style(element: &Element, property: &str, value: &str) {
     }
 }
 
+/// Returns a length that the style sheet gives to an element, px, and 0 if it is none.
+pub fn pixels(element: &Element, property: &str) -> f64 {
+    let style = window().get_computed_style(element).ok().flatten();
+    let length =
+        js_sys::parse_float(&style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default());
+    if length.is_nan() { 0.0 } else { length }
+}
+
+/// Returns the size of an element's font, px.
+pub fn font_size(element: &Element) -> f64 {
+    pixels(element, "font-size")
+}
+
 /// Calls `advance` between frames until it returns false, each time for `slice_ms`. `publish` follows after each time.
 #[hook]
 pub fn use_slices(slice_ms: f64, advance: impl Fn() -> bool + 'static, publish: impl FnOnce() + 'static) {

@@ -2,6 +2,7 @@
 //! node still waits before it asks for votes. A message is drawn as what it carries.
 
 use super::arcs::{Arc, Rows};
+use super::texts::{LETTER, Texts};
 use super::{Paint, Scene, Surface, labels, names};
 use consensus_engine::protocol::{Command, Contents, NodeId, Purpose};
 use consensus_engine::session::Session;
@@ -11,7 +12,6 @@ use consensus_presentation::player::scene::CLIENT_MS;
 use consensus_presentation::stage::flights::{Flight, News, flights, is_answer, matters};
 use consensus_presentation::stage::words;
 use consensus_presentation::{colour, network};
-use gloo::utils::window;
 use js_sys::Math;
 use std::cell::Cell;
 use std::f64::consts::PI;
@@ -37,6 +37,8 @@ const DOT: f64 = 3.5;
 const ANSWER: f64 = 11.0;
 const VOTE: f64 = 13.0;
 const NEWS: f64 = 6.0;
+/// The size of the smallest font for the name of a command, px.
+const LEGIBLE: f64 = 8.0;
 /// The distance within which a click selects a message.
 const CLICK: f64 = 32.0;
 /// The length of a bar for this time, µs.
@@ -50,13 +52,14 @@ pub struct Flights {
     surface: Surface,
     stage: Element,
     rows: Rows,
+    texts: Texts,
     /// The position of the pointer on the stage.
     pointer: Rc<Cell<Option<Point>>>,
 }
 
 impl Flights {
     pub fn new(surface: Surface, stage: Element, pointer: Rc<Cell<Option<Point>>>) -> Flights {
-        Flights { surface, stage, rows: Rows::default(), pointer }
+        Flights { surface, stage, rows: Rows::default(), texts: Texts::default(), pointer }
     }
 }
 
@@ -102,6 +105,7 @@ impl Paint for Flights {
         if !self.rows.known() {
             return;
         }
+        self.texts.measure(&self.stage, &self.rows, nodes);
         self.surface.ctx.set_text_baseline("middle");
         let messages = positions(world, &self.rows, scene.shown, scene.on_way);
         self.ways(scene, &messages);
@@ -133,10 +137,10 @@ impl Paint for Flights {
             }
         }
         self.dots(&dots);
-        self.surface.ctx.set_global_alpha(1.0);
-        labels::labels(&self.surface, &self.rows, scene, &messages, self.size());
+        self.texts.finish_messages(&self.surface, scene.palette);
+        labels::labels(&self.surface, &self.texts, &self.rows, scene, &messages, self.size());
         self.late(scene, &messages);
-        names::names(&self.surface, &self.rows, scene, &messages, self.size());
+        names::names(&self.surface, &self.texts, &self.rows, scene, &messages, self.size());
         self.caption(scene, &messages);
     }
 }
@@ -168,18 +172,12 @@ fn dot<'a>(scene: &Scene<'a>, flight: &Flight<'_>) -> &'a str {
 impl Flights {
     /// The diameter of a command in flight.
     fn size(&self) -> f64 {
-        (self.rows.node * 0.71).clamp(18.0, 40.0)
+        (self.rows.node * 0.71).clamp(18.0, 64.0)
     }
 
-    /// The font of the page's small texts. It is large on a projector.
-    fn font(&self) -> String {
-        let style = window().get_computed_style(&self.stage).ok().flatten();
-        style.and_then(|style| style.get_property_value("--small").ok()).unwrap_or_default()
-    }
-
-    /// Small stages have small marks.
+    /// Small stages have small marks, and a projector has large ones.
     fn scale(&self) -> f64 {
-        if self.size() < 30.0 { 0.75 } else { 1.0 }
+        if self.size() < 30.0 { 0.75 } else { (self.size() / 40.0).max(1.0) }
     }
 
     /// Strokes the way of a message.
@@ -257,7 +255,6 @@ impl Flights {
             return;
         }
         let ctx = &self.surface.ctx;
-        ctx.set_font(&self.font());
         for (node, left) in consensus_presentation::stage::elections::elections(scene.session.world(), scene.shown) {
             let concerns = |(it, ..): &&(Flight<'_>, f64, Point)| it.flight.to == node || it.flight.from == node;
             if messages.iter().filter(concerns).any(|(it, ..)| it.news != News::No) {
@@ -273,9 +270,10 @@ impl Flights {
             ctx.set_fill_style_str(&scene.palette.vote);
             self.surface.pill(right - length, at.y + 3.0, length, 6.0, 3.0);
             ctx.fill();
-            ctx.set_text_align("right");
-            ctx.set_fill_style_str(&scene.palette.ink);
-            let _ = ctx.fill_text(&words::asks_in(left / 1000), right, at.y - 12.0);
+            let words = words::asks_in(left / 1000);
+            let x = right - self.texts.width(&self.surface, scene.palette, &words) / 2.0;
+            let place = Point { x, y: at.y - 5.0 - self.texts.size / 2.0 };
+            self.texts.label(&self.surface, scene.palette, &words, &scene.palette.ink, &[place]);
         }
     }
 
@@ -304,7 +302,14 @@ impl Flights {
         ctx.stroke();
         self.surface.dash(&[]);
         if self.pointer.get().is_none() {
-            self.words(scene, &network::words::overdue(*age), *oldest, &scene.palette.no);
+            let words = network::words::overdue(*age);
+            self.texts.label(
+                &self.surface,
+                scene.palette,
+                &words,
+                &scene.palette.no,
+                &self.beside(scene, &words, *oldest),
+            );
         }
     }
 
@@ -339,30 +344,21 @@ impl Flights {
                 (words::says(flight, name.as_deref()), *at)
             }
         };
-        self.words(scene, &words, at, &scene.palette.ink);
+        if let Some(place) = self.beside(scene, &words, at).first() {
+            self.texts.paint(&self.surface, scene.palette, &words, &scene.palette.ink, *place);
+        }
     }
 
-    /// Paints words beside a message.
-    fn words(&self, scene: &Scene<'_>, words: &str, at: Point, colour: &str) {
-        let ctx = &self.surface.ctx;
-        ctx.set_font(&self.font().replace("400", "600"));
+    /// Returns the places for words about a message, the best one first: to its left, above it and below it. A phone has
+    /// room for none.
+    fn beside(&self, scene: &Scene<'_>, words: &str, at: Point) -> Vec<Point> {
         let gap = self.size() / 2.0 + 8.0;
-        let width = ctx.measure_text(words).map_or(0.0, |measured| measured.width());
-        // Beside the message if there is room, and else above it.
-        let room = self.rows.at(NodeId(0)).x - self.rows.node / 2.0 - 4.0 - width;
-        let (x, y) = match at.x - gap - width {
-            left if left > 0.0 => (left, at.y),
-            _ if room > 0.0 => ((at.x - width / 2.0).clamp(0.0, room), at.y - gap - 4.0),
-            // A phone has no room for words.
-            _ => return,
-        };
-        ctx.set_text_align("left");
-        ctx.set_line_width(7.0);
-        ctx.set_line_join("round");
-        ctx.set_stroke_style_str(&scene.palette.paper);
-        let _ = ctx.stroke_text(words, x, y);
-        ctx.set_fill_style_str(colour);
-        let _ = ctx.fill_text(words, x, y);
+        let half = self.texts.width(&self.surface, scene.palette, words) / 2.0 + 1.0;
+        let rightmost = self.rows.at(NodeId(0)).x - self.rows.node / 2.0 - 4.0 - half;
+        let left = Point { x: at.x - gap - half, y: at.y };
+        let near = |rows: f64| Point { x: at.x.min(rightmost).max(half), y: at.y + rows * (gap + 4.0) };
+        let places = [left, near(-1.0), near(1.0), near(-2.0), near(2.0)];
+        places.into_iter().filter(|place| (half..=rightmost).contains(&place.x)).collect()
     }
 
     /// Paints one message of each round that was sent across a cut, and where it is stopped.
@@ -414,6 +410,9 @@ impl Flights {
     fn message(&self, scene: &Scene<'_>, flight: &Flight<'_>, part: f64, at: Point) {
         let (palette, scale) = (scene.palette, self.scale());
         let Flight { flight, contents, news } = flight;
+        if matches!(contents.purpose, Purpose::Stored | Purpose::AskToLead | Purpose::Support | Purpose::Refuse) {
+            self.texts.cover(at, 2.0 * ANSWER * scale);
+        }
         match contents.purpose {
             Purpose::Store | Purpose::CatchUp if *news == News::Yes && !contents.commands.is_empty() => {
                 let arc = self.rows.arc(flight.from, flight.to, false);
@@ -433,7 +432,7 @@ impl Flights {
             }
             Purpose::AskToLead => {
                 self.disc(at, VOTE * scale, &palette.vote, None);
-                self.text(&palette.on_mark, at, 17.0 * scale, "?", scene);
+                self.texts.inscribe(&self.surface, "?", at, 17.0 * scale, &palette.on_mark);
             }
             Purpose::Support => {
                 self.disc(at, VOTE * scale, &palette.vote, None);
@@ -500,6 +499,7 @@ impl Flights {
     fn cell(&self, scene: &Scene<'_>, at: Point, name: &str, (fill, line): (&str, &str), confirmed: bool) {
         let (ctx, size) = (&self.surface.ctx, self.size());
         let half = size / 2.0;
+        self.texts.cover(at, size);
         self.surface.pill(at.x - half, at.y - half, size, size, size * 0.17);
         ctx.set_fill_style_str(&scene.palette.paper);
         ctx.fill();
@@ -516,24 +516,16 @@ impl Flights {
             ctx.stroke();
             self.surface.dash(&[]);
         }
+        let fits = (size / (LETTER * name.chars().count() as f64)).min(size * 0.34);
         if name.is_empty() {
             self.hexagon(at, size * 0.17, &scene.palette.ink);
-        } else if size >= 30.0 {
-            let fits = (size / (0.62 * name.chars().count() as f64)).min(size * 0.34);
-            self.text(&scene.palette.ink, at, fits, name, scene);
+        } else if size >= 30.0 && fits >= LEGIBLE {
+            self.texts.inscribe(&self.surface, name, at, fits, &scene.palette.ink);
         } else {
             // Too small for its name: a bar in the client's colour keeps it apart from the others.
             ctx.set_fill_style_str(line);
             ctx.fill_rect(at.x - half * 0.4, at.y - half * 0.4, half * 0.8, half * 0.8);
         }
-    }
-
-    fn text(&self, colour: &str, at: Point, size: f64, text: &str, scene: &Scene<'_>) {
-        let ctx = &self.surface.ctx;
-        ctx.set_font(&format!("650 {size:.0}px {}", scene.palette.font));
-        ctx.set_text_align("center");
-        ctx.set_fill_style_str(colour);
-        let _ = ctx.fill_text(text, at.x, at.y + 1.0);
     }
 
     fn disc(&self, at: Point, radius: f64, fill: &str, edge: Option<&str>) {

@@ -1,6 +1,7 @@
 //! Labels on messages that stand still: those that wait for a person, and those about which a lesson asks.
 
 use super::arcs::Rows;
+use super::texts::Texts;
 use super::{Scene, Surface};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::english::short_seconds;
@@ -14,9 +15,8 @@ const PIECES: u8 = 16;
 /// The length of an arrowhead, px.
 const HEAD: f64 = 9.0;
 
-/// The least room to the left of the nodes for times, and the height of a label, px.
+/// The least room to the left of the nodes for times, px.
 const ROOM: f64 = 150.0;
-const LINE: f64 = 13.0;
 
 /// A message, how far it has come, from 0 to 1, and its position.
 type Placed<'a> = (Flight<'a>, f64, Point);
@@ -48,35 +48,23 @@ pub fn arrows(surface: &Surface, rows: &Rows, scene: &Scene<'_>, messages: &[Pla
 }
 
 /// Paints a label on each message: its sender if it waits for a person, and the time until it arrives while a lesson
-/// asks. A label that would cover another one is left out. `size`: that of a message, px.
-pub fn labels(surface: &Surface, rows: &Rows, scene: &Scene<'_>, messages: &[Placed<'_>], size: f64) {
+/// asks. A label that has no free place is left out. `size`: that of a message, px.
+pub fn labels(surface: &Surface, texts: &Texts, rows: &Rows, scene: &Scene<'_>, messages: &[Placed<'_>], size: f64) {
     if messages.len() > LABELLED * 2 || scene.session.world().network().adversarial() {
         return;
     }
-    let ctx = &surface.ctx;
-    ctx.set_font(&format!("650 12px {}", scene.palette.font));
-    ctx.set_text_align("center");
-    ctx.set_line_width(5.0);
-    ctx.set_line_join("round");
-    ctx.set_stroke_style_str(&scene.palette.paper);
-    ctx.set_fill_style_str(&scene.palette.ink);
     let timed = scene.question && messages.len() <= LABELLED && rows.at(NodeId(0)).x >= ROOM;
     let mut by_arrival: Vec<_> = messages.iter().collect();
     by_arrival.sort_by_key(|(it, ..)| it.flight.arrives_at);
-    let mut taken: Vec<(Point, f64)> = Vec::new();
     for (Flight { flight, .. }, _, at) in by_arrival {
         let label = match flight.held {
             true => flight.from.to_string(),
             false if timed => short_seconds(flight.arrives_at.saturating_sub(scene.shown)),
             false => continue,
         };
-        let half = ctx.measure_text(&label).map_or(0.0, |measured| measured.width() / 2.0);
-        let (x, y) = (at.x.max(half), at.y + size / 2.0 + 5.0);
-        if taken.iter().any(|(other, width)| (other.x - x).abs() < half + width && (other.y - y).abs() < LINE) {
-            continue;
-        }
-        taken.push((Point { x, y }, half));
-        let _ = ctx.stroke_text(&label, x, y);
-        let _ = ctx.fill_text(&label, x, y);
+        let half = texts.width(surface, scene.palette, &label) / 2.0 + 1.0;
+        let (x, away) = (at.x.max(half), (size + texts.size) / 2.0);
+        let places = [Point { x, y: at.y + away }, Point { x, y: at.y - away }];
+        texts.label(surface, scene.palette, &label, &scene.palette.ink, &places);
     }
 }

@@ -6,6 +6,7 @@ mod labels;
 mod names;
 mod spacetime;
 mod surface;
+mod texts;
 
 pub use flights::{DETAILED, Flights, hit};
 pub use spacetime::{LEFT, STEP, SpaceTime, TOP, Viewport};

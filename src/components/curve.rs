@@ -6,7 +6,7 @@ use consensus_presentation::geometry::px;
 use consensus_presentation::timeline::curve::{Mark, MarkKind, Story};
 use consensus_presentation::timeline::words;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 const HEIGHT: f64 = 62.0;
@@ -14,8 +14,8 @@ const GROUND: f64 = 40.0;
 const TOP: f64 = 18.0;
 /// The height of a step while there are few.
 const STEP: f64 = 2.2;
-/// The width of a letter, for labels that must not overlap.
-const LETTER: f64 = 7.8;
+/// The width of a letter in a wide font, as a part of the font's size. It keeps the labels apart.
+const LETTER: f64 = 0.6;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CurveProps {
@@ -30,6 +30,8 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
     let playback = use_actions().playback;
     let field = use_node_ref();
     let (width, _) = dom::use_size(&field);
+    // The font is larger on a projector, where the curve has another width, too.
+    let letter = *use_memo(width, |_| field.cast::<Element>().map_or(0.0, |field| LETTER * dom::font_size(&field)));
     let width = width.max(100.0);
     let x = |at: u64| at as f64 / story.span as f64 * width;
     let most = story.steps.last().map_or(0, |(_, count)| *count).max(1) as f64;
@@ -45,7 +47,7 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
     };
     let hand = x(story.now);
     // The number stands on the side that has room.
-    let length = LETTER * count.len() as f64;
+    let length = letter * count.len() as f64;
     let (anchor, label_x) = match hand {
         left if left + 12.0 + length <= width => ("start", hand + 10.0),
         right if right - 10.0 >= length => ("end", hand - 10.0),
@@ -87,7 +89,7 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
                 if let Some(since) = story.still_since {
                     <path class="flat" d={format!("M{:.1} {:.1}H{hand:.1}", x(since), y(story.count))} />
                 }
-                { marks(story, width, x) }
+                { marks(story, width, letter, x) }
                 <path class="now" d={format!("M{hand:.1} 2V{GROUND}")} />
                 <circle class="now" cx={px(hand)} cy={px(GROUND)} r="5.5" />
                 <text class={classes!("count", anchor)} x={px(label_x)} y={px((y(story.count) - 6.0).clamp(11.0, 30.0))}>{ &count }</text>
@@ -100,22 +102,22 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
     }
 }
 
-/// Returns the marks, with as many labels as there is room for.
-fn marks(story: &Story, width: f64, x: impl Fn(u64) -> f64) -> Html {
+/// Returns the marks, with as many labels as there is room for. `letter` is the width of one, px.
+fn marks(story: &Story, width: f64, letter: f64, x: impl Fn(u64) -> f64) -> Html {
     let mut taken: Vec<(f64, f64)> = Vec::new();
     // Of labels that would overlap, the first one is shown.
     let mut label = |left: f64, text: &str, class: Option<&'static str>| {
-        let right = left + LETTER * text.len() as f64;
+        let right = left + letter * text.len() as f64;
         let room = right <= width && taken.iter().all(|(from, to)| right + 3.0 <= *from || *to + 3.0 <= left);
         room.then(|| {
             taken.push((left, right));
-            html! { <text {class} x={px(left)} y={px(HEIGHT - 4.0)}>{ text }</text> }
+            html! { <text class={classes!("below", class)} x={px(left)} y={px(HEIGHT - 4.0)}>{ text }</text> }
         })
     };
-    let length = |text: &str| LETTER * text.len() as f64;
+    let length = |text: &str| letter * text.len() as f64;
     let mut shown = Vec::new();
     // Capitals are wide.
-    let gst = |at| (x(at) - length(words::GST) / 2.0).clamp(0.0, width - length(words::GST) - 6.0);
+    let gst = |at| (x(at) - length(words::GST) / 2.0).min(width - length(words::GST) - letter).max(0.0);
     shown.extend(story.gst.and_then(|at| label(gst(at), &format!("{} ", words::GST), Some("strong"))));
     for stretch in story.stretches.iter().rev() {
         let text = words::stretch(stretch.kind);

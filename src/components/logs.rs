@@ -135,10 +135,9 @@ fn Cell(CellProps { cell, arrives, holders, asked, children }: &CellProps) -> Ht
     };
     let meaning = words::look(look);
     let own = cell.colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
-    let letters = cell.text.chars().count();
-    let (long, longer) = ((letters > 3).then_some("long"), (letters > 4).then_some("longer"));
+    let longer = (cell.text.chars().count() > 4).then_some("longer");
     html! {
-        <li class={classes!("cell", look, own, long, longer, cell.differs.then_some("differs"),
+        <li class={classes!("cell", look, own, longer, cell.differs.then_some("differs"),
             cell.again.then_some("again"))} ref={node}
             data-epoch={(cell.numbered && cell.epoch > 0).then(|| cell.epoch.to_string())}
             data-index={cell.position.to_string()} data-term={(cell.epoch > 0).then(|| cell.epoch.to_string())}

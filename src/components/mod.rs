@@ -8,6 +8,7 @@ pub mod check;
 mod claim;
 pub mod clients;
 pub mod clock;
+mod columns;
 pub mod compare;
 mod curve;
 pub mod deck;

@@ -51,8 +51,7 @@ pub fn decision(decided: &Option<Label>) -> Html {
 
 /// Returns a value in its colour. `class` says whether it is decided.
 pub fn value(label: &Label, class: &'static str) -> Html {
-    let long = (label.text.chars().count() > 5).then_some("long");
-    html! { <span class={classes!("value", format!("own-{}", label.colour), class, long)}>{ label.text.to_string() }</span> }
+    html! { <span class={classes!("value", format!("own-{}", label.colour), class)}>{ label.text.to_string() }</span> }
 }
 
 /// A mark with a meaning of its own.

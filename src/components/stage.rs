@@ -1,6 +1,7 @@
 //! The stage: a row for each node, with its messages on the left and its list on the right. The canvas below the rows shows
 //! what is on its way.
 
+use super::columns::use_columns;
 use super::logs::List;
 use super::picture::{Mark, beside, headings, mark, notes};
 use crate::actions::use_actions;
@@ -68,9 +69,9 @@ pub fn Stage(
         let playback = actions.playback.clone();
         move |_| playback.repaint()
     });
-    use_columns(&stage, logs.columns.len());
     // The drawing must fit the rows, also while the run is paused.
     let size = dom::use_size(&stage);
+    let ruler = use_columns(&stage, size, logs, picture);
     use_effect_with(size, {
         let playback = actions.playback.clone();
         move |_| playback.repaint()
@@ -115,9 +116,11 @@ pub fn Stage(
     let row = |id: NodeId, first_of: Option<&Side>| {
         let node = &cluster.nodes[id.index()];
         let side = cluster.sides.iter().position(|side| side.nodes.contains(id)).unwrap_or(0);
+        // Notes on what single nodes reach take the place of the side's note.
+        let noted = first_of.filter(|side| side.nodes.iter().all(|id| cluster.nodes[id.index()].reaches.is_none()));
         html! {
             <Row key={id.0} node={node.clone()} {epoch_word} bet={bets.iter().position(|bet| *bet == id)}
-                note={first_of.and_then(|side| Some((SideNote::of(cluster, side, *problem)?, side.nodes.len() == 1)))}
+                note={noted.and_then(|side| Some((SideNote::of(cluster, side, *problem)?, side.nodes.len() == 1)))}
                 outdated={node.status == Status::Leads && node.epoch < newest}
                 shows_epoch={!epoch_word.is_empty() && cluster.shows_epoch(node)} tool={*tool} focusable={*focusable == id} on_focusable={focusable.setter()} nodes={cluster.nodes.len()}
                 open={*details == Some(Details::Node(id))} said={broken.as_ref().and_then(|it| words::confirmed(it, id))}>
@@ -169,6 +172,7 @@ pub fn Stage(
             }
             <ol class="rows">{ for rows }</ol>
             { notes(picture) }
+            { ruler }
             if disagree {
                 <span class="unequal" aria-hidden="true">{ "≠" }</span>
             }
@@ -208,29 +212,6 @@ fn use_painter(stage: &NodeRef, canvas: &NodeRef, pointer: &Rc<Cell<Option<Point
                 }
             }
         }
-    });
-}
-
-/// Tells the run for how many columns there is room. The style sheet decides how wide a column is, in whole pixels.
-#[hook]
-fn use_columns(stage: &NodeRef, shown: usize) {
-    let playback = use_actions().playback;
-    let (width, _) = crate::dom::use_size(stage);
-    let stage = stage.clone();
-    use_effect_with((width as u32, shown > 0), move |_| {
-        let Some(stage) = stage.cast::<Element>() else { return };
-        let Some(list) = stage.query_selector(".list, .attempts").ok().flatten() else { return };
-        let Some(style) = window().get_computed_style(&list).ok().flatten() else { return };
-        let length = |name: &str| -> f64 {
-            let value = style.get_property_value(name).unwrap_or_default();
-            value.trim().trim_end_matches("px").parse::<u16>().map_or(0.0, f64::from)
-        };
-        // Many rows are lower than their columns are wide.
-        let column = ["--column", "--cell"].map(length).into_iter().find(|length| *length > 0.0).unwrap_or(1.0);
-        let gap = length("--gap");
-        // Words follow the line behind the last confirmed command.
-        let room = list.get_bounding_client_rect().width() + gap - length("--words");
-        playback.set_options(|options| options.columns = (room / (column + gap)).floor().max(1.0) as u64);
     });
 }
 

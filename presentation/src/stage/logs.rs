@@ -111,8 +111,14 @@ const RECENT: u64 = 100;
 impl Logs {
     /// Returns the ends of the logs, as far as they fit into `room` columns. `only`: the one position that matters.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, room: u64, only: Option<u64>) -> Logs {
+        let logs = Logs::within(perspective, cluster, room.max(FEWEST), only);
+        // A last committed entry before the columns takes the one that would stay free, which a narrow stage does not have.
+        let overflows = room < FEWEST && logs.lists.iter().any(|list| list.last_committed.is_some());
+        if overflows { Logs::within(perspective, cluster, FEWEST - 1, only) } else { logs }
+    }
+
+    fn within(perspective: &Perspective<'_>, cluster: &Cluster, room: u64, only: Option<u64>) -> Logs {
         let world = perspective.world();
-        let room = room.max(FEWEST);
         // Full logs move by a third of their length at once. Smaller steps would be restless.
         let stride = room / 3;
         let nodes: Vec<Known<'_>> =
