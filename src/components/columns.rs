@@ -47,9 +47,10 @@ struct Measured {
 pub fn use_columns(stage: &NodeRef, size: (f64, f64), logs: &Logs, picture: &Picture) -> Html {
     let (playback, stage, ruler) = (use_actions().playback, stage.clone(), use_node_ref());
     let names = names(logs, picture);
-    let lines: String =
-        names.iter().map(|name| halves(name)).flat_map(|(first, second)| [first, "\n", second, "\n"]).collect();
     let numbered = logs.lists.iter().flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.numbered);
+    // A term takes the room of a second line.
+    let lines = names.iter().map(|name| if numbered { (&**name, "") } else { halves(name) });
+    let lines: String = lines.flat_map(|(first, second)| [first, "\n", second, "\n"]).collect();
     let last = use_mut_ref(Measured::default);
     use_effect_with((size, lines.clone(), numbered, std::mem::discriminant(picture)), {
         let ruler = ruler.clone();

@@ -40,7 +40,7 @@ async function clickUntil(page, key, sentence, where = place) {
 test("a clicker goes through a deck and back, and a reload keeps the place", async () => {
   const page = await open(stage, { ...PROJECTOR, address: "?deck=week%205/deck.json", first: recordCanvasTexts });
   await says(line(page), /^Week 5: <b>Raft<\/b> & friends\s.*1 of 3/s);
-  assert.equal(await page.title(), TITLE);
+  await lib.until(page, (title) => document.title === title, TITLE);
   await assertAccessible(page);
   const legiblePlace = async () => {
     assert.deepEqual(await page.evaluate(textFaults, { smallest: 20, fixed: true }), []);
