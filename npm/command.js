@@ -2,9 +2,12 @@
 // The command `consensus-playground`: what `headless` cannot do, because it needs JavaScript or the files of the page.
 import { readFileSync } from "node:fs";
 import process from "node:process";
+import * as exercise from "./commands/exercise.js";
 import * as handout from "./commands/handout.js";
+import * as run from "./commands/run.js";
 import * as scorm from "./commands/scorm.js";
 import * as site from "./commands/site.js";
+import * as test from "./commands/test.js";
 
 /**
  * @typedef {object} Command
@@ -14,7 +17,7 @@ import * as site from "./commands/site.js";
  */
 
 /** @type {Record<string, Command>} */
-const COMMANDS = { handout, scorm, site };
+const COMMANDS = { handout, scorm, site, exercise, test, run };
 
 const HELP = `Usage: consensus-playground <COMMAND> [--help]
 

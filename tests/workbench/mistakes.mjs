@@ -100,7 +100,7 @@ export const MISTAKES = {
     },
     {
       name: "uses a ballot again after a restart",
-      reason: /Agreement/,
+      reason: /One value per ballot/,
       edits: [
         ["Math.floor(state.promised / size)", "Math.floor((state.round?.ballot ?? 0) / size)"],
         ["state.promised = ballot;\n  state.round", "state.round"],

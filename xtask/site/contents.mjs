@@ -1,4 +1,5 @@
 // What the site holds beside the program and the bundles.
+import { readFileSync } from "node:fs";
 import { interpreterWasm } from "./interpreter/build.mjs";
 
 /** The bundles that a plain `<script src>` loads. All others are ES modules. */
@@ -11,10 +12,13 @@ export const FOLDERS = ["schemas", "lessons", "challenges", "decks", "exercises"
  * Files that are derived at build time: the path in the site, and a function that returns the content.
  * @type {Record<string, () => Uint8Array | string | Promise<Uint8Array | string>>}
  */
-export const DERIVED = { "interpreter.wasm": interpreterWasm };
+export const DERIVED = {
+  "interpreter.wasm": interpreterWasm,
+  "protocol.d.ts": () => readFileSync(new URL("../../www/interpreter/protocol.d.ts", import.meta.url)),
+};
 
 /** The files that a visitor downloads only by using them. The service worker fetches the rest after the first start. */
 export const ON_FIRST_USE = /^(editor|interpreter|exercises|consensus-playground\.html)/;
 
 /** The files for other pages and for editors. They are neither stored for offline use nor part of the single file. */
-export const FOR_OTHERS = /^(schemas\/|embed\.js$|playground\.js$)/;
+export const FOR_OTHERS = /^(schemas\/|protocol\.d\.ts$|embed\.js$|playground\.js$)/;

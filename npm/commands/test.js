@@ -1,0 +1,24 @@
+// `consensus-playground test`.
+import { parseArgs } from "node:util";
+import { printVerdict } from "../programs/output.js";
+import { readWith, startWorkbench, verdictOf } from "../programs/workbench.js";
+
+export const about = "Test a protocol in JavaScript against its own promises, with random faults and the checker";
+
+export const usage = `Usage: consensus-playground test <PROGRAM> [--nodes N] [--json]
+
+PROGRAM is a JavaScript file or a link. The cluster has 3 nodes by default.
+The exit code is 0 if no failure is found, and 3 if one is.`;
+
+/** @param {string[]} words */
+export async function run(words) {
+  const { values, positionals } = parseArgs({
+    args: words,
+    allowPositionals: true,
+    options: { nodes: { type: "string", default: "3" }, json: { type: "boolean" } },
+  });
+  if (positionals.length !== 1) throw new Error("test expects one program, as in: consensus-playground test mine.js");
+  const workbench = await startWorkbench();
+  const code = readWith(positionals[0], workbench.readSubmission);
+  return printVerdict(verdictOf(workbench, code, { nodes: Number(values.nodes) }), values.json);
+}
