@@ -37,6 +37,12 @@ export default [
   { files: ["xtask/**", "npm/**"], languageOptions: { globals: globals.nodeBuiltin } },
   // The constants of www/site/defined.d.ts.
   { files: ["www/site/**"], languageOptions: { globals: { BUILD: false, CHECKSUMS: false, POLICY: false, STORED_AT_ONCE: false } } },
+  // Protocols run in the interpreter. Their handlers name all parameters, for the reader.
+  {
+    files: ["www/exercises/**", "tests/workbench/solutions/**"],
+    languageOptions: { globals: { protocol: false } },
+    rules: { "no-unused-vars": ["error", { args: "none" }] },
+  },
   // Tests run in Node, and pass functions to the browser.
   { files: ["tests/**"], languageOptions: { globals: { ...globals.nodeBuiltin, ...globals.browser } } },
 ];

@@ -1,11 +1,14 @@
 /// <reference lib="esnext.disposable" />
 export { Run, check, engine, grade, gradeClass, handout, linearize, list, namedFiles } from "./site/consensus-playground.js";
+export { Trial, allowCode, codeOf, describeCode, linkOfCode, readExercise, readSubmission, readSubmissions, useInterpreter } from "./site/consensus-playground.js";
 export type {
   Catalogue,
   Check,
   CheckAnswer,
   CheckProgress,
   CheckUpdate,
+  ExerciseFile,
+  ExerciseSummary,
   Grade,
   GradeClassOptions,
   GradeOptions,
@@ -18,7 +21,15 @@ export type {
   MessageSelection,
   NodeName,
   NodeReport,
+  ProgramActivity,
+  ProgramDescription,
+  ProgramFailure,
+  ProgramInterpreter,
+  ProgramSubmissions,
   PropertyReport,
   Question,
   Report,
+  TrialOptions,
+  TrialProgress,
+  TrialVerdict,
 } from "./site/consensus-playground.js";

@@ -5,3 +5,4 @@ import { startProgram } from "./site/program.js";
 await startProgram();
 
 export { Run, check, engine, grade, gradeClass, handout, linearize, list, namedFiles };
+export { Trial, allowCode, codeOf, describeCode, linkOfCode, readExercise, readSubmission, readSubmissions, useInterpreter } from "./consensus-playground.js";

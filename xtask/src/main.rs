@@ -33,7 +33,7 @@ Usage: cargo xtask <task>
                   pack the release page, or the one in dist/, into target/download/: the site as an
                   archive, as one HTML file whose links lead to URL, and as an npm package
   test [stage…]   run the stages format, javascript, clippy, clippy-wasm, doc, native, page,
-                  browser and end-to-end, or the named ones
+                  browser, workbench and end-to-end, or the named ones
   test slow       run the stages packages, other-browsers, fresh-seeds, ignored and deny
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
@@ -166,6 +166,7 @@ fn bench() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Optimise::Yes)?;
     run(&mut node_script(&project::end_to_end().join("bench.mjs")))?;
+    run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
     run(&mut node_script(&project::end_to_end().join("throughput.mjs")))
 }
 

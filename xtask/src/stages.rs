@@ -52,6 +52,7 @@ const STAGES: &[Stage] = &[
         needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
         run: in_browser,
     },
+    Stage { name: "workbench", beside: false, needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
     Stage {
         name: "end-to-end",
         beside: false,
@@ -134,7 +135,14 @@ fn formatted() -> Result<()> {
 fn javascript() -> Result<()> {
     run(command("node").args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))?;
     run(command("node").arg("node_modules/typescript/bin/tsc"))?;
+    run(command("node").args(["node_modules/typescript/bin/tsc", "--project", "tests/workbench"]))?;
     run(command("node").args(["node_modules/typescript/bin/tsc", "--project", "xtask/site"]))
+}
+
+/// Protocols in JavaScript under Node, with the built site: the interpreter, the exercises, the guide and the npm commands.
+fn workbench() -> Result<()> {
+    let tests = ["exercises", "command", "guide", "interpreter"].map(|name| format!("tests/workbench/{name}.test.mjs"));
+    run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
 }
 
 /// The documentation of the libraries builds, and its links lead somewhere.
