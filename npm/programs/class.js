@@ -2,7 +2,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { read } from "../files.js";
-import { reasonOf } from "./output.js";
 import { naming, readWith, verdictOf } from "./workbench.js";
 
 /**
@@ -98,5 +97,5 @@ export function mark(workbench, exercise, { name, codes, error = "" }) {
   const verdict = verdicts.reduce((best, next) => (rank(next) > rank(best) ? next : best));
   const notes = [codes.length > 1 ? `the best of ${codes.length} programs counts` : "", error].filter(Boolean);
   const { passed } = verdict;
-  return { name, status: passed ? "yes" : "no", passed, reason: reasonOf(verdict), notes, verdict };
+  return { name, status: passed ? "yes" : "no", passed, reason: verdict.sentence, notes, verdict };
 }

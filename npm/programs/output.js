@@ -7,12 +7,6 @@
 export const printable = (text) => text.replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
 
 /**
- * Returns the sentence of a verdict, with the line of a program that does not load.
- * @param {import("./workbench.js").Verdict} verdict
- */
-export const reasonOf = ({ stage, line, sentence }) => (stage === "load" && line ? `Line ${line}: ${sentence}` : sentence);
-
-/**
  * Prints a verdict, and returns the exit code.
  * @param {import("./workbench.js").Verdict} verdict
  * @param {boolean} [json]
@@ -21,7 +15,7 @@ export function printVerdict(verdict, json) {
   const { passed, checked, steps = [], link } = verdict;
   const lines = passed
     ? ["Passed.", ...checked.map((sentence) => `  ${sentence}`)]
-    : [`Failed. ${reasonOf(verdict)}`, ...steps.map((step, i) => `${String(i + 1).padStart(4)}. ${step}`)];
+    : [`Failed. ${verdict.sentence}`, ...steps.map((step, i) => `${String(i + 1).padStart(4)}. ${step}`)];
   if (link) lines.push("To see this run, append this link to the address of the playground:", link);
   console.log(json ? JSON.stringify(verdict, null, 2) : lines.map(printable).join("\n"));
   return passed ? 0 : 3;

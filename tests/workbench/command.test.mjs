@@ -57,7 +57,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   const { status, stdout } = command("exercise", "broadcast", "--submissions", "class");
   const expected = [
     /^name +passed +reason$/,
-    /^=cmd\.js +no +Line 1: Error: +\[2J/,
+    /^=cmd\.js +no +.*line 1: Error: +\[2J/,
     /^Ada +yes +the best of 2 programs counts$/,
     /^Alan\.js +no +.*10 million steps/,
     /^Grace\.txt +no +.*No duplication/,
@@ -68,7 +68,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   assert.equal(status, 0);
   const csv = command("exercise", "broadcast", "--submissions", "class", "--csv").stdout.split("\r\n");
   assert.equal(csv[0], '\ufeff"Name","Solved","Verdict","Notes","Failing run"');
-  assert.match(csv[1], /^"'=cmd\.js","no","Line 1: Error: .*2J""\./);
+  assert.match(csv[1], /^"'=cmd\.js","no",".*line 1: Error: .*2J""\./);
   assert.match(csv[2], /^"Ada","yes","Passed\..*seeds 1 to/);
   assert.match(csv[4], /,"#v2\.[\w-]+"$/);
 });

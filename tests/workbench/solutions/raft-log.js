@@ -59,7 +59,8 @@ protocol({
 });
 
 /** @param {Context} ctx */
-function onRequestVote(state, from, { last, lastTerm }, ctx) {
+function onRequestVote(state, from, message, ctx) {
+  const { last, lastTerm } = message;
   // §5.4.1: a leader must have all committed entries.
   const ownTerm = termAt(state, state.log.length);
   const upToDate = lastTerm > ownTerm || (lastTerm === ownTerm && last >= state.log.length);
@@ -82,7 +83,8 @@ function onVote(state, from, ctx) {
 }
 
 /** @param {Context} ctx */
-function onAppend(state, from, { previous, previousTerm, entries, committed }, ctx) {
+function onAppend(state, from, message, ctx) {
+  const { previous, previousTerm, entries, committed } = message;
   follow(state, ctx);
   awaitLeader(ctx);
   if (termAt(state, previous) !== previousTerm) {
@@ -100,7 +102,8 @@ function onAppend(state, from, { previous, previousTerm, entries, committed }, c
 }
 
 /** @param {Context} ctx */
-function onAppended(state, from, { match }, ctx) {
+function onAppended(state, from, message, ctx) {
+  const { match } = message;
   state.match[from] = Math.max(state.match[from], match);
   state.next[from] = state.match[from] + 1;
   const stored = state.match.toSorted((a, b) => b - a)[ctx.majority - 1];
