@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import * as exercise from "./commands/exercise.js";
+import * as grade from "./commands/grade.js";
 import * as handout from "./commands/handout.js";
 import * as run from "./commands/run.js";
 import * as scorm from "./commands/scorm.js";
@@ -17,7 +18,7 @@ import * as test from "./commands/test.js";
  */
 
 /** @type {Record<string, Command>} */
-const COMMANDS = { handout, scorm, site, exercise, test, run };
+const COMMANDS = { grade, handout, scorm, site, exercise, test, run };
 
 const HELP = `Usage: consensus-playground <COMMAND> [--help]
 

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { load, SITE } from "../files.js";
-import { handoutOf } from "./handout.js";
+import { handoutOf } from "../homework.js";
 
 export const about = "Make a SCORM 1.2 package of a lesson, a challenge, a practice set or a collection";
 

@@ -7,7 +7,7 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::learning::class::CLAIM;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::{json, link};
-use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of};
+use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of, words};
 use consensus_presentation::learning::course::{Attempt, Course};
 use serde_json::json;
 use std::cell::RefCell;
@@ -41,8 +41,7 @@ pub fn named_student() -> Option<Student> {
 }
 
 impl Actions {
-    /// Shows the screen for homework.
-    pub fn show_homework(&self, homework: Homework) {
+    fn show_homework(&self, homework: Homework) {
         self.playback.pause();
         self.dispatch(Action::Course(None));
         self.dispatch(Action::Notice(None));
@@ -112,18 +111,26 @@ impl Actions {
         yew::platform::spawn_local(async move {
             match courses::fetch(&file).await.and_then(|text| actions.open_set(&text)) {
                 Ok(true) => {}
-                Ok(false) => actions.refuse(consensus_presentation::homework::words::no_set(&file)),
+                Ok(false) => actions.refuse(words::no_set(&file)),
                 Err(sentence) => actions.refuse(sentence),
             }
         });
         true
     }
 
+    /// Asks a lecturer for a file.
+    pub fn choose_source(&self) {
+        // The link for students begins with the page's address, which may still name a challenge.
+        dom::replace_address(&with_collection(""));
+        self.show_homework(Homework::Choice);
+    }
+
     /// Shows what a lecturer can make from a file. An error is one sentence.
     pub async fn prepare(&self, text: &str) -> Result<(), String> {
         let mut files = Vec::new();
         for path in Source::named_files(text) {
-            files.push((courses::fetch(&format!("lessons/{path}")).await?, path));
+            let text = courses::fetch(&format!("lessons/{path}")).await.map_err(|_| words::not_on_the_site(&path))?;
+            files.push((text, path));
         }
         let load =
             |path: &str| Ok(files.iter().find(|(_, own)| own == path).map(|it| it.0.clone()).unwrap_or_default());

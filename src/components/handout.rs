@@ -3,11 +3,10 @@
 use super::file::{OpenFile, save};
 use super::share;
 use crate::actions::{Actions, use_actions};
-use crate::state::Homework;
 use crate::{dom, files};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::homework::{Assignment, Handout, Sheet, Source, words};
-use js_sys::{Error, Promise};
+use js_sys::Promise;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -20,7 +19,7 @@ const SLICE_MS: f64 = 50.0;
 
 /// Returns the button that leads to [`choice`].
 pub fn link(actions: &Actions) -> Html {
-    let onclick = actions.on(|actions| actions.show_homework(Homework::Choice));
+    let onclick = actions.on(Actions::choose_source);
     html! { <button type="button" class="link" {onclick}>{ words::PREPARE }</button> }
 }
 
@@ -75,7 +74,7 @@ fn Preparation(PreparationProps { source, mark }: &PreparationProps) -> Html {
             let (actions, name) = (actions.clone(), format!("{name}-scorm.zip"));
             spawn_local(async move {
                 if let Err(error) = save_package(&name, &text).await {
-                    actions.refuse(error.unchecked_into::<Error>().message().into());
+                    actions.refuse(files::sentence(error));
                 }
             });
         })

@@ -148,6 +148,7 @@ fn an_id_is_found_in_any_form_of_table() {
         ("Ada Lovelace", "First name,Last name,Link\nAda,Lovelace,LINK", "met"),
         ("123", "Name,学号,Link\nAda,123,LINK\nBob,456,\nEve,789,", "met"),
         ("cs101", "Name,Course,Link\nAda,CS101,LINK\nBob,CS101,\nEve,CS101,", "other-id"),
+        ("23", "Time,Name,Link\n1 May 2026 10:23,Ada,LINK", "other-id"),
         ("12", "ID,Link\n12 345 678,LINK", "other-id"),
     ] {
         assert_eq!(

@@ -91,3 +91,10 @@ pub fn answered(answered: usize, all: usize) -> String {
 pub fn no_set(file: &str) -> String {
     format!("{file} is not a practice set.")
 }
+
+/// Says that the page cannot reach a file that a collection names.
+pub fn not_on_the_site(path: &str) -> String {
+    format!(
+        "The collection names {path}, which this site does not have. Put its content into the collection, or use the command line."
+    )
+}

@@ -30,9 +30,10 @@ impl Roster {
         let mut keys = vec![id_key(&row.name)];
         for cell in self.columns.iter().filter_map(|column| row.cells.get(*column)) {
             let words = cell.split(|letter: char| letter.is_whitespace() || ",;:()<>[]".contains(letter));
-            // The groups of digits in "12 345 678" are no IDs of their own.
-            let has_letters = cell.contains(char::is_alphabetic);
-            let ids = words.filter(|word| has_letters && word.contains(|it: char| it.is_ascii_digit() || it == '@'));
+            // The groups of digits in "12 345 678" and in "1 May 2026, 10:23" are no IDs of their own.
+            let has_time = cell.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':', b'0'..=b'9']));
+            let is_text = cell.contains(char::is_alphabetic) && !has_time;
+            let ids = words.filter(|word| is_text && word.contains(|it: char| it.is_ascii_digit() || it == '@'));
             for id in ids.chain([cell.as_str()]) {
                 keys.push(id_key(id));
                 keys.extend(login(id));

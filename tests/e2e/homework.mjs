@@ -1,0 +1,61 @@
+// What lecturers and students do with homework, for the tests of the page and of SCORM packages.
+import { readFileSync } from "node:fs";
+import { inflateRawSync } from "node:zlib";
+import { button, choose, headline, node, open, speed } from "./lib.mjs";
+
+/** Returns the content of a file in `www/`. */
+export const shipped = (path) => JSON.parse(readFileSync(new URL(`../../www/${path}`, import.meta.url), "utf8"));
+
+export const CHALLENGE = { ...shipped("challenges/unseat-a-leader.json"), id: "unseat", personal: 6 };
+
+export const SET = {
+  version: 1,
+  id: "week",
+  title: "Week 5",
+  questions: ["paxos-accept", { kind: "fifo-deliver", count: 2 }],
+  pass: 2,
+};
+
+export const upload = (page, content) =>
+  page.locator("input[type=file]").setInputFiles({ name: "file", mimeType: "text/plain", buffer: Buffer.from(content) });
+
+/** Clicks a button, and returns the bytes of the file that it saves. */
+export async function download(page, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFileSync(await file.path());
+}
+
+/** Opens a lecturer's file under *Make homework*, and returns the page when the handout is ready. */
+export async function prepare(stage, file, options = {}) {
+  const page = await open(stage, { reducedMotion: "reduce", ...options });
+  await choose(page, "Lessons");
+  await button(page, "Make homework").click();
+  await headline(page, /^Make homework/);
+  await upload(page, file);
+  await headline(page, /^Ready/);
+  return page;
+}
+
+/** Solves `CHALLENGE` in a page or a frame: the leader's messages become late. */
+export async function solve(page) {
+  await headline(page, /^Unseat/);
+  for (let times = 0; times < 3; times += 1) {
+    await button(page, /^Slow down/).click();
+    await node(page, 1).click();
+  }
+  await speed(page, "Real time");
+  await button(page, /^Play/).first().click();
+  await headline(page, /^Solved/);
+}
+
+/** Gives the answers in the link `solution`, but for the first `wrong` questions, which stay unanswered. */
+export async function answerSet(page, solution, { wrong = 0 } = {}) {
+  const { answers } = JSON.parse(inflateRawSync(Buffer.from(solution.trim().slice(4), "base64url").subarray(0, -4)));
+  for (const [number, bits] of answers.entries()) {
+    await page.getByText(`Question ${number + 1} of`).waitFor();
+    const choices = await page.locator(".answers button").all();
+    const right = bits === 0 ? choices.slice(-1) : choices.filter((_, place) => bits & (1 << place));
+    for (const choice of number < wrong ? [] : right) await choice.click();
+    await page.locator("#next-question").click();
+  }
+}

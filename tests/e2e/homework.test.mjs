@@ -1,0 +1,119 @@
+// Homework from the lecturer's file to the marks: handouts, personal instances and practice sets.
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { answerSet, CHALLENGE, download, prepare, SET, solve, upload } from "./homework.mjs";
+import { assertAccessible, assertQuiet, button, choose, headless, headline, open, says, setUp } from "./lib.mjs";
+
+let stage;
+const folder = mkdtempSync(join(tmpdir(), "playground-homework-"));
+before(async () => (stage = await setUp()));
+after(async () => {
+  await stage?.tearDown();
+  rmSync(folder, { recursive: true });
+});
+
+function saved(name, content) {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+async function begin(page, id) {
+  await page.getByLabel("Your student ID").fill(id);
+  await button(page, "Begin").click();
+}
+
+/** Marks a table on the page, on the command line and in JavaScript. Returns the marks, on which all must agree. */
+async function markEverywhere(page, file, table) {
+  const words = ["grade", saved("file.json", file), "--submissions", saved("class.csv", table)];
+  const [marks, csv] = [JSON.parse(headless(...words, "--json")), headless(...words, "--csv")];
+  await upload(page, table);
+  assert.equal((await download(page, "Save as a table (CSV)")).toString(), csv);
+  const grade = async ([file, table]) => (await import(new URL("playground.js", document.baseURI).href)).gradeClass(file, table);
+  const own = await page.evaluate(grade, [file, table]);
+  assert.deepEqual([own.marks, own.csv], [marks, csv]);
+  return marks;
+}
+
+test("a student solves an instance of the handout, and its link counts for this student only", async () => {
+  const file = JSON.stringify(CHALLENGE);
+  const lecturer = await prepare(stage, file);
+  await says(lecturer.locator(".remark"), /has 6 instances, and your solution meets each of them/);
+  await assertAccessible(lecturer);
+  const handout = (await download(lecturer, "Save the handout")).toString();
+  assert.equal(handout, headless("handout", saved("file.json", file)));
+
+  const page = await open(stage, { reducedMotion: "reduce" });
+  await choose(page, "Lessons");
+  await upload(page, handout);
+  await headline(page, /is personal/);
+  await assertAccessible(page);
+  await begin(page, "Zoe\u0308 7");
+  await headline(page, /^Unseat/);
+  assert.equal(await page.locator("#help").count(), 0);
+  await page.locator("#claim").click();
+  await page.getByText("Your teacher judges the claim").waitFor();
+  const claim = page.url();
+  await page.locator("#again").click();
+  await solve(page);
+  await page.locator("#hand-in").click();
+  const link = await page.locator(".copy input").first().inputValue();
+
+  const marks = await markEverywhere(lecturer, file, `ID,Link\nZOË7,${link}\nbob,${link}\nzoe7,${claim}\n`);
+  assert.deepEqual(marks.map(({ status }) => status), ["met", "not-met", "not-met"]);
+  assert.match(marks[1].reasons[0].sentence, /belongs to “ZOË7”/);
+  assert.equal(marks[2].reasons[0].sentence, "The challenge is possible.");
+  const grade = async ([file, link]) =>
+    (await import(new URL("playground.js", document.baseURI).href)).grade(file, link, { student: "zoe7" });
+  const printed = headless("grade", join(folder, "file.json"), link, "--student", "zoe7");
+  assert.deepEqual(await page.evaluate(grade, [file, link]), JSON.parse(printed));
+  for (const own of [page, lecturer]) {
+    assertQuiet(own);
+    await own.context().close();
+  }
+});
+
+test("a practice set keeps its answers over a reload, and is scored from its link", async () => {
+  const file = JSON.stringify(SET);
+  const lecturer = await prepare(stage, file);
+  const page = await open(stage, { url: await lecturer.locator(".copy input").inputValue() });
+  await begin(page, "s1");
+  await page.locator(".answers").waitFor();
+  await assertAccessible(page);
+  await answerSet(page, headless("grade", saved("set.json", file), "--solution", "--student", "s1"), { wrong: 1 });
+  const link = await page.locator(".copy input").inputValue();
+  await page.reload();
+  await page.locator("#next-question").click();
+  await page.locator(".answers [aria-pressed=true]").first().waitFor();
+  assert.equal(page.url(), link);
+
+  const marks = await markEverywhere(lecturer, file, `ID,Link\nS1,${link}\ns2,${link}\n`);
+  assert.deepEqual(marks.map(({ met, score }) => [met, score]), [[true, { right: 2, of: 3 }], [false, undefined]]);
+  await says(lecturer.locator(".solved").first(), /^yes, 2 of 3$/);
+  for (const own of [page, lecturer]) {
+    assertQuiet(own);
+    await own.context().close();
+  }
+});
+
+test("a hosted handout asks for the ID at its address, and a reload keeps the instance", async () => {
+  const collection = { version: 1, title: "Week", challenges: [{ title: "Homework", challenges: [CHALLENGE] }] };
+  const handout = headless("handout", saved("week.json", JSON.stringify(collection)));
+  const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
+  await page.route("**/week.json*", (route) => route.fulfill({ body: handout }));
+  await page.goto(`${stage.host.url}?lessons=week.json&challenge=${CHALLENGE.id}`);
+  await headline(page, /is personal/);
+  await page.reload();
+  await begin(page, "ada");
+  await solve(page);
+  await page.reload();
+  await headline(page, /^Solved/);
+  await says(page.locator("#student"), /ada/);
+  await button(page, "Change the ID").click();
+  await begin(page, "bob");
+  await headline(page, /^Unseat/);
+  await says(page.locator("#student"), /bob/);
+  await page.context().close();
+});
