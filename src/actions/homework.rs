@@ -78,8 +78,12 @@ impl Actions {
 
     /// Shows a practice set, and keeps its answers in the address.
     pub fn show_sheet(&self, mut sheet: Sheet) {
+        // A set has its own entry in the browser's history, so the back button returns to its answers.
+        let has_entry = dom::parameter("set").is_some() || dom::hash() == sheet.link();
         sheet.student = sheet.student.or_else(named_student);
-        dom::replace_address(&with_collection(&format!("set={}{}", sheet.set.id, sheet.link())));
+        let address = with_collection(&format!("set={}{}", sheet.set.id, sheet.link()));
+        let keep = if has_entry { dom::replace_address } else { dom::push_address };
+        keep(&address);
         self.show_homework(Homework::Sheet(sheet));
     }
 

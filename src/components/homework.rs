@@ -138,7 +138,11 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     };
     let change_id = {
         let (actions, set) = (actions.clone(), sheet.set.clone());
-        Callback::from(move |_| actions.show_sheet(Sheet::new(set.clone(), None)))
+        Callback::from(move |_| {
+            // Another ID has other questions. The back button returns to the present answers.
+            dom::push_address(&dom::hash());
+            actions.show_sheet(Sheet::new(set.clone(), None));
+        })
     };
     let choice = |text: &str, selected: bool, answer: Option<u64>| {
         let (actions, mut sheet) = (actions.clone(), sheet.clone());

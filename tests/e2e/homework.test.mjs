@@ -75,7 +75,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   }
 });
 
-test("a practice set keeps its answers over a reload, and is scored from its link", async () => {
+test("a practice set keeps its answers over a reload and the back button, and is scored from its link", async () => {
   const file = JSON.stringify(SET);
   const lecturer = await prepare(stage, file);
   const page = await open(stage, { url: await lecturer.locator(".copy input").inputValue() });
@@ -88,6 +88,13 @@ test("a practice set keeps its answers over a reload, and is scored from its lin
   await page.locator("#next-question").click();
   await page.locator(".answers [aria-pressed=true]").first().waitFor();
   assert.equal(page.url(), link);
+  for (const away of ["Lessons", "Change the ID"]) {
+    await choose(page, away);
+    await page.locator("#student").waitFor({ state: "detached" });
+    await page.goBack();
+    await says(page.locator("#student"), /s1/);
+    assert.equal(page.url(), link);
+  }
 
   const marks = await markEverywhere(lecturer, file, `ID,Link\nS1,${link}\ns2,${link}\n`);
   assert.deepEqual(marks.map(({ met, score }) => [met, score]), [[true, { right: 2, of: 3 }], [false, undefined]]);

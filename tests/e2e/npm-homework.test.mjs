@@ -1,0 +1,30 @@
+// The commands of the npm package for homework give what `headless` gives.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { unzipSync } from "fflate";
+import { CHALLENGE } from "./homework.mjs";
+import { headless } from "./lib.mjs";
+import { install } from "./npm.mjs";
+
+test("a lecturer without Rust makes a handout and a package, and marks a class", (context) => {
+  const own = install();
+  context.after(own.remove);
+  const [file, table] = ["unseat.json", "class.csv"].map((name) => join(own.folder, name));
+  own.write("unseat.json", `\uFEFF${JSON.stringify(CHALLENGE)}`);
+  assert.equal(own.command("handout", file).stdout, headless("handout", file));
+
+  const link = headless("grade", file, "--solution", "--student", "Strauß").trim();
+  own.write("class.csv", Buffer.from(`Name;Link\r\nSTRAUSS;${link}\r\nJosé;${link}\r\n`, "latin1"));
+  const { stdout, stderr } = own.command("grade", file, "--submissions", table);
+  assert.equal(stdout, headless("grade", file, "--submissions", table, "--csv"));
+  assert.match(stdout, /"STRAUSS";"yes".*\r\n"José";"no"/);
+  assert.match(stderr, /Windows-1252/);
+
+  assert.equal(own.command("scorm", file, "unseat.zip").status, 0);
+  assert("imsmanifest.xml" in unzipSync(readFileSync(join(own.folder, "unseat.zip"))));
+  own.write("wrong.json", JSON.stringify({ ...CHALLENGE, personal: 1 }));
+  const refused = own.command("scorm", "wrong.json", "wrong.zip");
+  assert.deepEqual([refused.status, refused.stderr.split(":", 2)], [2, ["wrong.json", " personal"]]);
+});
