@@ -1,5 +1,6 @@
 // `<consensus-playground>` on a page of another origin, and the messages of a plain frame.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertQuiet, button, drawn, eventually, headless, moment, open, says, scenarioFile, serve, setUp } from "./lib.mjs";
 import { call, elements, frameOf, overflow, scheme } from "./notes.mjs";
@@ -103,8 +104,10 @@ test("each mistake is one sentence inside its element, and markup stays text", a
   await page.context().close();
 });
 
-test("a scenario file opens as Windows saves it", async () => {
-  const page = await show(script());
+test("the manual's scenario opens inside an element, and a scenario file opens as Windows saves it", async () => {
+  const manual = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8");
+  const page = await show(script() + manual.match(/<consensus-playground at=.*?<\/consensus-playground>/s)[0]);
+  assert.equal((await call(elements(page), "load")).title, "Tea or coffee");
   const text = `\ufeff${scenarioFile("paxos-duel").replace("The duel", "Düell").replaceAll("\n", "\r\n")}`;
   await page.route("**/duel.json", (route) => route.fulfill({ body: Buffer.from(text, "utf16le"), contentType: "application/json" }));
   await page.evaluate((html) => (document.body.innerHTML = html), element('src="duel.json"'));

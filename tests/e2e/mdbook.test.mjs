@@ -80,6 +80,7 @@ test("exercises fit a phone, and leave the focus, the scrolling and the back but
   assert.match(lesson.url(), /view=embed.*step=2/);
   assert.equal(await challenge.getByRole("alert").count(), 0, "a challenge from a file need not be in the collection");
   for (const frame of frames) await eventually(async () => assert.equal(await overflow(frame), 0));
-  assertQuiet(page);
+  // The hidden frame is removed once it knows that the file has no figure, which may cancel its requests.
+  assert.deepEqual(page.complaints.filter((it) => !/^failed: .*\/playground\/(lessons|challenges)\//.test(it)), []);
   await page.context().close();
 });
