@@ -1,9 +1,10 @@
 //! The nodes of a program in a simulated run.
 
-use crate::call::{Call, Code, Input, Reply};
+use crate::call::{self, Call, Code, Input, Reply};
 use crate::command::{self, Show};
 use crate::data::{Disk, Message, State};
 use crate::handler::{self, Act, Budget, Handled, Sent};
+use crate::names::intern;
 use crate::reply::Outcome;
 use crate::{interpreter, limits};
 use consensus_engine::erased::cluster::{self, Cluster};
@@ -64,13 +65,22 @@ pub struct Nodes {
     pub messages: Slab<Sent>,
     /// The last handler that ran.
     last: Option<(NodeId, Arc<Reply>)>,
+    /// The fuel of all handlers so far.
+    fuel: u64,
     failure: Option<ProgramFailure>,
 }
 
 impl Nodes {
     /// Creates `nodes` nodes, none of them started.
     pub fn new(code: &'static Code, nodes: usize) -> Nodes {
-        Nodes { code, members: vec![Member::default(); nodes], messages: Slab::new(), last: None, failure: None }
+        Nodes {
+            code,
+            members: vec![Member::default(); nodes],
+            messages: Slab::new(),
+            last: None,
+            fuel: 0,
+            failure: None,
+        }
     }
 
     fn state(&self, node: NodeId) -> Option<&State> {
@@ -79,6 +89,19 @@ impl Nodes {
 
     fn message(&self, slot: u32) -> &Message {
         &self.messages[slot as usize].message
+    }
+
+    /// Names a limit of the whole run that is exceeded.
+    fn exceeded_limit(&self) -> Option<String> {
+        if self.fuel > limits::RUN_FUEL {
+            return Some(
+                "the run has used up its fuel; end it earlier, or keep states small and loops short".to_owned(),
+            );
+        }
+        let most = limits::IN_FLIGHT;
+        (self.messages.len() > most).then(|| {
+            format!("more than {most} messages are in flight; look for a message that causes several others every time")
+        })
     }
 
     fn effect(&mut self, node: NodeId, act: Act) -> Effect {
@@ -123,12 +146,10 @@ impl Cluster for Nodes {
             cluster::Input::Read(command) => (Input::Read(&state, command), Budget::FULL),
         };
         let call = Call { nodes: self.members.len(), me: node, input };
+        let before = call::work();
         let Handled { reply, mut result } = handler::run(self.code, call, member.written_disk(), budget, chooser);
-        if result.is_ok() && self.messages.len() > limits::IN_FLIGHT {
-            let sentence = format!(
-                "more than {} messages are in flight; look for a message that causes several others every time",
-                limits::IN_FLIGHT
-            );
+        self.fuel += call::work().wrapping_sub(before);
+        if let (Ok(_), Some(sentence)) = (&result, self.exceeded_limit()) {
             result = Err(handler::fails_in(node, &reply, interpreter::failure(sentence)));
         }
         self.last = Some((node, reply));
@@ -201,9 +222,13 @@ impl Cluster for Nodes {
     }
 
     fn variables(&self, node: NodeId, value: Show<'_>) -> Vec<Variable> {
-        let disk = self.members[node.index()].written_disk();
-        let fields = self.state(node).map(|state| state.json.fields(value)).unwrap_or_default();
-        fields.into_iter().map(|(name, value)| Variable { name, value, durable: disk.has(name) }).collect()
+        let in_memory = self.state(node).map(|state| state.json.fields(value)).unwrap_or_default();
+        let in_memory = in_memory.into_iter().map(|(name, value)| Variable { name, value, durable: false });
+        // A key of the disk can have the name of a field of the state, and another value.
+        let on_disk = self.members[node.index()].disk.fields(value).into_iter();
+        let on_disk =
+            on_disk.map(|(key, value)| Variable { name: intern(&format!("disk.{key}")), value, durable: true });
+        in_memory.chain(on_disk).collect()
     }
 
     fn waits(&self, _node: NodeId) -> Vec<Wait> {

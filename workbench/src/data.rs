@@ -98,9 +98,9 @@ impl Disk {
         Ok(Disk(keys))
     }
 
-    /// Returns whether the disk has a value under `key`.
-    pub fn has(&self, key: &str) -> bool {
-        self.0.iter().any(|(own, _)| own == key)
+    /// Returns the keys and their values as people read them.
+    pub fn fields(&self, show: Show<'_>) -> Vec<(&'static str, String)> {
+        Json { text: self.text(), print: 0 }.fields(show)
     }
 
     /// Returns the disk as a JSON object.

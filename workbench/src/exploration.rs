@@ -45,11 +45,13 @@ impl Exploration {
         self.world.is_none() && self.planned.request.order == Order::Breadth
     }
 
-    /// Returns the same search with learners, if `answer` shows that their reduction does not fit the program: the search saw
-    /// no decision, or no run has its counterexample.
+    /// Returns the same search with learners, if `answer` shows that their reduction does not fit the program: no majority
+    /// ever reports an acceptance, or no run has its counterexample.
     pub fn with_learners(&self, answer: &Answer) -> Option<Exploration> {
-        let fits = answer.counterexample.as_ref().map_or(has_seen_delivery(answer), |found| found.run.is_ok());
-        if fits || !self.search.model().cache().checked.chosen {
+        let cache = self.search.model().cache();
+        let [_, _, histories, _] = cache.sizes();
+        let has_chosen = || (0..histories as u32).any(|id| cache.history(id).has_chosen(cache.checked.nodes));
+        if !cache.checked.chosen || answer.counterexample.as_ref().map_or_else(has_chosen, |found| found.run.is_ok()) {
             return None;
         }
         let mut planned = self.planned.clone();
@@ -79,7 +81,7 @@ impl Exploration {
         if self.search.model().cache().checked.chosen {
             sentence += " A value counted as decided once a majority had reported that it accepts it.";
         }
-        if requests > 0 && !has_seen_delivery(answer) {
+        if requests > 0 && answer.seen.first().is_some_and(|(_, states)| *states == 0) {
             sentence += " No node delivered anything in these states.";
         }
         if answer.judged == [NO_FAILURE] {
@@ -87,8 +89,4 @@ impl Exploration {
         }
         sentence
     }
-}
-
-fn has_seen_delivery(answer: &Answer) -> bool {
-    answer.seen.first().is_some_and(|(_, states)| *states > 0)
 }

@@ -16,6 +16,8 @@ pub const STATE_BYTES: usize = 64_000;
 pub const MESSAGE_BYTES: usize = 16_000;
 /// Messages in flight in one run.
 pub const IN_FLIGHT: usize = 20_000;
+/// Units of fuel of all handlers in one run. It bounds the time that opening a link can take.
+pub const RUN_FUEL: u64 = 4_000_000_000;
 /// Effects of one handler.
 pub const EFFECTS: usize = 10_000;
 /// Writes of one handler.

@@ -174,6 +174,8 @@ impl Player {
 
     fn batch(&self) -> u32 {
         match self.session.scenario().network.scheduler {
+            // One handler of a program can take as long as a frame.
+            _ if self.session.scenario().protocol.source().is_some() => 1,
             Scheduler::Adversary => ADVERSARY_BATCH,
             Scheduler::Random | Scheduler::Manual => BATCH,
         }

@@ -81,6 +81,14 @@ impl HistoryVariables {
         (u64::from(delivered) | u64::from(self.leaders.len() > 1) << 1) << checked.judged.len()
     }
 
+    /// Returns whether a majority of `nodes` nodes has accepted one proposal.
+    pub fn has_chosen(&self, nodes: usize) -> bool {
+        let same = |one: &(u64, u64, NodeId, Command), other: &(u64, u64, NodeId, Command)| {
+            (one.0, one.1) == (other.0, other.1)
+        };
+        self.accepted.chunk_by(same).any(|acceptances| acceptances.len() >= majority(nodes))
+    }
+
     /// Returns whether `command` was delivered or decided.
     pub fn has_delivered(&self, command: Command) -> bool {
         self.order.contains(&command)
