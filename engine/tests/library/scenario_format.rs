@@ -208,6 +208,10 @@ fn every_field_is_documented_and_in_the_schema() {
     ] {
         let mut file = manual(json!([{ "do": "drop", "match": {} }]));
         file.pointer_mut(pointer).expect(pointer)["unknown"] = json!(1);
+        if pointer.is_empty() {
+            // The scenario of a program has all fields.
+            file["protocol"] = json!("javascript");
+        }
         let known = listed(&file, " has ");
         assert_eq!(names(heading, "field"), known, "the document, {heading}");
         assert_eq!(fields(part), known, "the schema, {heading}");
@@ -429,6 +433,9 @@ fn protocols_schema() -> Value {
     let column = |list: &Value, name: &str| -> Value {
         list.as_array().unwrap().iter().map(|entry| entry[name].clone()).collect()
     };
+    let with = |name: &str, last: &str| -> Value {
+        protocols.iter().map(|protocol| protocol[name].clone()).chain([json!(last)]).collect()
+    };
     let setting = |setting: &Value| {
         let mut schema = json!({ "description": setting["about"], "default": setting["default"] });
         let bounds = json!({ "type": "integer", "minimum": setting["min"], "maximum": setting["max"] });
@@ -465,8 +472,8 @@ fn protocols_schema() -> Value {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "What each protocol adds to a scenario. Written by `cargo xtask update`.",
         "properties": { "protocol": {
-            "enum": column(&catalogue["protocols"], "id"),
-            "enumDescriptions": column(&catalogue["protocols"], "about")
+            "enum": with("id", "javascript"),
+            "enumDescriptions": with("about", "Your own protocol, in the field `code`.")
         } },
         "allOf": cases.collect::<Vec<_>>()
     })

@@ -1,0 +1,86 @@
+//! The file of an exercise: its reader, its schema and its document say the same.
+
+use crate::fake::{self, answering, verdict};
+use consensus_engine::learning::{Challenge, Document};
+use consensus_workbench::{Exercise, TrialOptions};
+use serde_json::{Value, json};
+
+const DOCUMENT: &str = include_str!("../../../docs/exercise-format.md");
+
+/// Returns the example of the document.
+pub fn exercise() -> Value {
+    let (_, rest) = DOCUMENT.split_once("```json\n").expect("an example");
+    serde_json::from_str(rest.split_once("```").expect("its end").0).expect("JSON")
+}
+
+fn refusal(change: impl FnOnce(&mut Value)) -> String {
+    let mut file = exercise();
+    change(&mut file);
+    Exercise::from_json(file.to_string()).err().expect("a refusal")
+}
+
+#[test]
+fn a_mistake_is_named_with_its_path() {
+    for (pointer, value, start) in [
+        ("/version", json!(2), "version: expected 1"),
+        ("/id", json!("A B"), "id: expected a name"),
+        ("/contract/promises", json!(["Speed"]), "contract.promises: expected some of"),
+        ("/scenario/nodes", json!(0), "scenario.nodes: expected a number"),
+        ("/runs/0", json!({ "script": [{ "do": "crash", "node": 3 }] }), "runs[0].script[0].node"),
+        ("/runs/0", json!(5), "runs[0]: expected an object"),
+        ("/random/faults", json!(["flood"]), "random.faults: expected an array with some of crash"),
+        (
+            "/searches/0/bounds",
+            json!({ "timeouts": { "Retry": 1 } }),
+            "searches[0].bounds: timeouts: the timers are Ask",
+        ),
+    ] {
+        let sentence = refusal(|file| *file.pointer_mut(pointer).expect(pointer) = value);
+        assert!(sentence.starts_with(start), "{sentence}");
+    }
+}
+
+#[test]
+fn an_exercise_must_demand_progress() {
+    let safety_only = |file: &mut Value| file["contract"]["promises"] = json!(["Agreement"]);
+    assert!(refusal(safety_only).starts_with("a program that does nothing would pass"));
+
+    let mut file = exercise();
+    safety_only(&mut file);
+    file["random"]["goal"] = json!({ "leaders": 1 });
+    let exercise = Exercise::from_json(file.to_string()).expect("a goal is enough");
+    fake::set_up();
+    let options = TrialOptions { exercise: Some(&exercise), ..TrialOptions::default() };
+    let mut program = answering(json!({}));
+    assert_eq!(verdict(&program, options).sentence, "The exercise needs \"Ask\" among the timers of the protocol.");
+    program["timers"] = json!(["Ask"]);
+    assert!(verdict(&program, options).sentence.starts_with("A goal is not met: expected at 6000 ms"));
+}
+
+#[test]
+fn the_readers_of_the_engine_say_where_an_exercise_belongs() {
+    let text = exercise().to_string();
+    for sentence in [Document::from_json(&text).unwrap_err(), Challenge::from_json(&text).unwrap_err()] {
+        assert!(sentence.contains("npm package consensus-playground"), "{sentence}");
+    }
+}
+
+#[test]
+fn every_field_is_documented_and_in_the_schema() {
+    let schema = |text| serde_json::from_str::<Value>(text).unwrap();
+    let file = schema(include_str!("../../../www/schemas/exercise.json"));
+    let scenario = schema(include_str!("../../../www/schemas/scenario.json"));
+    for (pointer, part) in [
+        ("", &file),
+        ("/contract", &scenario["properties"]["contract"]),
+        ("/random", &file["properties"]["random"]),
+        ("/searches/0", &file["properties"]["searches"]["items"]),
+    ] {
+        let sentence = refusal(|file| file.pointer_mut(pointer).unwrap()["unknown"] = json!(1));
+        let known: Vec<&str> = sentence.split_once(" has ").expect("the known fields").1.split(", ").collect();
+        assert_eq!(part["properties"].as_object().unwrap().keys().collect::<Vec<_>>(), known);
+        for field in known {
+            assert!(DOCUMENT.contains(&format!("| `{field}` |")), "{field} is not documented");
+        }
+    }
+}
