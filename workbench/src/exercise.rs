@@ -4,7 +4,7 @@ use crate::description::names;
 use crate::interpreter::failure;
 use crate::plan::Plan;
 use crate::program::{self, Loaded};
-use crate::{limits, trial};
+use crate::{limits, stages};
 use consensus_engine::erased::program::{ProgramFailure, Source};
 use consensus_engine::input;
 use consensus_engine::scenario::bounds;
@@ -69,7 +69,7 @@ impl Exercise {
             idle: program::idle(declared, object.required("contract", "an object with a problem", Some)?)?,
             json: json.clone(),
         };
-        if trial::passes_runs(Plan::read(&json, exercise.idle.protocol)?) {
+        if stages::passes_runs(Plan::read(&json, exercise.idle.protocol)?) {
             return Err(
                 "a program that does nothing would pass; promise a liveness property and add requests, or add a \
                         goal or an expect step"

@@ -12,7 +12,8 @@
 //!
 //! Grading:
 //! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `storm`: random faults;
-//! - `attempt`: one run and its judgement; `exploration`: one search; `trial`, `verdict`: all of them, and the result;
+//! - `attempt`: one run and its judgement; `exploration`: one search; `stages`: all of them in order;
+//! - `trial`, `verdict`: the interface, and the result;
 //! - [`submission`]: the code in a file or in the table of a class.
 
 // One program and one seed must give one trace on every machine.
@@ -34,6 +35,7 @@ mod names;
 mod plan;
 mod program;
 mod reply;
+mod stages;
 mod storm;
 pub mod submission;
 mod trial;
@@ -44,5 +46,6 @@ pub use cluster::{Activity, activity};
 pub use exercise::Exercise;
 pub use interpreter::Interpreter;
 pub use program::{Loaded, allow, install, is_allowed, load};
-pub use trial::{Progress, Scope, Trial, TrialOptions, opening};
+pub use stages::Scope;
+pub use trial::{Progress, Trial, TrialOptions, opening};
 pub use verdict::{Failure, Stage, Verdict};

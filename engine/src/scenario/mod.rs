@@ -21,6 +21,7 @@ pub mod library;
 pub mod link;
 pub(crate) mod link_text;
 mod link_v1;
+mod loader;
 mod names;
 mod node_name;
 pub(crate) mod parse;

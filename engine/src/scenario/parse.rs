@@ -6,7 +6,7 @@ use super::json::Path;
 use super::json::{self, unsigned};
 use super::names::Names;
 use super::recording::{Action, Recording};
-use super::{program, script};
+use super::{loader, script};
 use crate::erased::AnyProtocol;
 use crate::protocol::{MAX_NODES, ProtocolInfo, SettingKind, SettingValue};
 use crate::protocols::registry;
@@ -107,8 +107,8 @@ pub(super) fn scenario_of(json: &Value, protocol: Option<&'static AnyProtocol>) 
     let object = Object::raw(json, &root)?;
     // The version comes first: a file of a later version may have fields that this version does not know.
     object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-    let is_program = program::names_program(&object);
-    let fields = [FIELDS, if is_program { program::FIELDS } else { &[] }].concat();
+    let is_program = loader::names_program(&object);
+    let fields = [FIELDS, if is_program { loader::FIELDS } else { &[] }].concat();
     object.check(&fields, || format!("unknown field; a scenario has {}", list(&fields)))?;
     object.given("$schema", "a string", Value::as_str)?;
 
@@ -122,7 +122,7 @@ pub(super) fn scenario_of(json: &Value, protocol: Option<&'static AnyProtocol>) 
     let ids: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
     let protocol = match protocol {
         Some(protocol) => protocol,
-        None if is_program => program::load(&object)?,
+        None if is_program => loader::load(&object)?,
         None => object.required_word("protocol", &ids)?,
     };
     let mut variants = vec![("correct", "correct")];

@@ -4,35 +4,13 @@
 //! through the loader of [`set_loader`]. [`peek`] and the readers that are given a protocol run nothing.
 
 use super::fields::Object;
-use super::json::{self, Path, is_word, unsigned};
+use super::json::{self, Path};
+pub use super::loader::{INTERFACE, Loader, NO_INTERPRETER, set_loader};
+use super::loader::{names_program, source};
 use super::{Recording, Scenario, bounds, link, parse};
 use crate::erased::AnyProtocol;
-use crate::erased::program::JAVASCRIPT;
 pub use crate::erased::program::Source;
 use serde_json::{Value, json};
-use std::cell::Cell;
-
-/// The version of the interface between a program and the simulation.
-pub const INTERFACE: u64 = 1;
-
-/// The fields that only the scenario of a program has.
-pub(super) const FIELDS: &[&str] = &["code", "interface", "contract"];
-
-/// Returns the protocol of a source, or one sentence that says why there is none.
-pub type Loader = fn(&Source) -> Result<&'static AnyProtocol, String>;
-
-thread_local! {
-    static LOADER: Cell<Option<Loader>> = const { Cell::new(None) };
-}
-
-/// The sentence for a reader that has no interpreter.
-pub const NO_INTERPRETER: &str = "JavaScript needs an interpreter, which is not loaded here; use the playground in a \
-    browser, or the command of the npm package consensus-playground under Node";
-
-/// Lets this thread read scenarios of programs.
-pub fn set_loader(loader: Loader) {
-    LOADER.set(Some(loader));
-}
 
 /// Returns the program in a link or a scenario file, without running it. Returns `None` if the text has none.
 pub fn peek(text: &str) -> Option<Source> {
@@ -63,22 +41,4 @@ impl Recording {
     pub fn with_protocol(text: &str, protocol: &'static AnyProtocol) -> Result<Recording, String> {
         parse::recording_of(&recording(text)?, Some(protocol))
     }
-}
-
-/// Returns whether the protocol of a scenario is a program.
-pub(super) fn names_program(scenario: &Object<'_>) -> bool {
-    scenario.get("protocol").is_some_and(|name| is_word(name, JAVASCRIPT))
-}
-
-/// Loads the program of a scenario.
-pub(super) fn load(scenario: &Object<'_>) -> Result<&'static AnyProtocol, String> {
-    let source = source(scenario)?;
-    let loader = LOADER.get().ok_or_else(|| scenario.says("code", NO_INTERPRETER))?;
-    loader(&source).map_err(|sentence| scenario.says("code", sentence))
-}
-
-fn source(scenario: &Object<'_>) -> Result<Source, String> {
-    scenario.given("interface", "1, the version of the interface", |json| unsigned(json, INTERFACE, INTERFACE))?;
-    let code = scenario.required("code", "the program as a string", Value::as_str)?;
-    Ok(Source::new(code.to_owned(), scenario.get("contract").cloned()))
 }

@@ -4,10 +4,10 @@
 use super::fields::{as_probability, word};
 use super::format::{Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, Verb, bounds};
 use super::json;
+use super::loader;
 use super::names::Names;
 use super::node_name;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
-use super::program;
 use super::recording::{Action, Intervention, Recording};
 use crate::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
@@ -57,7 +57,7 @@ fn scenario(scenario: &Scenario) -> Map<String, Value> {
     }
     put("protocol", json!(scenario.protocol.id));
     if let Some(source) = scenario.protocol.source() {
-        put("interface", json!(program::INTERFACE));
+        put("interface", json!(loader::INTERFACE));
         put("code", json!(source.code));
         if let Some(contract) = &source.contract {
             put("contract", contract.clone());
