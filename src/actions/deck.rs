@@ -7,7 +7,8 @@ use consensus_engine::learning::deck::Run;
 use consensus_presentation::deck::{Entry, Place, Slides, words};
 use consensus_presentation::player::Player;
 use consensus_presentation::site;
-use gloo::utils::document;
+use gloo::events::EventListener;
+use gloo::utils::{document, window};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -110,6 +111,12 @@ async fn named_place() -> Result<Place, String> {
 /// Loads the deck that the address names, opens the run of each slide, and ends the deck when the address leaves it.
 #[hook]
 pub fn use_deck(actions: &Actions, state: &State) {
+    // The browser's back button can return to a deck and change nothing else.
+    let render = use_force_update();
+    use_effect_with((), move |()| {
+        let listener = EventListener::new(&window(), "popstate", move |_| render.force_update());
+        move || drop(listener)
+    });
     use_effect_with(names_deck(), {
         let (actions, open) = (actions.clone(), state.deck.is_some());
         move |named| match (*named, open) {

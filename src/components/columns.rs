@@ -24,8 +24,13 @@ fn names(logs: &Logs, picture: &Picture) -> IndexSet<Rc<str>> {
     }
 }
 
-/// The number of columns that always fit. Longer names are cut off.
-const FEWEST: f64 = 3.0;
+/// Returns the number of columns that are shown however little room there is. Names too long for them are cut off.
+fn fewest(picture: &Picture) -> f64 {
+    match picture {
+        Picture::Orders(orders) => orders.total.clamp(1, 4) as f64,
+        _ => 3.0,
+    }
+}
 
 /// Returns the two lines of a name, as equal as its spaces allow.
 fn halves(name: &str) -> (&str, &str) {
@@ -51,8 +56,9 @@ pub fn use_columns(stage: &NodeRef, size: (f64, f64), logs: &Logs, picture: &Pic
     // A term takes the room of a second line.
     let lines = names.iter().map(|name| if numbered { (&**name, "") } else { halves(name) });
     let lines: String = lines.flat_map(|(first, second)| [first, "\n", second, "\n"]).collect();
+    let fewest = fewest(picture);
     let last = use_mut_ref(Measured::default);
-    use_effect_with((size, lines.clone(), numbered, std::mem::discriminant(picture)), {
+    use_effect_with((size, lines.clone(), numbered, fewest, std::mem::discriminant(picture)), {
         let ruler = ruler.clone();
         move |_| {
             let (Some(stage), Some(ruler)) = (stage.cast::<Element>(), ruler.cast::<Element>()) else { return };
@@ -65,7 +71,7 @@ pub fn use_columns(stage: &NodeRef, size: (f64, f64), logs: &Logs, picture: &Pic
             // The ruler's margins stand for the gap between columns, and for the words behind the last committed command.
             let [gap, words] = ["margin-left", "margin-right"].map(|side| dom::pixels(&ruler, side));
             let room = list.get_bounding_client_rect().width() + gap;
-            let width = wanted.min((room / FEWEST - gap).floor().max(1.0));
+            let width = wanted.min((room / fewest - gap).floor().max(1.0));
             dom::set_style(&stage, "--column", &format!("{width:.0}px"));
             playback.set_options(|options| options.columns = ((room - words) / (width + gap)).floor().max(1.0) as u64);
         }

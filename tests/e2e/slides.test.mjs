@@ -65,6 +65,8 @@ test("a clicker goes through a deck and back, and a reload keeps the place", asy
   await button(page, "Leave the slides").click();
   await button(page, "Scenarios").waitFor();
   assert.doesNotMatch(page.url() + (await page.title()), /deck|Week/);
+  await page.goBack();
+  await says(line(page), /2 of 3/);
   assertQuiet(page);
   await page.context().close();
 });
