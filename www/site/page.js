@@ -2,14 +2,14 @@
 import { Outdated } from "./deployment.js";
 import { keepOffline } from "./offline.js";
 import { startProgram } from "./program.js";
-import { explain, missingFeature, startFiles, watch } from "./trouble.js";
+import { explain, hostTrouble, missingFeature, startFiles, watch } from "./trouble.js";
 
 /** Returns whether the page has started. */
 export async function startPage() {
   watch();
   try {
     if (missingFeature()) throw new Error("The browser lacks a feature.");
-    checkStyles();
+    await checkStyles();
     await startProgram();
   } catch (error) {
     if (error instanceof Outdated && (await reloadOnce())) return false;
@@ -24,14 +24,14 @@ export async function startPage() {
 const MIXED =
   "Its host sends files of two versions. Reload the page in a minute; if that does not help, its owner must upload all files again.";
 
-function checkStyles() {
-  const sheet = document.querySelector("link[rel=stylesheet]");
-  const style = getComputedStyle(document.documentElement);
-  // Firefox computes no style in a hidden frame.
-  if (!(sheet instanceof HTMLLinkElement) || style.length === 0) return;
-  if (!style.getPropertyValue("--paper")) throw new Error("The style sheet is missing.");
-  const build = style.getPropertyValue("--build");
-  if (build && !build.includes(BUILD)) throw new Outdated();
+/** Throws if the host keeps the style sheet from the page, or has sent that of another build. */
+async function checkStyles() {
+  const property = (/** @type {string} */ name) => getComputedStyle(document.documentElement).getPropertyValue(name);
+  // WebKit may run this script before the style sheet has arrived.
+  if (!property("--paper") && document.readyState !== "complete") await new Promise((done) => addEventListener("load", done));
+  // A hidden frame may have no computed style, so the host must confirm the fault.
+  if (!property("--paper") && (await hostTrouble())) throw new Error("The style sheet is missing.");
+  if (property("--build") && !property("--build").includes(BUILD)) throw new Outdated();
 }
 
 /** Replaces what the browser's cache holds of the page, and reloads it unless it was just reloaded. */

@@ -68,7 +68,8 @@ export async function explain(known, error) {
   app.append(sentence);
 }
 
-async function hostTrouble() {
+/** Returns a sentence if the host keeps the page from starting. */
+export async function hostTrouble() {
   const files = startFiles();
   if (location.protocol === "file:" && files.length > 0) {
     return `This page needs a web server. From a disk, open ${SINGLE_FILE}, which lies beside it.`;

@@ -8,6 +8,9 @@ export const WWW = fileURLToPath(new URL("../../www/", import.meta.url));
 /** Stands for the id of the build until all files are known from which the id is computed. */
 export const PLACEHOLDER = "__BUILD_ID__";
 
+/** @type {Set<string>} The npm packages in the bundles so far. */
+export const bundledPackages = new Set();
+
 /** The oldest browsers that the page supports. */
 const BROWSERS = ["chrome123", "firefox121", "safari17.5"];
 
@@ -19,7 +22,7 @@ const BROWSERS = ["chrome123", "firefox121", "safari17.5"];
  */
 export async function bundle(entry, options = {}, constants = {}) {
   const values = Object.entries({ BUILD: PLACEHOLDER, ...constants }).map(([name, value]) => [name, JSON.stringify(value)]);
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     absWorkingDir: WWW,
     entryPoints: entry ? [`./${entry}`] : undefined,
     bundle: true,
@@ -32,7 +35,12 @@ export async function bundle(entry, options = {}, constants = {}) {
     ...options,
     define: { ...Object.fromEntries(values), ...options.define },
     write: false,
+    metafile: true,
   });
+  for (const input of Object.keys(metafile.inputs)) {
+    const name = input.match(/node_modules\/((@[^/]+\/)?[^/]+)/)?.[1];
+    if (name) bundledPackages.add(name);
+  }
   return outputFiles[0].text;
 }
 

@@ -50,7 +50,8 @@ export async function drive({ command, env, capabilities }) {
   const end = () => process.kill(-driver.pid);
 
   async function send(method, path, body) {
-    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: JSON.stringify(body) });
+    const headers = { "Content-Type": "application/json" };
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, headers, body: JSON.stringify(body) });
     const { value } = await response.json();
     if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
     return value;
@@ -65,7 +66,8 @@ export async function drive({ command, env, capabilities }) {
     throw error;
   }
   const post = (path, body = {}) => send("POST", `/session/${session.sessionId}${path}`, body);
-  const find = (using, value) => eventually(() => post("/element", { using, value }));
+  /** Returns what a function gives in the page. */
+  const evaluate = (action, ...args) => post("/execute/sync", { script: `return (${action})(...arguments)`, args });
   return {
     version: session.capabilities.browserVersion,
     /** Loads a page, also if only the end of the address differs. */
@@ -73,16 +75,13 @@ export async function drive({ command, env, capabilities }) {
       await post("/url", { url: "about:blank" });
       await post("/url", { url });
     },
-    waitFor: (selector) => find("css selector", selector),
+    evaluate,
     enterFrame: () => post("/frame", { id: 0 }),
-    /** Returns what a function gives in the page. */
-    evaluate: (action, ...args) => post("/execute/sync", { script: `return (${action})(...arguments)`, args }),
+    // WebKit's driver finds no elements in a sandboxed frame, so scripts find and click them.
+    waitFor: (selector) => eventually(() => evaluate((selector) => document.querySelector(selector).tagName, selector)),
     /** Clicks the last button with this text, which is that of an open dialog. */
     click: (text) =>
-      eventually(async () => {
-        const element = await post("/element", { using: "xpath", value: `(//button[normalize-space(text())="${text}"])[last()]` });
-        await post(`/element/${Object.values(element)[0]}/click`);
-      }),
+      eventually(() => evaluate((text) => [...document.querySelectorAll("button")].findLast((it) => it.textContent === text).click(), text)),
     close: () => send("DELETE", `/session/${session.sessionId}`).finally(end),
   };
 }

@@ -1,7 +1,7 @@
 // The built page in Firefox and WebKit: `cargo xtask test other-browsers`.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { eventually, serve } from "../lib.mjs";
@@ -10,9 +10,8 @@ import { countWorkerMessages } from "../workers.mjs";
 import { BROWSERS, drive } from "./drivers.mjs";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-const SCENARIOS = join(ROOT, "www/scenarios");
-const scenarioFiles = readdirSync(SCENARIOS, { recursive: true });
-const scenario = (stem) => readFileSync(join(SCENARIOS, scenarioFiles.find((path) => basename(path) === `${stem}.json`)), "utf8");
+const scenario = (stem) =>
+  readFileSync(["", "bugs"].map((folder) => join(ROOT, "www/scenarios", folder, `${stem}.json`)).find(existsSync), "utf8");
 
 /** The golden recordings that a page can open: scenarios and links. Only Rust generates those of the swarm. */
 const GOLDEN = [...readFileSync(join(ROOT, "engine/tests/golden/golden.txt"), "utf8").matchAll(/^(library|link) (\S+) = (.+)$/gm)];

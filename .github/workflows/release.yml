@@ -1,0 +1,92 @@
+name: release
+on:
+  push:
+    tags: ["v*"]
+  # A trial run keeps its files as artifacts and publishes nothing.
+  workflow_dispatch:
+permissions:
+  contents: read
+defaults:
+  run:
+    shell: bash
+jobs:
+  page:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: Check that the tag names the version
+        if: github.ref_type == 'tag'
+        run: |
+          test "$GITHUB_REF_NAME" = "v$(node -p 'require("./npm/package.json").version')"
+          grep -qx "version = \"${GITHUB_REF_NAME#v}\"" cli/Cargo.toml
+      - run: .ci/run
+      # Links that the single file makes lead to the repository's own site, if it has one.
+      - name: Pack the very page that the tests have passed
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url); then
+            cargo xtask package --no-build --address "$address"
+          else
+            cargo xtask package --no-build
+          fi
+      - uses: actions/upload-artifact@v4
+        with:
+          name: page
+          path: target/download/
+          if-no-files-found: error
+  command-line:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # The older system, so that the program runs with older C libraries.
+          - { name: linux-x86_64, runner: ubuntu-22.04 }
+          - { name: macos-arm64, runner: macos-15 }
+          - { name: macos-x86_64, runner: macos-15-intel }
+          - { name: windows-x86_64, runner: windows-2025 }
+    env:
+      NAME: headless-${{ matrix.name }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo install --locked --path cli --root installed
+      - name: Check that it gives a golden hash
+        run: |
+          hash=$(awk '$2 == "raft-split-brain" { print $5 }' engine/tests/golden/golden.txt | tr -d '\r')
+          installed/bin/headless run raft-split-brain > report.json
+          grep "\"trace_hash\": \"$hash\"" report.json
+      - name: Pack it
+        run: |
+          mkdir "$NAME" download
+          cp installed/bin/* LICENSE-APACHE LICENSE-MIT "$NAME"
+          if [ "$RUNNER_OS" = Windows ]; then 7z a "download/$NAME.zip" "$NAME"; else tar -czf "download/$NAME.tar.gz" "$NAME"; fi
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: download/
+          if-no-files-found: error
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [page, command-line]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          sha256sum -- * > "$RUNNER_TEMP/SHA256SUMS"
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./* "$RUNNER_TEMP/SHA256SUMS"
