@@ -96,6 +96,11 @@ pub fn store(name: &str, text: &str) {
     }
 }
 
+/// Returns the last part of the page's path, which is empty where the address names a folder.
+pub fn file_name() -> String {
+    window().location().pathname().unwrap_or_default().rsplit('/').next().unwrap_or_default().to_owned()
+}
+
 /// Returns the part of the address from its `?` up to its `#`.
 pub fn search() -> String {
     window().location().search().unwrap_or_default()

@@ -125,7 +125,7 @@ pub fn Headline(HeadlineProps { headline, notice, tool, changed, embed, rests_at
                     }
                 }
                 if let Some(link) = &*in_full {
-                    <a class="link" href={format!("./{link}")} target="_blank">{ words::IN_FULL }</a>
+                    <a class="link" href={format!("./{}{link}", crate::dom::file_name())} target="_blank">{ words::IN_FULL }</a>
                 }
                 if let Some(notice) = notice {
                     { notice_line(&actions, notice) }

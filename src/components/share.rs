@@ -18,9 +18,6 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
                     Ok(link) => html! {
                         <>
                             <CopyField label={words::SHARE_NOTE} text={address(link)} {playing} />
-                            if address(link).starts_with("file:") {
-                                <p class="soft">{ words::LINK_FROM_DISK }</p>
-                            }
                             // A frame shows the run, and not the challenge to which it belongs.
                             if dom::parameter("challenge").is_none() && !link.is_empty() {
                                 if let Some(text) = element(link) {
@@ -61,7 +58,7 @@ fn frame(link: &str) -> String {
     let href = single_file::public_address();
     let page = href.split(['?', '#']).next().unwrap_or_default();
     // Notes cannot reach into a folder of this computer, but the file can lie beside them.
-    let page = page.rsplit_once('/').filter(|_| page.starts_with("file:")).map_or(page, |(_, name)| name);
+    let page = if page.starts_with("file:") { &dom::file_name() } else { page };
     format!(r#"<iframe src="{page}?view=embed{link}" width="100%" height="640"></iframe>"#)
 }
 
@@ -117,6 +114,9 @@ fn CopyField(CopyFieldProps { label, text, playing }: &CopyFieldProps) -> Html {
                 </label>
                 <button type="button" class="button" onclick={copy}>{ words::COPY }</button>
             </div>
+            if text.starts_with("file:") {
+                <p class="soft">{ words::LINK_FROM_DISK }</p>
+            }
             <p class="soft" role="status">{ *status }</p>
         </>
     }

@@ -117,6 +117,15 @@ test("a file that was saved from a site shares links to that site, and another s
   await homeless.getByText(/names a file on your computer/).waitFor();
 });
 
+test("notes beside it can frame it, and Open in full leads to the file", async (t) => {
+  const page = await fromDisk(t);
+  await shared(page);
+  writeFileSync(join(folder, "notes.html"), `<!doctype html>${await page.getByLabel(/HTML|frame/).inputValue()}`);
+  await page.goto(pathToFileURL(join(folder, "notes.html")).href);
+  const address = await page.frameLocator("iframe").getByRole("link", { name: "Open in full" }).evaluate(({ href }) => href);
+  assert(address.startsWith(`${pathToFileURL(join(folder, NAME))}#v2.`), address);
+});
+
 test("the archive holds the whole site and its licences", () => {
   const archive = unzipSync(readFileSync(join(folder, "consensus-playground-site.zip")));
   const wanted = [...Object.keys(files), "files.json", "service-worker.js", "LICENSE-MIT"];
