@@ -58,7 +58,7 @@ jobs:
       NAME: headless-${{ matrix.name }}
     steps:
       - uses: actions/checkout@v4
-      - run: cargo install --locked --path cli --root installed
+      - run: cargo install --locked --path cli --features png --root installed
       - name: Check that it gives a golden hash
         run: |
           hash=$(awk '$2 == "raft-split-brain" { print $5 }' engine/tests/golden/golden.txt | tr -d '\r')
