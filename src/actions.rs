@@ -4,11 +4,13 @@ mod deck;
 mod homework;
 mod learning;
 mod practice;
+mod workbench;
 
 pub use deck::{names_deck, use_deck};
 pub use homework::{markable, named_student};
 pub use learning::{names_course, names_lesson, use_course, use_courses, use_history, with_collection};
 pub use practice::{names_practice, practice_address, use_practice};
+pub use workbench::{loaded_workbench, names_workbench, use_workbench};
 
 use crate::address::{Layout, Opened};
 use crate::playback::Playback;
@@ -307,9 +309,13 @@ impl Actions {
 
     /// Opens the run of a link. If that is not possible, the present run stays, and the error is one sentence.
     pub fn try_open_link(&self, text: &str) -> Result<(), String> {
-        if self.open_sheet(text) {
+        if self.open_sheet(text) || self.offer_program(text) {
             return Ok(());
         }
+        self.open_allowed_link(text)
+    }
+
+    fn open_allowed_link(&self, text: &str) -> Result<(), String> {
         let Opened { recording, perspective, layout, notice } = address::read(text)?;
         let scenario = Rc::new(recording.scenario.clone());
         self.playback.change(|player| player.open(recording))?;
@@ -334,8 +340,15 @@ impl Actions {
 
     /// Starts the run of a scenario file or of a file with a link, or shows why that is not possible.
     pub fn open_file(&self, text: &str) {
+        if !self.offer_program(text) {
+            self.open_allowed(text);
+        }
+    }
+
+    /// Opens a file or a link that carries no program, or one that the visitor has agreed to run.
+    fn open_allowed(&self, text: &str) {
         if link::in_file(text) {
-            return self.open_link(text);
+            return self.open_allowed_link(text).unwrap_or_else(|sentence| self.refuse(sentence));
         }
         match Scenario::from_json(text) {
             Ok(scenario) => self.try_start(scenario),

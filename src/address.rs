@@ -3,7 +3,7 @@
 use crate::actions::names_practice;
 use crate::dom;
 use crate::playback::Playback;
-use crate::state::{Screen, State};
+use crate::state::{Bench, Screen, State};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, link};
 use consensus_presentation::compare::Kind;
@@ -34,10 +34,13 @@ const STAGE: Layout = Layout { screen: Screen::Stage, explained: None, details: 
 thread_local! {
     /// The layout in which the run was last shown. The actions that write the address cannot read the root's state.
     static SHOWN: Cell<Layout> = const { Cell::new(STAGE) };
+    /// Whether the workbench has no run yet. The address then keeps the link of a program that waits for consent.
+    static WAITS: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Notes the layout of the page for later links. Returns it, unless it is the bare stage.
 pub fn follow(state: &State) -> Option<Layout> {
+    WAITS.set(state.bench == Bench::Waiting);
     if state.course.is_some() || state.opened.is_some() {
         SHOWN.set(STAGE);
     } else if state.screen.name_in_history().is_empty() {
@@ -108,6 +111,7 @@ pub fn read(address: &str) -> Result<Opened, String> {
         .chain(nodes().map(|node| Details::Algorithm(Some(node))))
         .chain(number("details=m").map(Details::Message))
         .find(|details| value("details=") == Some(&details_name(*details)))
+        .filter(|details| !(matches!(details, Details::Algorithm(_)) && recording.scenario.protocol.source().is_some()))
         .filter(|_| matches!(screen, Screen::Stage | Screen::History));
     let explained = number("explain=").filter(|_| screen == Screen::History);
     Ok(Opened { recording, perspective, layout: Layout { screen, explained, details }, notice })
@@ -131,7 +135,7 @@ pub fn unescape() {
 
 /// Puts the run into the present entry of the browser's history.
 pub fn remember(playback: &Playback) {
-    if let Ok(link) = link_with_layout(playback) {
+    if let (false, Ok(link)) = (WAITS.get(), link_with_layout(playback)) {
         replace(&link);
     }
 }

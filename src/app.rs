@@ -1,13 +1,16 @@
 //! The root component: it holds the state and lays out the page.
 
-use crate::actions::{Actions, names_course, names_deck, use_course, use_courses, use_deck, use_history, use_practice};
+use crate::actions::{
+    Actions, names_course, names_deck, names_workbench, use_course, use_courses, use_deck, use_history, use_practice,
+    use_workbench,
+};
 use crate::components::{
     branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help,
     homework, keys, lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios,
-    settings, share, spacetime, stage, top,
+    settings, share, spacetime, stage, top, workbench,
 };
 use crate::playback::Playback;
-use crate::state::{Action, LookaheadStatus, Notice, Overlay, Screen, State, Theme, Tool};
+use crate::state::{Action, Bench, LookaheadStatus, Notice, Overlay, Screen, State, Theme, Tool};
 use crate::{address, dom, panic_panel};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scenario;
@@ -58,6 +61,7 @@ pub fn App(properties: &AppProps) -> Html {
     use_run(&actions, properties.autoplay);
     // Until the lessons are here, the address names one of them.
     let awaits_course = state.courses.is_none() && names_course();
+    let waits = state.bench == Bench::Waiting;
     let slide = state.deck.as_ref().and_then(|deck| deck.as_ref().ok());
     let awaits_deck = slide.is_none() && names_deck();
     let has_own_address =
@@ -70,6 +74,7 @@ pub fn App(properties: &AppProps) -> Html {
     use_practice(&actions, &state);
     use_deck(&actions, &state);
     crate::host::use_host(&actions, &state, embed);
+    use_workbench(&actions, &state);
     use_theme(state.theme, &actions.playback);
     use_goal_notice(&actions, view.clock.run_until, problem);
     // While a lesson asks, time stands still.
@@ -83,7 +88,7 @@ pub fn App(properties: &AppProps) -> Html {
         _ => None,
     };
     let practises = matches!(state.screen, Screen::Practice(..) | Screen::Homework);
-    keys::use_keys(&actions, state.keys && state.overlay.is_none() && !practises, state.lecture, lesson);
+    keys::use_keys(&actions, state.keys && state.overlay.is_none() && !practises && !waits, state.lecture, lesson);
     focus::use_focus_recovery(&page);
     lookahead::use_lookahead(&actions, state.lookahead.is_some(), (view.clock.event, view.hash.clone()));
     use_effect_with((state.details, state.perspective), {
@@ -106,7 +111,8 @@ pub fn App(properties: &AppProps) -> Html {
     let loading = (awaits_course || awaits_deck) && state.screen == Screen::Stage;
     let sums_up = state.screen == Screen::Stage && state.course.as_ref().is_some_and(Course::sums_up);
     let other = loading || sums_up || !matches!(state.screen, Screen::Stage | Screen::History | Screen::Clients);
-    let runs = !other && state.opened.is_none();
+    let runs = !other && state.opened.is_none() && !waits;
+    let benched = state.bench != Bench::Closed && state.screen == Screen::Stage && state.course.is_none();
     let main = match state.screen {
         _ if loading && awaits_deck => {
             deck::missing(&actions, state.deck.as_ref().and_then(|deck| deck.as_ref().err()))
@@ -150,12 +156,13 @@ pub fn App(properties: &AppProps) -> Html {
         Screen::Stage => html! {
             <stage::Stage cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()} {problem}
                 tool={tool} details={state.details} {bets} {asks_for_command}
-                broken={view.broken.clone().filter(|_| problem == Problem::Replication)} />
+                broken={view.broken.clone().filter(|_| problem == Problem::Replication || benched && problem == Problem::Consensus)} />
         },
     };
+    let main = if benched { workbench::screen(&actions, &state, main, by_hand) } else { main };
     html! {
         <ContextProvider<Actions> context={actions.clone()}>
-            <div class={classes!("page", embed.then_some("embed"), state.lecture.then_some("lecture"), (wanted == Some(Wanted::Moment)).then_some("searched"), state.details.map(|_| "with-details"))} ref={page}
+            <div class={classes!("page", embed.then_some("embed"), benched.then_some("benched"), waits.then_some("without-run"), state.lecture.then_some("lecture"), (wanted == Some(Wanted::Moment)).then_some("searched"), state.details.map(|_| "with-details"))} ref={page}
                 data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}>
                 if !embed {
                     { top::top(&actions, state.screen, state.course.as_ref()) }
@@ -171,7 +178,7 @@ pub fn App(properties: &AppProps) -> Html {
                         if let Some(notice) = &state.notice {
                             { headline::notice_line(&actions, notice) }
                         }
-                    } else if state.screen == Screen::Stage && !loading {
+                    } else if state.screen == Screen::Stage && !loading && !benched {
                         <headline::Headline headline={view.headline.clone()} notice={state.notice.clone()}
                             tool={state.tool} changed={view.clock.changes > 0} {embed}
                             rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} />
@@ -228,6 +235,8 @@ fn first_state(playback: &Playback) -> State {
         courses: None,
         marks: None,
         homework: None,
+        bench: Bench::Closed,
+        bench_loaded: false,
     }
 }
 
@@ -246,7 +255,7 @@ fn use_run(actions: &Actions, autoplay: bool) {
             }
             linked
         };
-        if !open_link(&actions) && autoplay {
+        if !open_link(&actions) && autoplay && !names_workbench() {
             actions.playback.play();
         }
         actions.playback.publish();

@@ -229,6 +229,9 @@ async fn open_file(actions: &Actions, bytes: &[u8]) -> Result<(), String> {
     if link::in_file(&text) {
         return actions.try_open_link(&text);
     }
+    if actions.offer_program(&text) {
+        return Ok(());
+    }
     if is_scenario(&text) {
         return open_scenario(actions, Scenario::from_json(bytes)?);
     }

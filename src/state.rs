@@ -14,6 +14,7 @@ use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Course;
 use consensus_presentation::marks::Class;
 use consensus_presentation::view::View;
+use consensus_presentation::workbench;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -165,6 +166,16 @@ impl LookaheadStatus {
     }
 }
 
+/// Whether the workbench stands beside the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bench {
+    Closed,
+    /// It has no run to show: its code waits for consent, or does not load.
+    Waiting,
+    /// The run is one of a program in JavaScript.
+    Running,
+}
+
 /// The state of the root component.
 #[derive(Clone, PartialEq)]
 pub struct State {
@@ -205,6 +216,9 @@ pub struct State {
     pub marks: Option<Rc<Class>>,
     /// The homework that was opened last.
     pub homework: Option<Homework>,
+    pub bench: Bench,
+    /// Whether the editor and the interpreter have arrived.
+    pub bench_loaded: bool,
 }
 
 /// A change of the root's state.
@@ -248,6 +262,10 @@ pub enum Action {
     Marks(Option<Rc<Class>>),
     /// Keeps homework for its screen.
     Homework(Homework),
+    /// Opens the workbench without a run.
+    OpenBench,
+    /// Shows the editor, which has arrived.
+    BenchLoaded,
     /// Answers the question of the lesson, or a part of it.
     Answer(Answer),
 }
@@ -266,8 +284,16 @@ impl Reducible for State {
                 if scenario.protocol.problem == Problem::Broadcast {
                     next.lookahead = None;
                 }
+                // A frame shows the run alone.
+                let benched = workbench::is_script(scenario.protocol) && !crate::dom::embedded();
+                next.bench = if benched { Bench::Running } else { Bench::Closed };
                 (next.scenario, next.notice) = (scenario, notice);
             }
+            Action::OpenBench => {
+                (next.overlay, next.details, next.tool, next.notice, next.lookahead) = Default::default();
+                (next.screen, next.course, next.opened, next.bench) = (Screen::Stage, None, None, Bench::Waiting);
+            }
+            Action::BenchLoaded => next.bench_loaded = true,
             Action::Screen(screen) => {
                 (next.screen, next.overlay, next.tool, next.explained) = (screen, None, None, None);
                 next.marks = None;

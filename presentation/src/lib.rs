@@ -34,3 +34,4 @@ pub mod spacetime;
 pub mod stage;
 pub mod timeline;
 pub mod view;
+pub mod workbench;

@@ -76,7 +76,9 @@ impl View {
         let world = session.world();
         // A node cannot know why nothing moves: a slow node and a crashed one look the same to it.
         let everything = options.perspective.is_none();
-        let diagnosis = if everything { session.diagnosis() } else { None };
+        // The causes of a stall rest on the rules of our own protocols.
+        let diagnosed = everything && !crate::workbench::is_script(world.scenario().protocol);
+        let diagnosis = if diagnosed { session.diagnosis() } else { None };
         let diagnosis = diagnosis.as_ref();
         let perspective = perspective::Perspective::of(session, options.perspective, &mut cache.known);
         let cluster = cluster::Cluster::of(&perspective, status.shown);

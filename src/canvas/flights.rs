@@ -341,7 +341,10 @@ impl Flights {
                 let command = flight.contents.commands.first().map(|(_, command)| *command);
                 let command = command.or_else(|| entry(flight.contents.confirmed)).filter(|command| !command.is_noop());
                 let name = command.map(|command| colour::name(command, world.values()));
-                (words::says(flight, name.as_deref()), *at)
+                let protocol = world.scenario().protocol;
+                // What a message of a program means, only its author knows.
+                let kind = protocol.source().and(protocol.message_kinds().get(usize::from(flight.flight.kind)));
+                (kind.map_or_else(|| words::says(flight, name.as_deref()), |kind| kind.name.to_owned()), *at)
             }
         };
         if let Some(place) = self.beside(scene, &words, at).first() {

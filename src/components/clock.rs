@@ -81,7 +81,10 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                     if clock.changes > 0 {
                         <button type="button" class="link" id="undo" onclick={undo}>{ words::UNDO }</button>
                     }
-                    { open("algorithm", consensus_presentation::algorithm::words::OPEN, Details::Algorithm(None)) }
+                    // The editor shows the algorithm of a program.
+                    if !consensus_presentation::workbench::is_script(state.scenario.protocol) {
+                        { open("algorithm", consensus_presentation::algorithm::words::OPEN, Details::Algorithm(None)) }
+                    }
                     { history }
                     { open("properties", words::PROPERTIES, Details::Properties) }
                     { open("events", words::EVENTS, Details::Events) }

@@ -12,6 +12,7 @@ use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::learning::words;
 use consensus_presentation::marks::{self, Class};
+use consensus_presentation::workbench;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -140,6 +141,13 @@ fn map(actions: &Actions, courses: &Rc<Courses>, files: Html) -> Html {
             { for courses.slides.iter().map(|slides| super::deck::opener(actions, slides)) }
             { files }
             <div class="map">{ for courses.lessons.iter().map(group) }</div>
+            <h2>{ workbench::words::WRITE }</h2>
+            <p>
+                { workbench::words::ABOUT }{ " " }
+                <button type="button" class="link" id="exercises" onclick={actions.on(|actions| actions.go_to_workbench(true))}>
+                    { workbench::words::EXERCISES }
+                </button>
+            </p>
             { super::practice::kinds(actions) }
             if !courses.challenges.is_empty() {
                 <h2>{ words::CHALLENGES }</h2>

@@ -57,3 +57,4 @@ pub mod stage;
 mod thumbnail;
 pub mod top;
 mod votes;
+pub mod workbench;

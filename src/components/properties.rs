@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use consensus_presentation::details::properties::{BrokenAssumption, Properties as Model, PropertyLine};
 use consensus_presentation::details::words;
-use consensus_presentation::english;
+use consensus_presentation::{english, workbench};
 use yew::prelude::*;
 
 /// Returns the list.
@@ -51,16 +51,20 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             </li>
         }
     };
+    let (note, none_broken) = match playback.read(|session, _| workbench::is_script(session.scenario().protocol)) {
+        true => (workbench::words::PROPERTIES_NOTE, workbench::words::NONE_BROKEN),
+        false => (words::PROPERTIES_NOTE, words::NONE_BROKEN),
+    };
     html! {
         <>
-            <p class="soft">{ words::PROPERTIES_NOTE }</p>
+            <p class="soft">{ note }</p>
             if let Some(outside) = &properties.outside {
                 <p><b>{ outside }</b></p>
             }
             <ul class="properties">{ for properties.lines.iter().map(line) }</ul>
             <h3>{ words::ASSUMPTIONS }</h3>
             if properties.broken.is_empty() {
-                <p class="soft">{ words::NONE_BROKEN }</p>
+                <p class="soft">{ none_broken }</p>
             }
             <ul class="ledger">{ for properties.broken.iter().map(broken) }</ul>
         </>

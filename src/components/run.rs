@@ -9,11 +9,11 @@ use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario};
-use consensus_presentation::map;
 use consensus_presentation::network::NetworkStatus;
 use consensus_presentation::setup::{self, words};
 use consensus_presentation::site::dialog;
 use consensus_presentation::timeline::clock::Clock;
+use consensus_presentation::{map, workbench};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -162,6 +162,15 @@ fn protocols(actions: &Actions, scenario: &Scenario) -> Html {
     html! {
         <Panel key="protocols" title={words::PROTOCOLS} map=true>
             { for problems.into_iter().zip(words::GROUPS).map(group) }
+            <div>
+                <h3>{ workbench::words::YOURS }</h3>
+                <div class="cards">
+                    <button type="button" class="card" id="protocol-own" aria-pressed={workbench::is_script(scenario.protocol).to_string()}
+                        onclick={actions.on(|actions| actions.go_to_workbench(false))}>
+                        <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
+                    </button>
+                </div>
+            </div>
             <Terms text={registry::ALL.iter().map(|info| info.about).collect::<Vec<_>>().join(" ")} />
         </Panel>
     }

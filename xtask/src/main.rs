@@ -167,6 +167,7 @@ fn bench() -> Result<()> {
     page::build(Optimise::Yes)?;
     run(&mut node_script(&project::end_to_end().join("bench.mjs")))?;
     run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
+    run(&mut node_script(&project::end_to_end().join("edit-to-run.mjs")))?;
     run(&mut node_script(&project::end_to_end().join("throughput.mjs")))
 }
 

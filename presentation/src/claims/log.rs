@@ -22,6 +22,8 @@ pub enum Election {
 pub enum LogClaim {
     /// The cluster has this many members, and no fault has happened.
     Opening(usize),
+    /// This is the highest position that a node has ever delivered.
+    Committed(u64),
     /// This node leads.
     Leads(NodeId),
     /// This node leads, and its leadership is not the first one or has followed a fault.
@@ -76,6 +78,8 @@ impl LogClaim {
         match *self {
             LogClaim::Opening(1) => "One node, one log.".to_owned(),
             LogClaim::Opening(n) => format!("{} nodes, one log. Try to break it.", upper(&number(n))),
+            LogClaim::Committed(0) => "Nothing is committed yet.".to_owned(),
+            LogClaim::Committed(last) => format!("The log is committed up to {} {last}.", protocol.position_word),
             LogClaim::Leads(leader) => format!("{leader} leads."),
             LogClaim::LeadsNow(leader) => format!("{leader} leads now."),
             LogClaim::StillLeads(leader) => format!("{leader} still leads."),

@@ -18,6 +18,8 @@ pub enum Verdict {
     OutsideModel(Assumption),
     /// An `expect` step of the script has ended the run.
     Unmet,
+    /// The run has ended with an error of its protocol's program.
+    Failed,
     /// The diagnosis has found this cause, which lasts until something is changed.
     Stuck(Cause),
     /// The engine's own sentence about the verdict before it.
@@ -51,6 +53,7 @@ impl Verdict {
                     at_stake(*assumption, protocol)
                 )
             }
+            Verdict::Failed => "The program has stopped with an error.".to_owned(),
             Verdict::Unmet => "This is not what the scenario expects.".to_owned(),
             Verdict::Stuck(Cause::Gap) => "The log has a gap, and no entry after it is executed.".to_owned(),
             Verdict::Stuck(Cause::ForgottenCommit) => "A follower waits for a commit that never comes.".to_owned(),

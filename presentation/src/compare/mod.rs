@@ -83,6 +83,10 @@ impl Kind {
         if scenario.protocol.problem != Problem::Replication || scenario.network.scheduler != Scheduler::Random {
             return Vec::new();
         }
+        // A comparison computes many long runs, which takes minutes in an interpreter.
+        if crate::workbench::is_script(scenario.protocol) {
+            return Vec::new();
+        }
         let rule = (scenario.variant != "correct").then_some(Kind::Rule);
         [Kind::Protocols, Kind::Networks].into_iter().chain(rule).collect()
     }

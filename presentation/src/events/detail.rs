@@ -40,7 +40,8 @@ impl EventDetail {
 
 /// Returns the nodes that had a command when it was committed, as far as the committing node knew.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
-    if !session.scenario().protocol.liveness_condition.majority() {
+    let protocol = session.scenario().protocol;
+    if !protocol.liveness_condition.majority() || crate::workbench::is_script(protocol) {
         return None;
     }
     let trace = session.head().trace();

@@ -95,9 +95,9 @@ impl Situation<'_> {
         self.world.network().neighbors(node, among)
     }
 
-    /// Returns whether the protocol has all its rules.
+    /// Returns whether the protocol is one of ours, and has all its rules.
     pub fn correct(self) -> bool {
-        self.world.scenario().variant == "correct"
+        crate::workbench::is_proven(self.world.scenario())
     }
 
     /// Returns which nodes are crashed, paused or recovering.

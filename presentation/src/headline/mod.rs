@@ -14,13 +14,13 @@ pub use account::{Account, Fact};
 pub use suggestion::{Suggestion, Try};
 
 use crate::claims::{self, Claim, NetworkClaim, NodeClaim, Verdict};
-use crate::details;
 use crate::perspective::Perspective;
 use crate::protocols::picture::Picture;
 use crate::protocols::{ben_or, floodset, paxos};
 use crate::stage::cluster::Cluster;
 use crate::stage::logs::Logs;
 use crate::stage::violation::{self, BrokenGuarantee};
+use crate::{details, workbench};
 use account::Situation;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::{NodeId, Problem};
@@ -65,14 +65,23 @@ impl Headline {
         let situation = Situation { world, cluster };
         let account = match (perspective.viewer(), broken, world.ended()) {
             (Some(viewer), ..) => knowledge(situation, viewer),
+            (_, None, _) if world.failure().is_some() => {
+                Account::titled(Verdict::Failed).saying(world.failure().map(|it| Verdict::Because(it.sentence)))
+            }
             (_, Some(guarantee), _) => violated(situation, guarantee),
             (.., Some(EndReason::Unmet(why))) => {
                 Account::titled(Verdict::Unmet).saying([Verdict::Because(why.clone())])
             }
+            _ if workbench::is_script(world.scenario().protocol) => workbench::headline::account(situation, picture),
             _ => network::offer(world, running(situation, logs, picture, diagnosis)),
         };
         let say = |claims: &[Claim]| claims::sentences(claims, world.scenario().protocol);
-        let restless = |claim: &Claim| matches!(claim, Claim::Broadcast(claims::BroadcastClaim::Delivered { .. }));
+        let restless = |claim: &Claim| {
+            matches!(
+                claim,
+                Claim::Broadcast(claims::BroadcastClaim::Delivered { .. }) | Claim::Log(claims::LogClaim::Committed(_))
+            )
+        };
         Headline {
             title: say(&account.title),
             lead: (say(account.stress.as_slice()), say(&account.body)),
@@ -120,7 +129,7 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Account {
     // Before two nodes disagree, there is more to come.
     let play =
         (guarantee.disagreement.is_none() && world.scripted()).then(|| Suggestion::new(words::PLAY_ON, Try::Play));
-    let restore = (!situation.correct()).then(|| Suggestion::new(words::RESTORE, Try::RestoreRule));
+    let restore = (world.scenario().variant != "correct").then(|| Suggestion::new(words::RESTORE, Try::RestoreRule));
     let explain = Suggestion::new(words::SEE_HOW, Try::Explain(guarantee.event));
     account
         .saying(guarantee.outside.map(Verdict::OutsideModel))

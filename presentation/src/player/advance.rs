@@ -177,6 +177,8 @@ impl Player {
             // One handler of a program can take as long as a frame.
             _ if self.session.scenario().protocol.source().is_some() => 1,
             Scheduler::Adversary => ADVERSARY_BATCH,
+            // One handler of a program may take longer than a frame, too.
+            _ if crate::workbench::is_script(self.session.scenario().protocol) => ADVERSARY_BATCH,
             Scheduler::Random | Scheduler::Manual => BATCH,
         }
     }

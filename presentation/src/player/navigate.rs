@@ -6,6 +6,8 @@ use consensus_engine::session::Session;
 
 /// The number of events within which the next mark must lie.
 const MARK_EVENTS: u32 = 20_000;
+/// The time before the first event at which a run begins to play, µs.
+const LEAD_US: u64 = 2_000;
 
 impl Player {
     /// Shows messages in flight at their position at `at`, µs, not at that of the last event, unless the next event is earlier.
@@ -50,6 +52,16 @@ impl Player {
     /// Goes to the moment at which all nodes have started.
     pub fn home(&mut self) {
         self.navigate(|session| session.seek(u32::from(session.scenario().nodes).min(session.head().events())));
+    }
+
+    /// Starts all nodes, and goes to the moment shortly before the next event.
+    pub fn rewind(&mut self) {
+        let next = self.navigate(|session| {
+            session.seek(0);
+            session.start_nodes();
+            session.next_at()
+        });
+        self.show_at(next.unwrap_or(0).saturating_sub(LEAD_US));
     }
 
     /// Goes to the last computed event.

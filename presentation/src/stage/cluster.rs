@@ -214,6 +214,7 @@ fn has_crashed(world: &World, node: NodeId) -> bool {
 fn needed(world: &World) -> Option<usize> {
     let n = usize::from(world.scenario().nodes);
     match world.scenario().protocol.liveness_condition {
+        _ if crate::workbench::is_script(world.scenario().protocol) => None,
         LivenessCondition::Majority | LivenessCondition::RecoveredMajority => Some(majority(world.members().len())),
         LivenessCondition::AllNodes => Some(n),
         LivenessCondition::AllButF => Some(n - world.faults().unwrap_or(0)),

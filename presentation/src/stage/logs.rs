@@ -259,7 +259,9 @@ impl Logs {
                             Look::Unheard
                         }
                         // Without one of its rules, a protocol may replace the other one.
-                        position if position <= until && world.scenario().variant == "correct" => Look::Replaced,
+                        position if position <= until && crate::workbench::is_proven(world.scenario()) => {
+                            Look::Replaced
+                        }
                         _ => Look::Waiting,
                     },
                     again: !command.is_noop() && sent_again(),

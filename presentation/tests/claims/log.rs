@@ -20,6 +20,9 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
     let scenario = world.scenario();
     match *claim {
         LogClaim::Opening(members) => ensure!(members == world.members().len() && faults.is_empty()),
+        LogClaim::Committed(last) => {
+            ensure!(witness.deliveries.iter().map(|it| it.position).max().unwrap_or(0) == last)
+        }
         LogClaim::Leads(node) => ensure!(leads(node)),
         LogClaim::LeadsNow(node) => ensure!(
             leads(node)

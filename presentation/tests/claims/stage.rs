@@ -121,6 +121,7 @@ pub fn verdict(claim: &Verdict, moment: &Moment<'_>) -> Checked {
             );
         }
         Verdict::OutsideModel(assumption) => ensure!(world.ledger().is_broken(*assumption)),
+        Verdict::Failed => ensure!(world.failure().is_some()),
         Verdict::Unmet => ensure!(matches!(world.ended(), Some(EndReason::Unmet(_)))),
         Verdict::Stuck(cause) => {
             let future = Future::of(moment).later();

@@ -1,0 +1,138 @@
+//! A run as a list of steps, each with the handler that ran and what it has logged.
+//!
+//! Steps are counted as the checker counts them. The first start of a node has no number, and a disk write or a message of a
+//! node to itself belongs to the step that caused it.
+
+use crate::colour::{Label, Names};
+use crate::details::node::{NodeDetail, Variable, WorldBefore};
+use crate::english::upper;
+use consensus_engine::protocol::{Command, NodeId, Problem};
+use consensus_engine::session::{Session, describe};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+
+/// A run of at most this many events is listed in full.
+const SHORT: u32 = 150;
+/// Of a longer run, this many events are listed before the cursor, and after it.
+const BEFORE: u32 = 40;
+const AFTER: u32 = 10;
+/// The number of deliveries that one row names.
+const NAMED: usize = 6;
+
+/// A row of the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    pub event: u32,
+    /// Its number, from 1. An event that belongs to another step has none.
+    pub number: Option<u32>,
+    pub node: NodeId,
+    pub text: String,
+    /// The commands that end the text.
+    pub commands: Vec<Label>,
+    /// The handler that ran.
+    pub handler: Option<String>,
+    /// What the handler gave to `ctx.log`.
+    pub logs: Vec<String>,
+    /// Whether it breaks a guarantee, or the program fails in it.
+    pub fails: bool,
+}
+
+/// The steps around the cursor.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Steps {
+    pub rows: Vec<Step>,
+    /// The place of the last row before the cursor.
+    pub present: Option<usize>,
+    /// The variables of that row's node at the cursor.
+    pub memory: Vec<Variable>,
+    pub disk: Vec<Variable>,
+}
+
+impl Steps {
+    /// Returns the steps around the cursor, as far as they are computed.
+    pub fn of(session: &Session) -> Steps {
+        let (cursor, end) = (session.world().events(), session.head().events());
+        let (from, to) = if end <= SHORT { (0, end) } else { (cursor.saturating_sub(BEFORE), end.min(cursor + AFTER)) };
+        let mut world = session.at(from);
+        let mut taken = count(&world);
+        let mut rows = Vec::new();
+        while world.events() < to {
+            let failed = has_failed(&world);
+            if !world.step() {
+                break;
+            }
+            rows.extend(Step::last(&world, &mut taken, !failed && has_failed(&world)));
+        }
+        let present = rows.iter().rposition(|row| row.event < cursor);
+        let node = present.map(|place| NodeDetail::of(session, rows[place].node, &mut WorldBefore::default()));
+        let (memory, disk) = node.map(|node| (node.volatile, node.durable)).unwrap_or_default();
+        Steps { rows, present, memory, disk }
+    }
+}
+
+/// Returns the number of steps so far.
+pub fn count(world: &World) -> u32 {
+    world.trace().events.iter().filter(|event| is_step(event)).count() as u32
+}
+
+fn is_step(event: &Event) -> bool {
+    match event.kind {
+        EventKind::Start => event.aux == 1,
+        EventKind::Arrive => event.node != event.peer,
+        EventKind::Write | EventKind::TakeOver | EventKind::Rule => false,
+        _ => true,
+    }
+}
+
+fn has_failed(world: &World) -> bool {
+    world.monitor().violated().is_some() || world.failure().is_some()
+}
+
+impl Step {
+    /// Returns the row of the last event, unless there is nothing to say about it. `taken` counts the steps.
+    fn last(world: &World, taken: &mut u32, fails: bool) -> Option<Step> {
+        let (event, number) = (*world.trace().events.last()?, world.events() - 1);
+        let activity = event.runs_handler().then(|| consensus_workbench::activity(world)).flatten();
+        let (handler, logs) = activity.map_or((None, Vec::new()), |it| (Some(it.handler.to_string()), it.logs));
+        let (effect, commands) = effect(world, &event, number);
+        let counted = is_step(&event);
+        if !(counted || fails || event.kind == EventKind::Arrive || !effect.is_empty() || !logs.is_empty()) {
+            return None;
+        }
+        *taken += u32::from(counted);
+        let names = Names::new(world.values());
+        let label = |command: Command| {
+            let (text, colour) = names.of(command);
+            Label { text, colour: colour.unwrap_or(0) }
+        };
+        Some(Step {
+            event: number,
+            number: counted.then_some(*taken),
+            node: event.node,
+            text: upper(&describe(world, &event)) + &effect,
+            commands: commands.into_iter().map(label).collect(),
+            handler,
+            logs,
+            fails,
+        })
+    }
+}
+
+/// Returns the words for what the last event has brought, and the commands that follow them.
+fn effect(world: &World, event: &Event, number: u32) -> (String, Vec<Command>) {
+    if !event.kind.local() {
+        return Default::default();
+    }
+    let deliveries = world.application(event.node).delivered.iter().rev().take_while(|it| it.event == number);
+    let mut delivered: Vec<Command> = deliveries.map(|it| it.command).filter(|it| !it.is_noop()).take(NAMED).collect();
+    delivered.reverse();
+    let mut marks = world.trace().milestones.iter().rev().take_while(|mark| mark.event == number);
+    let asked = world.clients().history().last().filter(|operation| operation.invoked.1 == number);
+    let and = |verb: &str| format!(", and {} {verb}", event.node);
+    match (world.scenario().protocol.problem, asked) {
+        (Problem::Consensus, _) if !delivered.is_empty() => (and("decides"), delivered),
+        _ if !delivered.is_empty() => (and("delivers"), delivered),
+        (_, Some(operation)) => (" for".to_owned(), vec![operation.command]),
+        _ if marks.any(|mark| matches!(mark.kind, MilestoneKind::Elected { .. })) => (and("leads"), delivered),
+        _ => Default::default(),
+    }
+}

@@ -1,0 +1,47 @@
+//! The ways into the workbench, and the words beside its stage.
+
+use crate::details::node::Variable;
+use consensus_engine::protocol::NodeId;
+
+pub const YOURS: &str = "Your own";
+pub const WRITE: &str = "Write a protocol";
+pub const ABOUT: &str = "A few handlers in JavaScript. The page runs them, and looks for a run that breaks them.";
+pub const EXERCISES: &str = "Open the exercises";
+pub const LOADING: &str = "Loading the workbench …";
+pub const RUN: &str = "The run";
+pub const STEPS: &str = "The steps of the run";
+pub const LOGGED: &str = "log";
+pub const MEMORY: &str = "state";
+pub const DISK: &str = "disk";
+pub const PROPERTIES_NOTE: &str =
+    "What the program promises, and whether this run has kept to it so far. “Pending” has yet to happen.";
+pub const NONE_BROKEN: &str = "None: this run keeps to its network model.";
+
+/// Stands beside the handler that is lit.
+pub fn lit(step: Option<u32>, node: NodeId) -> String {
+    step.map_or_else(|| node.to_string(), |step| format!("step {step}, {node}"))
+}
+
+/// A variable with its value, under the name by which the program knows it.
+pub fn variable(variable: &Variable) -> String {
+    format!(
+        "{}: {}",
+        variable.name.strip_prefix("disk.").filter(|_| variable.durable).unwrap_or(variable.name),
+        variable.value
+    )
+}
+
+/// Says which guarantee is broken, and how.
+pub fn violation(name: &str, why: &str) -> String {
+    format!("{name} is violated: {}.", why.trim_end_matches('.'))
+}
+
+/// Says that an `expect` step has ended the run.
+pub fn unmet(why: &str) -> String {
+    format!("A goal is not met: {}.", why.split_once(": ").map_or(why, |(_, reason)| reason).trim_end_matches('.'))
+}
+
+/// Says that the editor or the interpreter has not arrived. `cause` is a sentence.
+pub fn not_loaded(cause: &str) -> String {
+    format!("The workbench cannot start. {cause} Reload the page to try again.")
+}
