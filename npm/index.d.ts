@@ -9,6 +9,7 @@ export type {
   CheckUpdate,
   ExerciseFile,
   ExerciseSummary,
+  FigureOptions,
   Grade,
   GradeClassOptions,
   GradeOptions,

@@ -96,12 +96,12 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     };
     let save = |format: usize| {
         let (actions, choices, refusal) = (actions.clone(), (*choices).clone(), refusal.setter());
-        let (svg, preview) = ((*figure).clone().ok(), preview.clone());
-        let disabled = svg.is_none();
+        let (svg, preview) = ((*figure).clone(), preview.clone());
+        let disabled = svg.is_err();
         let onclick = move |_| {
             let name = actions.playback.read(|session, _| session.scenario().protocol.id);
             let saved = match format {
-                0 => Ok(svg.clone().unwrap_or_default()).map(|svg| file::save(&format!("{name}.svg"), &svg)),
+                0 => svg.as_ref().map(|svg| file::save(&format!("{name}.svg"), svg)).map_err(String::clone),
                 1 => super::png::save(&format!("{name}.png"), &preview).ok_or_else(|| words::NO_PNG.to_owned()),
                 _ => choices.make(&actions, |it| it.mermaid()).map(|text| file::save(&format!("{name}.mmd"), &text)),
             };

@@ -1,15 +1,11 @@
 //! Saves an image of the page as a PNG file.
 
 use super::file;
+use consensus_presentation::figure::png_scale;
 use gloo::utils::document;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, HtmlCanvasElement};
 use yew::NodeRef;
-
-/// The pixels for each pixel of the image: enough for print.
-const SCALE: f64 = 3.0;
-/// The largest canvas that all browsers provide, in pixels.
-const MOST_PIXELS: f64 = 16e6;
 
 #[wasm_bindgen]
 extern "C" {
@@ -27,7 +23,7 @@ extern "C" {
 /// Offers the `img` element `image` for download. Returns `None` if the browser cannot draw it.
 pub fn save(name: &str, image: &NodeRef) -> Option<()> {
     let image = Some(image.get()?.unchecked_into::<Image>()).filter(|image| image.width() > 0.0)?;
-    let scale = SCALE.min((MOST_PIXELS / image.width() / image.height()).sqrt());
+    let scale = png_scale(image.width(), image.height());
     let (width, height) = ((image.width() * scale) as u32, (image.height() * scale) as u32);
     let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.unchecked_into();
     canvas.set_width(width);

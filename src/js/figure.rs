@@ -24,7 +24,7 @@ export interface FigureOptions {
   toEvent?: number;
   /** Whether each event is one step on the axis. By default it is under a manual scheduler. */
   steps?: boolean;
-  /** The room in a row, in entries of a log: 4 to 60, by default 14. */
+  /** The room in a row, in entries of a log: 4 to 60, by default 12. */
   columns?: number;
   /** The title in place of the scenario's; "" for none. */
   title?: string;

@@ -33,7 +33,7 @@ pub struct Arguments {
     /// The axis of the space–time diagram [default: steps under a manual scheduler, otherwise time]
     #[arg(long, value_enum)]
     axis: Option<Axis>,
-    /// The room in a row, in entries of a log [default: 14]
+    /// The room in a row, in entries of a log [default: 12]
     #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
     columns: Option<u64>,
     /// The title in place of the scenario's; '' for none

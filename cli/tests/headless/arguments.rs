@@ -55,6 +55,7 @@ const COMMANDS: [&str; 14] = [
     "link",
     "scenario",
     "explain",
+    "export",
     "swarm",
     "storm",
     "history",

@@ -4,6 +4,7 @@
 mod arguments;
 mod check;
 mod explain;
+mod export;
 mod files;
 mod grade;
 mod homework;

@@ -23,7 +23,13 @@ use consensus_engine::session::Session;
 use stretch::Stretch;
 
 /// The fewest and the most entries that a row can be asked to show, and the default.
-pub const COLUMNS: (u64, u64, u64) = (4, 60, 14);
+pub const COLUMNS: (u64, u64, u64) = (4, 60, 12);
+
+/// Returns the pixels of a PNG for each pixel of an SVG of this size: enough for print, within the largest canvas that all
+/// browsers provide.
+pub fn png_scale(width: f64, height: f64) -> f64 {
+    (16e6 / width / height).sqrt().min(3.0)
+}
 
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

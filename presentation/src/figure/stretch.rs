@@ -5,6 +5,7 @@ use super::{Moment, words};
 use crate::colour;
 use crate::perspective::Perspective;
 use crate::stage::cluster::{Cluster, Status};
+use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
 use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::session::{Session, describe, describe_milestone};
@@ -112,6 +113,7 @@ impl Stretch {
             }
             stretch.read_marks(&replay, marks);
         }
+        stretch.mark_broken_guarantee(world);
         if count > DRAWN {
             stretch.messages.retain(|message| !message.routine);
             stretch.crowded |= stretch.messages.len() > DRAWN;
@@ -122,6 +124,16 @@ impl Stretch {
             stretch.notes.push(note(count));
         }
         stretch
+    }
+
+    /// Marks the violation that the stage shows. Only the first violation of a run is a milestone.
+    fn mark_broken_guarantee(&mut self, world: &World) {
+        let Some(BrokenGuarantee { name, event, .. }) = BrokenGuarantee::of(world) else { return };
+        let text = describe_milestone(world, NodeId(0), MilestoneKind::Violated { property: name });
+        if (self.events.0..self.events.1).contains(&event) && self.marks.iter().all(|mark| mark.text != text) {
+            let place = self.marks.partition_point(|mark| mark.event <= event);
+            self.marks.insert(place, Mark { event, node: NodeId(0), kind: MarkKind::Violation, text });
+        }
     }
 
     fn read_beginning(&mut self, world: &World) {
@@ -162,7 +174,7 @@ impl Stretch {
                 kind,
                 colour: commands.find_map(|(_, command)| colour::colour(*command, replay.values())),
                 contents: [true, false].map(|epoch| {
-                    contents.as_ref().map(|contents| words::contents(replay, contents, epoch)).unwrap_or_default()
+                    contents.as_ref().map(|contents| words::contents(replay, kind, contents, epoch)).unwrap_or_default()
                 }),
                 routine: alive || record.status == MessageStatus::LostAtOnce,
             });

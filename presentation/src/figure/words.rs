@@ -5,7 +5,7 @@ use crate::colour;
 use crate::english::{count, seconds, thousands, upper};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
-use consensus_engine::protocol::{Command, Contents, NodeId, Problem, Purpose};
+use consensus_engine::protocol::{Command, Contents, MessageKind, NodeId, Problem, Purpose};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 
@@ -106,13 +106,16 @@ pub(super) fn commands(world: &World, commands: &[Command]) -> String {
 }
 
 /// Returns what a message carries, as in "(term 2, A3)" or without its `epoch`; empty if there is nothing to say.
-pub(super) fn contents(world: &World, contents: &Contents, epoch: bool) -> String {
+pub(super) fn contents(world: &World, kind: &MessageKind, contents: &Contents, epoch: bool) -> String {
     let epoch = world.scenario().protocol.epoch_word.filter(|_| epoch && contents.epoch > 0);
     let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
     let mut parts = Vec::new();
     parts.extend(epoch.map(|word| stage::epoch(word, contents.epoch)));
     parts.extend((!carried.is_empty()).then(|| commands(world, &carried)));
-    parts.extend((contents.purpose == Purpose::Refuse).then(|| "refused".to_owned()));
+    // A proposal of Ben-Or answers nothing, so it refuses nothing.
+    let proposes = !kind.reply && world.scenario().protocol.problem == Problem::Consensus;
+    let refusal = if proposes { "no value" } else { "refused" };
+    parts.extend((contents.purpose == Purpose::Refuse).then(|| refusal.to_owned()));
     if parts.is_empty() { String::new() } else { format!("({})", parts.join(", ")) }
 }
 

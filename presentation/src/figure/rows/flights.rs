@@ -29,7 +29,7 @@ pub fn of(world: &World) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for it in flights(world) {
         let Some(kind) = kinds.get(usize::from(it.flight.kind)) else { continue };
-        let label = format!("{}{}", kind.name, words::contents(world, &it.contents, true));
+        let label = format!("{}{}", kind.name, words::contents(world, kind, &it.contents, true));
         let [from, to] = [it.flight.from, it.flight.to].map(|node| NodeSet::from_iter([node]));
         match groups.iter_mut().find(|group| group.label == label && (group.from == from || group.to == to)) {
             Some(group) => (group.from.0, group.to.0) = (group.from.0 | from.0, group.to.0 | to.0),

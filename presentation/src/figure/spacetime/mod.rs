@@ -125,7 +125,7 @@ impl Diagram<'_> {
         for mark in self.stretch.marks.iter().filter(noted) {
             let (x, y) = self.at(mark.event, mark.node);
             let violation = mark.kind == MarkKind::Violation;
-            let end = if mark.kind == MarkKind::Network { self.bottom() } else { y };
+            let end = if mark.kind == MarkKind::NodeFault { y } else { self.bottom() };
             if x > drawn_at || violation {
                 let pen = if violation { Pen(ALARM, 2.5, SOLID) } else { Pen(ALARM, 1.2, "9 3 2 3") };
                 self.sheet.svg.line((x, TOP - 3), (x, end), pen);
@@ -250,12 +250,7 @@ impl Diagram<'_> {
         };
         let name = if kind.reply && kind.name.len() > LONG_NAME { kind.short } else { kind.name };
         // The epoch of a reply is seldom news.
-        let forms = [
-            (name, shared(kind.reply.into()), 1),
-            (name, shared(1), 1),
-            (kind.short, shared(1), 2),
-            (kind.short, "", 4),
-        ];
+        let forms = [(name, shared(kind.reply.into()), 1), (name, shared(1), 1), (kind.short, shared(1), 3)];
         let (at, colour) = (self.at(record.sent, record.from), if kind.reply { SOFT } else { INK });
         let placed = forms.into_iter().find(|(name, contents, hidden)| {
             self.labels.place(&mut self.sheet.svg, at, &format!("{name}{contents}"), (SMALL, colour), *hidden)

@@ -1,0 +1,222 @@
+//! Figures are well-formed, say what the run and the page say, and keep a user's text as text.
+
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::{Scenario, library};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{EventKind, MessageStatus, Options};
+use consensus_presentation::figure::{Figure, Kind, Moment, Request};
+use consensus_presentation::player::status::PlaybackStatus;
+use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use roxmltree::Document;
+use serde_json::json;
+
+fn shipped(name: &str, until_ms: u64) -> Session {
+    let mut session = Session::new(library::find(name).expect(name).scenario().unwrap()).unwrap();
+    session.advance(until_ms * 1000);
+    session
+}
+
+fn svg(session: &Session, request: &Request) -> String {
+    Figure::of(session, 0, request).unwrap().svg()
+}
+
+fn mermaid(session: &Session, request: &Request) -> Result<String, String> {
+    Figure::of(session, 0, request)?.mermaid()
+}
+
+fn from(ms: u64) -> Request {
+    Request { from: Some(Moment::Time(ms * 1000)), ..Request::default() }
+}
+
+fn spacetime() -> Request {
+    Request { kind: Some(Kind::Spacetime), ..Request::default() }
+}
+
+/// Returns the contents of the elements with this name.
+fn texts(svg: &str, name: &str) -> Vec<String> {
+    let document = Document::parse(svg).unwrap();
+    let elements = document.descendants().filter(|node| node.has_tag_name(name));
+    elements.map(|node| node.text().unwrap_or_default().to_owned()).collect()
+}
+
+/// Returns all visible words.
+fn words(svg: &str) -> String {
+    texts(svg, "text").join(" ")
+}
+
+/// Asserts that `svg` has nothing that a converter could ignore or a browser could run.
+fn assert_plain(svg: &str) {
+    let document = Document::parse(svg).unwrap();
+    for element in document.descendants().filter(|node| node.is_element()) {
+        let name = element.tag_name().name();
+        assert!(["svg", "title", "desc", "g", "rect", "circle", "path", "text"].contains(&name), "{name}");
+        for attribute in element.attributes() {
+            assert!(
+                !["style", "class", "id", "href"].contains(&attribute.name()) && !attribute.name().starts_with("on")
+            );
+            assert!(["var(", "NaN", "inf"].iter().all(|word| !attribute.value().contains(word)), "{attribute:?}");
+        }
+    }
+    assert!(["title", "desc"].iter().all(|name| matches!(&texts(svg, name)[..], [text] if !text.is_empty())));
+}
+
+#[test]
+fn every_shipped_scenario_has_plain_figures_from_its_first_event_on() {
+    for shipped in library::all() {
+        let mut session = Session::new(shipped.scenario().unwrap()).unwrap();
+        for event in [0, 20, 300] {
+            session.seek(event);
+            let broken = session.world().monitor().violated().is_some();
+            let rows = svg(&session, &Request::default());
+            assert_plain(&rows);
+            assert_eq!(words(&rows).contains("Broken: "), broken);
+            for steps in [false, true] {
+                assert_plain(&svg(&session, &Request { steps: Some(steps), ..from(0) }));
+            }
+            assert!(mermaid(&session, &spacetime()).unwrap().starts_with("sequenceDiagram\n"));
+        }
+    }
+}
+
+#[test]
+fn the_rows_have_the_entries_of_the_stage() {
+    for name in ["raft-split-brain", "vr-view-change", "zab-epochs", "multi-paxos-first-run"] {
+        let mut session = shipped(name, 4500);
+        let options = ViewOptions { columns: 13, details: None, top: 0, perspective: None };
+        let view = View::of(&mut session, PlaybackStatus::paused(0), options, &mut ViewCache::default());
+        let drawn = texts(&svg(&session, &Request::default()), "text");
+        let mut drawn = drawn.iter();
+        for node in view.cluster.rows() {
+            assert!(drawn.any(|text| *text == node.to_string()), "{name}: {node}");
+            for cell in view.logs.lists[node.index()].cells.iter().flatten().filter(|cell| !cell.text.is_empty()) {
+                assert!(drawn.any(|text| **text == *cell.text), "{name}: {} of {node}", cell.text);
+            }
+        }
+        assert!(!view.logs.columns.is_empty());
+    }
+}
+
+#[test]
+fn each_family_has_its_picture() {
+    let cases = [
+        ("raft-split-brain", 4500, &["old leader", "Two of five: no quorum", "no message passes", "not committed"][..]),
+        ("paxos-own-value", 100, &["n2 proposes blue", "had red", "Broken: Agreement", "This rule is missing"]),
+        ("floodset-rounds", 1000, &["After round 3", "crashed", "Decides"]),
+        ("ben-or-coin", 30_000, &["Round 2", "tosses a coin", "adopts 1"]),
+        ("fifo-two-orders", 100, &["n0 delivered a before b, but n1 delivered b before a."]),
+    ];
+    for (name, ms, expected) in cases {
+        let words = words(&svg(&shipped(name, ms), &Request::default()));
+        assert!(expected.iter().all(|part| words.contains(part)), "{name}: {words}");
+    }
+}
+
+#[test]
+fn a_node_s_view_hides_what_it_cannot_know() {
+    let session = shipped("raft-split-brain", 4500);
+    let words = words(&svg(&session, &Request { perspective: Some(NodeId(4)), ..Request::default() }));
+    assert!(words.contains("as far as n4 knows") && !words.contains("term 2"), "{words}");
+}
+
+#[test]
+fn the_sequence_diagram_has_every_arrival_in_its_order() {
+    for (name, begins, ends) in
+        [("paxos-one-value", 50, 900), ("raft-split-brain", 2950, 3400), ("causal-reply", 0, 99)]
+    {
+        let session = shipped(name, ends);
+        let (trace, kinds) = (session.world().trace(), session.scenario().protocol.message_kinds());
+        let arrivals = trace.events.iter().filter(|it| it.kind == EventKind::Arrive && it.at >= begins * 1000);
+        let expected: Vec<String> = arrivals
+            .filter(|event| event.peer != event.node)
+            .map(|event| format!("{}>>{}: {}", event.peer, event.node, kinds[usize::from(event.aux)].name))
+            .collect();
+        let diagram = mermaid(&session, &from(begins)).unwrap();
+        let arrows = diagram.lines().filter(|line| line.contains(">>"));
+        let found: Vec<String> = arrows.map(|line| line.trim().split('(').next().unwrap().replace('-', "")).collect();
+        assert!(expected.len() > 5);
+        assert_eq!(found, expected, "{name}");
+        let lost =
+            trace.messages.iter().filter(|it| matches!(it.status, MessageStatus::Lost | MessageStatus::LostAtOnce));
+        let lost = lost.filter(|it| it.from != it.to && trace.events[it.ended as usize].at >= begins * 1000);
+        assert_eq!(diagram.matches("-xn").count(), lost.count(), "{name}");
+    }
+}
+
+#[test]
+fn a_proposal_without_a_value_is_no_refusal() {
+    let diagram = mermaid(&shipped("ben-or-coin", 50), &from(0)).unwrap();
+    assert!(diagram.contains("Proposal(round 1, no value)") && !diagram.contains("refused"), "{diagram}");
+}
+
+#[test]
+fn a_stretch_names_its_faults_and_those_that_last() {
+    let session = shipped("raft-split-brain", 3400);
+    let sides = "the network is partitioned into {n0, n4} and {n1, n2, n3}";
+    assert!(words(&svg(&session, &from(2950))).to_lowercase().contains(&format!("(1) 3.000 s: {sides}")));
+    let later = words(&svg(&session, &from(3100)));
+    assert!(
+        later.contains(&format!("At the beginning, {sides}")) && later.contains("becomes leader of term 2"),
+        "{later}"
+    );
+}
+
+#[test]
+fn a_long_stretch_says_what_it_leaves_out() {
+    let session = shipped("raft-split-brain", 12_000);
+    assert!(words(&svg(&session, &from(0))).contains("too many to draw"));
+    assert!(mermaid(&session, &from(0)).unwrap_err().contains("choose a shorter one"));
+    assert!(words(&svg(&session, &from(9000))).contains("Heartbeats, their replies"));
+    assert!(!words(&svg(&session, &from(11_900))).contains("The stretch has"));
+}
+
+#[test]
+fn the_end_is_a_moment_of_its_own_and_the_cursor_stays() {
+    let (early, late) = (shipped("raft-split-brain", 1000), shipped("raft-split-brain", 4500));
+    let at = |session: &Session| Request { to: Some(Moment::Event(session.world().events())), ..Request::default() };
+    assert_eq!(svg(&late, &at(&early)), svg(&early, &Request::default()));
+    assert_eq!(svg(&early, &at(&late)), svg(&late, &Request::default()));
+    let options = Options { trace: false, properties: false };
+    let mut bare = Session::with(early.scenario().clone(), Vec::new(), options).unwrap();
+    bare.advance(1_000_000);
+    assert_eq!(svg(&bare, &spacetime()), svg(&early, &spacetime()));
+    let beyond = Request { to: Some(Moment::Time(99_000_000)), ..Request::default() };
+    assert_eq!(svg(&early, &beyond), svg(&shipped("raft-split-brain", 99_000), &Request::default()));
+    assert!(Figure::of(&early, 0, &from(2000)).is_err_and(|sentence| sentence.contains("must begin before its end")));
+}
+
+#[test]
+fn markup_stays_text() {
+    let (title, value) = ("</title><script>a & b</script> ]]> %%{init}%%; #1", "<b>\"x\"</b>;&amp;`$$");
+    for protocol in ["paxos", "raft", "floodset", "fifo"] {
+        let file = json!({
+            "version": 1, "title": title, "protocol": protocol, "nodes": 3, "seed": 1,
+            "network": { "model": "synchronous", "min_ms": 5, "delta_ms": 10 },
+            "script": (0..3).map(|node| json!({ "at_ms": if protocol == "raft" { 900 } else { 0 }, "do": "propose", "node": node, "value": value })).collect::<Vec<_>>(),
+            "stop": { "at_ms": 1000 }
+        });
+        let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+        session.run();
+        for request in [Request::default(), from(0)] {
+            let svg = svg(&session, &request);
+            assert_plain(&svg);
+            assert_eq!(texts(&svg, "title"), [title]);
+            assert!(words(&svg).contains(value), "{protocol}: {}", words(&svg));
+        }
+        let diagram = mermaid(&session, &from(0)).unwrap();
+        assert!(diagram.contains("#60;b#62;#34;x#34;") && !diagram.contains(['<', '%', '`', '$', '&']), "{diagram}");
+        let control = Request { title: Some("a\nb\0c\u{ffff}d".to_owned()), ..from(0) };
+        assert_eq!(texts(&svg(&session, &control), "title"), ["a b c d"]);
+        assert!(mermaid(&session, &control).unwrap().contains("title a b c d\n"));
+    }
+}
+
+#[test]
+fn the_colours_are_those_of_the_page() {
+    let style = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/style.css")).unwrap();
+    let figures = [("floodset-rounds", 1000), ("raft-split-brain", 4500)];
+    for svg in figures.map(|(name, ms)| svg(&shipped(name, ms), &Request::default())) {
+        for colour in svg.split("=\"#").skip(1).map(|rest| &rest[..6]) {
+            assert!(style.contains(&format!("light-dark(#{colour},")), "#{colour}");
+        }
+    }
+}

@@ -1,0 +1,117 @@
+// Figures: the dialog, the JavaScript interface, the room for their texts, and printing.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { extractText } from "unpdf";
+import { assertAccessible, assertQuiet, button, eventually, headless, headline, open, refused, scenarioFile, setUp } from "./lib.mjs";
+
+const CHAPTER = [
+  "raft-split-brain", "raft-figure-8", "paxos-own-value", "paxos-duel", "floodset-rounds",
+  "ben-or-coin", "fifo-two-orders", "sequencer-dies", "vr-view-change", "zab-epochs",
+];
+
+const pages = {};
+let stage;
+before(async () => (stage = await setUp({ pages })));
+after(() => stage?.tearDown());
+
+const link = (name, ...options) => headless("link", name, ...options).trim();
+
+/** Clicks a button and returns the bytes of the file that it saves. */
+async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFileSync(await download.path());
+}
+
+/** Prints the page and returns the text on the paper. */
+async function printed(page, name) {
+  const pdf = await page.pdf({ format: "A4", path: process.env.KEEP_PDFS && `${process.env.KEEP_PDFS}/${name}.pdf` });
+  const { text } = await extractText(new Uint8Array(pdf));
+  return text.join(" ").replace(/\s+/g, " ");
+}
+
+test("the dialog saves what the command line prints, and a PNG", async () => {
+  const address = link("raft-split-brain", "--at-ms", "4500");
+  const page = await open(stage, { address, colorScheme: "dark" });
+  await button(page, "Share").click();
+  await button(page, "Make a figure").click();
+  const svg = String(await saved(page, "Save SVG"));
+  assert.equal(svg, headless("export", address));
+  const png = await saved(page, "Save PNG");
+  assert.equal(png.toString("latin1", 1, 4), "PNG");
+  assert.equal(png.readUInt32BE(16), 3 * Number(svg.match(/width="(\d+)"/)[1]));
+  await page.getByLabel("Show").selectOption({ label: "A space–time diagram" });
+  await page.getByLabel("From", { exact: true }).fill("5000");
+  await page.keyboard.press("Tab");
+  await refused(page, /must begin before its end/);
+  await page.getByLabel("From", { exact: true }).fill("4400");
+  await page.keyboard.press("Tab");
+  assert.equal(String(await saved(page, "Save Mermaid")), headless("export", address, "--from-ms=4400", "--format=mermaid"));
+  await assertAccessible(page);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("the history offers and prints its visible stretch", async () => {
+  const page = await open(stage, { address: link("raft-split-brain", "--at-ms", "3400"), colorScheme: "dark" });
+  await headline(page, /Cut off/);
+  assert.match(await printed(page, "stage"), /Cut off with the old leader.*at 3\.400 s.*no message passes/);
+  await button(page, "History").click();
+  await eventually(async () => assert.match(await printed(page, "history"), /from 2\.920 s to 3\.400 s.*becomes leader of term 2/));
+  assert.equal(await page.locator(".printed > svg").count(), 0);
+  await button(page, "Make a figure").click();
+  assert.match(String(await saved(page, "Save SVG")), /from 2\.920 s to 3\.400 s/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("a chapter prints the run of each frame without being scrolled", async () => {
+  // A sandboxed frame that is out of sight gets no animation frames.
+  const frame = (name) => `<h2>${name}</h2><iframe title="${name}" sandbox="allow-scripts" width="100%" height="640"
+    style="break-inside: avoid" src="${stage.host.url}?view=embed${link(name)}"></iframe>`;
+  pages["/chapter.html"] = `<!doctype html><title>a chapter</title><link rel="icon" href="data:,">${CHAPTER.map(frame).join("")}`;
+  const page = await open(stage, { url: `${stage.host.origin}/chapter.html`, colorScheme: "dark" });
+  for (const frame of page.frames().slice(1)) {
+    await eventually(async () => assert.doesNotMatch(await frame.evaluate(() => document.querySelector("h1").textContent), /Try to break it/));
+  }
+  const parts = (await printed(page, "chapter")).split(new RegExp(CHAPTER.join("|"))).slice(1);
+  assert.equal(parts.length, CHAPTER.length);
+  for (const [place, name] of CHAPTER.entries()) {
+    const caption = headless("export", link(name), "--title=").match(/<title>(.*)<\/title>/)[1];
+    assert(parts[place].includes(caption), `${caption}: ${parts[place]}`);
+  }
+  assert(parts[4].includes(JSON.parse(scenarioFile(CHAPTER[4])).title), parts[4]);
+  await page.context().close();
+});
+
+test("in the figures of a run, no text covers another one or leaves the paper", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  const { faults, refusal } = await page.evaluate(async (files) => {
+    const { Run } = await import(new URL("playground.js", document.baseURI).href);
+    const place = document.body.appendChild(document.createElement("div"));
+    const faults = [];
+    for (const file of files) {
+      const run = new Run(file);
+      run.seek(1500);
+      for (const options of [undefined, { figure: "spacetime" }, { from: 0, steps: true }]) {
+        place.innerHTML = run.export(options);
+        const paper = place.firstChild.getBoundingClientRect();
+        const texts = [...place.querySelectorAll("text")].map((text) => [text.textContent, text.getBoundingClientRect()]);
+        for (const [i, [text, a]] of texts.entries()) {
+          if (a.left < paper.left || a.right > paper.right || a.bottom > paper.bottom) faults.push(`outside: ${text}`);
+          const covers = ([, b]) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 2 && b.top < a.bottom - 2;
+          faults.push(...texts.slice(0, i).filter(covers).map(([other]) => `${text} / ${other}`));
+        }
+      }
+    }
+    try {
+      return new Run(files[0]).export({ form: "svg" });
+    } catch (error) {
+      return { faults, refusal: error.message };
+    }
+  }, CHAPTER.map(scenarioFile));
+  assert.deepEqual(faults, []);
+  assert.equal(refusal, 'export has no option "form"');
+  assertQuiet(page);
+  await page.context().close();
+});
