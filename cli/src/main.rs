@@ -3,6 +3,7 @@
 //! - [`commands`]: one module for each command, with its arguments.
 //! - [`arguments`]: reads the command line, and explains a mistake in one line.
 //! - [`input`], [`output`], [`progress`]: files and standard streams.
+//! - [`png`]: turns a figure into pixels.
 //! - [`exit`]: errors and exit codes.
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
@@ -12,6 +13,7 @@ mod commands;
 mod exit;
 mod input;
 mod output;
+mod png;
 mod progress;
 
 use arguments::Request;

@@ -3,9 +3,11 @@
 use crate::arguments::number;
 use crate::exit::{Exit, Result};
 use crate::input::Source;
-use crate::output;
+use crate::{output, png};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Request};
+use std::io::{IsTerminal, stdout};
+use std::path::{Path, PathBuf};
 
 /// Print a figure of a run: SVG, PNG or a Mermaid sequence diagram
 #[derive(clap::Args)]
@@ -15,9 +17,12 @@ pub struct Arguments {
     /// What to draw [default: rows, or spacetime if a beginning or an axis is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
-    /// Mermaid is a sequence diagram of the stretch
-    #[arg(long, value_enum, default_value_t = Format::Svg)]
-    format: Format,
+    /// Mermaid is a sequence diagram of the stretch [default: by the name of --output, otherwise svg]
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+    /// Write to this file in place of standard output
+    #[arg(long, value_name = "FILE")]
+    output: Option<PathBuf>,
     /// Begin the stretch at this time [default: about 40 messages before its end]
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
@@ -47,10 +52,23 @@ enum FigureName {
     Spacetime,
 }
 
-#[derive(Clone, Copy, clap::ValueEnum)]
+#[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
 enum Format {
     Svg,
+    Png,
     Mermaid,
+}
+
+impl Format {
+    /// Returns the format that the name of a file asks for.
+    fn of(path: &Path) -> Result<Format> {
+        match path.extension().unwrap_or_default().to_ascii_lowercase().to_str() {
+            Some("svg") => Ok(Format::Svg),
+            Some("png") => Ok(Format::Png),
+            Some("mmd" | "mermaid") => Ok(Format::Mermaid),
+            _ => Err("--output: expected a name that ends in .svg, .png or .mmd, or else --format".into()),
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
@@ -60,6 +78,14 @@ enum Axis {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
+    let format = match (arguments.format, &arguments.output) {
+        (Some(format), _) => format,
+        (None, Some(path)) => Format::of(path)?,
+        (None, None) => Format::Svg,
+    };
+    if format == Format::Png && arguments.output.is_none() && stdout().is_terminal() {
+        return Err("a terminal cannot show a PNG; name a file with --output".into());
+    }
     let moment =
         |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
     let request = Request {
@@ -79,10 +105,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut session = crate::input::session(recording)?;
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
     let figure = Figure::of(&session, shown, &request)?;
-    let bytes = match arguments.format {
+    let bytes = match format {
         Format::Svg => figure.svg().into_bytes(),
+        Format::Png => png::render(&figure.svg())?,
         Format::Mermaid => figure.mermaid()?.into_bytes(),
     };
-    output::write(|output| output.write_all(&bytes))?;
+    match arguments.output {
+        Some(path) => std::fs::write(&path, bytes).map_err(|error| format!("{}: {error}", path.display()))?,
+        None => output::write(|output| output.write_all(&bytes))?,
+    }
     Ok(Exit::Success)
 }

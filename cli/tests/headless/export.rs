@@ -27,3 +27,24 @@ fn choices_that_do_not_fit_are_refused() {
     assert!(refused(&["--to-ms", "1", "--to-event", "1"]).contains("--to-event"));
     assert!(refused(&["--columns", "3"]).contains("from 4 to 60"));
 }
+
+#[test]
+fn a_png_has_three_times_the_size_and_the_text() {
+    assert!(bad(&["export", "fifo-two-orders", "--output", "figure.pdf"]).contains(".svg, .png or .mmd"));
+    let alone = program(&["export", "fifo-two-orders", "--format", "png"]).env("PATH", "").output().unwrap();
+    assert_eq!(alone.status.success(), cfg!(feature = "png"));
+    assert_eq!(text(&alone.stderr).starts_with("a PNG needs the program rsvg-convert"), !cfg!(feature = "png"));
+    if !cfg!(feature = "png") && Command::new("rsvg-convert").arg("--version").output().is_err() {
+        return;
+    }
+    let png = |title: &str| {
+        let path = file("figure.PNG", "");
+        assert_eq!(good(&["export", "fifo-two-orders", "--title", title, "--output", &path]), "");
+        std::fs::read(path).unwrap()
+    };
+    let (one, other) = (png("One"), png("Other"));
+    let width = u32::from_be_bytes(one[16..20].try_into().unwrap());
+    assert!(one.starts_with(b"\x89PNG"));
+    assert!(good(&["export", "fifo-two-orders"]).contains(&format!("viewBox=\"0 0 {} ", width / 3)));
+    assert_ne!(one, other);
+}

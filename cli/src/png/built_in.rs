@@ -1,0 +1,24 @@
+//! Draws a figure with resvg and the fonts of the system.
+
+use crate::exit::Result;
+use consensus_presentation::figure::png_scale;
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
+
+/// Returns the bytes of the PNG file.
+pub fn render(svg: &str) -> Result<Vec<u8>> {
+    let mut fonts = fontdb::Database::new();
+    fonts.load_system_fonts();
+    // A system without any of the figure's fonts uses another one. Otherwise all text would be missing.
+    let families = || fonts.faces().flat_map(|face| &face.families).map(|(name, _)| name);
+    let fallback = families().find(|name| name.ends_with(" Sans")).or_else(|| families().next()).cloned();
+    fonts.set_sans_serif_family(fallback.ok_or("a PNG needs a font, and none is installed; install one, or use SVG")?);
+    let fonts = FontdbResolver::new(move || fonts);
+    let tree = Tree::from_str(svg, &Options::default(), &Resolvers { font: &fonts, ..Resolvers::default() });
+    let tree = tree.map_err(|error| format!("the figure cannot be drawn: {error}"))?;
+    let (width, height) = (tree.size().width(), tree.size().height());
+    let scale = png_scale(width.into(), height.into()) as f32;
+    let mut pixels = Pixmap::new((width * scale) as u32, (height * scale) as u32).ok_or("the figure is empty")?;
+    resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+    Ok(pixels.encode_png().map_err(|error| format!("the PNG cannot be written: {error}"))?)
+}
