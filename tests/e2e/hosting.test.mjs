@@ -104,7 +104,11 @@ test("a sandboxed frame starts with no mixture of two builds, and starts after t
     // The browser's cache now holds old files under new addresses.
     site.deploy();
     await page.reload();
-    await started(page.frameLocator("iframe"));
+    const frame = page.frameLocator("iframe");
+    await frame.locator("[data-event], .cannot-start").waitFor();
+    // A page that was just reloaded repairs the cache, and leaves the next reload to the visitor.
+    if (await frame.locator(".cannot-start").count()) await page.reload();
+    await started(frame);
   }
 });
 

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
+import { FOR_OTHERS } from "../../xtask/site/contents.mjs";
 import { assertQuiet, button, choose, headless, moment, open, reaches, says, scenarioFile, setUp, until } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { countWorkerMessages } from "./workers.mjs";
@@ -52,13 +53,13 @@ test("it has lessons, marks a class, and holds every file that the page loads on
   await page.locator("input[type=file]").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
   await page.getByText(/1 of 1/).first().waitFor();
 
-  const entries = /^(index\.html|boot\.js|worker\.js|playground\.js|embed\.js|schemas\/.*|.*\.css)$/;
+  const entries = /^(index\.html|boot\.js|worker\.js|.*\.css)$/;
   const sizes = await page.evaluate(
     (names) => Promise.all(names.map(async (name) => {
       const { file, load } = window.playgroundFiles;
       return /^[^/]+\.js$/.test(name) ? Object.keys(await load(name)).length : (await (await file(name)).blob()).size;
     })),
-    Object.keys(files).filter((name) => !entries.test(name)),
+    Object.keys(files).filter((name) => !entries.test(name) && !FOR_OTHERS.test(name)),
   );
   assert(sizes.length > 70 && sizes.every((size) => size > 0), String(sizes));
   assertQuiet(page);

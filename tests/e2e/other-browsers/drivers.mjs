@@ -78,7 +78,11 @@ export async function drive({ command, env, capabilities }) {
     evaluate,
     enterFrame: () => post("/frame", { id: 0 }),
     // WebKit's driver finds no elements in a sandboxed frame, so scripts find and click them.
-    waitFor: (selector) => eventually(() => evaluate((selector) => document.querySelector(selector).tagName, selector)),
+    waitFor: (selector) =>
+      eventually(async () => {
+        const shown = await evaluate((selector) => (document.querySelector(selector) ? null : document.body.innerText), selector);
+        if (shown !== null) throw new Error(`There is no ${selector}. The page says: ${shown.slice(0, 300)}`);
+      }),
     /** Clicks the last button with this text, which is that of an open dialog. */
     click: (text) =>
       eventually(() => evaluate((text) => [...document.querySelectorAll("button")].findLast((it) => it.textContent === text).click(), text)),

@@ -41,6 +41,9 @@ for (const [name, settings] of Object.entries(BROWSERS)) {
     }
 
     async function openLesson() {
+      await browser.waitFor("[data-event]");
+      // Without a graphics card, a run that plays leaves little time for loading.
+      await browser.evaluate(() => document.querySelector("button[aria-label^=Pause]")?.click());
       await browser.click("Lessons");
       await browser.waitFor("[data-lesson]");
       await browser.evaluate(() => document.querySelector("[data-lesson]").click());
