@@ -203,8 +203,8 @@ test("an exercise has its own draft, a check can be stopped, and a pass is kept 
   await button(page, "Check").click();
   await headline(page, /^Your protocol (breaks|fails)/);
   await write(page, solution(first.id));
-  await button(page, "Check").click();
-  await button(page, "Stop").click();
+  // A fast machine would be done before a second click by the test.
+  await button(page, "Check").evaluate((check) => (check.click(), document.querySelector(".offers button").click()));
   await headline(page, /stopped/);
   await button(page, "Check").click();
   await headline(page, /exercise is passed/);
