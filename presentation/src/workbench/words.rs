@@ -24,11 +24,7 @@ pub fn lit(step: Option<u32>, node: NodeId) -> String {
 
 /// A variable with its value, under the name by which the program knows it.
 pub fn variable(variable: &Variable) -> String {
-    format!(
-        "{}: {}",
-        variable.name.strip_prefix("disk.").filter(|_| variable.durable).unwrap_or(variable.name),
-        variable.value
-    )
+    format!("{}: {}", variable.name.strip_prefix("disk.").unwrap_or(variable.name), variable.value)
 }
 
 /// Says which guarantee is broken, and how.
