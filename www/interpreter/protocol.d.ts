@@ -28,6 +28,7 @@ interface Context {
   persist(write: Record<string, unknown>): void;
   /** Calls `onTimer` once, after `ms` milliseconds, or after a random time up to `maxMs`. Replaces a timer of this name. */
   setTimer(name: string, ms: number, maxMs?: number): void;
+  /** Ends a timer. It can still fire while this effect waits for an earlier write. */
   cancelTimer(name: string): void;
   /** Delivers a broadcast command, or decides a value. */
   deliver(command: Command): void;

@@ -14,7 +14,9 @@ protocol({
   },
 
   onTimer(state, name, ctx) {
-    if (name === "Heartbeat") return sendHeartbeats(state, ctx);
+    // A timer can still fire while its cancellation waits for a write, so the role decides.
+    if (name === "Heartbeat" && state.role === "leader") sendHeartbeats(state, ctx);
+    if (name === "Heartbeat" || state.role === "leader") return;
     Object.assign(state, { role: "candidate", term: state.term + 1, votedFor: ctx.me, votes: [ctx.me] });
     save(state, ctx);
     ctx.send(ctx.others, { type: "RequestVote", term: state.term });

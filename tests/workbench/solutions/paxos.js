@@ -28,6 +28,7 @@ protocol({
   },
 
   onTimer(state, name, ctx) {
+    if (state.decided !== null) return;
     if (state.wanted !== null) return prepare(state, ctx);
     // This node may have missed the decision.
     ctx.send(ctx.others, { type: "Ask" });

@@ -26,7 +26,9 @@ protocol({
   },
 
   onTimer(state, name, ctx) {
-    if (name === "Heartbeat") return replicateToAll(state, ctx);
+    // A timer can still fire while its cancellation waits for a write, so the role decides.
+    if (name === "Heartbeat" && state.role === "leader") replicateToAll(state, ctx);
+    if (name === "Heartbeat" || state.role === "leader") return;
     Object.assign(state, { role: "candidate", term: state.term + 1, votedFor: ctx.me, votes: [ctx.me] });
     save(state, ctx);
     const last = state.log.length;
