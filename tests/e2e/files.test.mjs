@@ -118,5 +118,5 @@ test("an escaped address of a collection is decoded before it is requested", () 
   visit("?lessons=lessons%2Fcollection.json&challenge=unseat-a-leader", async (page) => {
     await headline(page, /^Unseat a leader/);
     const requested = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
-    assert(requested.some((name) => name.endsWith("/lessons/collection.json")), requested.join("\n"));
+    assert(requested.some((name) => new URL(name).pathname.endsWith("/lessons/collection.json")), requested.join("\n"));
   }));
