@@ -150,6 +150,10 @@ fn an_id_is_found_in_any_form_of_table() {
         ("cs101", "Name,Course,Link\nAda,CS101,LINK\nBob,CS101,\nEve,CS101,", "other-id"),
         ("23", "Time,Name,Link\n1 May 2026 10:23,Ada,LINK", "other-id"),
         ("12", "ID,Link\n12 345 678,LINK", "other-id"),
+        ("4711", "Student ID,Comment,Link\n4712,I worked with 4711,LINK\n4711,easy,", "not-met"),
+        ("4711", "Student ID,Partner ID,Link\n4712,4711,LINK\n4711,4712,", "not-met"),
+        ("4711", "Student ID,Partner ID,Link\n4711,4712,LINK\n4712,4711,", "met"),
+        ("2", "ID,Name,Roll,Link\n1,Ada,2,LINK\n2,Bob,1,", "met"),
     ] {
         assert_eq!(
             statuses(&marks(&path, "forms.csv", table.replace("LINK", &solution(&path, id))))[0],
