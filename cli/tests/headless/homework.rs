@@ -174,6 +174,22 @@ fn a_link_with_another_id_written_into_it_has_the_wrong_seed() {
 }
 
 #[test]
+fn a_seed_on_which_waiting_wins_is_no_instance() {
+    let mut json = json_of(&challenge("unseat-a-leader"));
+    json["goal"] = json!({"any": [{"leader": 0}, {"leader": 2}]});
+    json["personal"] = 2.into();
+    let (full, bob) = (Challenge::from_json(&json.to_string()).unwrap(), Student::new("bob").unwrap());
+    // The student has written other seeds into the handout, and has done nothing else.
+    let runs = (2..14).map(|seed| instance(&full, &bob, seed)).filter_map(|own| {
+        let run = own.open().unwrap().recording();
+        consensus_engine::learning::grade(&own, &run).met.then_some(run)
+    });
+    let rows: String = runs.map(|run| format!("bob,{}\n", link::encode(&run).unwrap())).collect();
+    let marks = marks(&file("waiting.json", json.to_string()), "waiting.csv", rows);
+    assert!(marks.len() > 1 && statuses(&marks).iter().all(|status| *status == "not-met"), "{marks:?}");
+}
+
+#[test]
 fn marks_stay_when_the_solution_is_changed_after_the_handout() {
     let path = personal("before.json", "two-leaders-at-once", 500);
     let rows: String = (1..=4).map(|id| format!("{id},{}\n", solution(&path, &id.to_string()))).collect();

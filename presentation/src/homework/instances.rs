@@ -67,9 +67,10 @@ impl Instances {
         self.seed(self.number(student)).unwrap_or(self.challenge.scenario.seed)
     }
 
-    /// Returns whether another solution could have led to `seed` for this student.
+    /// Returns whether another solution could have led to `seed` for this student. None leads to a seed on which waiting wins.
     pub fn could_be(&self, student: &Student, seed: u64) -> bool {
         self.candidates(self.number(student)).any(|candidate| candidate == seed)
+            && !meets(&self.challenge.with_seed(seed), &[])
     }
 
     fn number(&self, student: &Student) -> u64 {

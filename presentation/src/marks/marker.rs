@@ -64,7 +64,7 @@ impl Marker {
             return (mark, false);
         };
         let expected = instances.seed_of(&student);
-        let accepted = if instances.could_be(&student, seed) { seed } else { expected };
+        let accepted = if seed != expected && instances.could_be(&student, seed) { seed } else { expected };
         let (mut mark, belongs) = class::mark_link(&instance(challenge, &student, accepted), link, claim);
         if seed != expected {
             mark.notes.push(words::other_seed(seed, expected));
