@@ -78,6 +78,20 @@ fn a_handout_keeps_hints_on_request_and_judges_no_claim() {
 }
 
 #[test]
+fn the_handout_of_a_collection_holds_its_slides_and_no_misplaced_challenge() {
+    let own = json_of(&challenge("unseat-a-leader"));
+    file("handout-slide.json", own["scenario"].to_string());
+    let deck = r#"{"version": 1, "title": "Week", "scenarios": ["handout-slide.json", "raft-split-brain"]}"#;
+    let (json, _) = handout(&file("handout-deck.json", deck));
+    assert_eq!(json["scenarios"][0]["protocol"], "raft");
+    assert_eq!(json["scenarios"][1], "raft-split-brain");
+
+    file("misplaced.json", own.to_string());
+    let collection = r#"{"version": 1, "title": "Week", "groups": [{"title": "Leaders", "lessons": ["misplaced"]}]}"#;
+    assert!(bad(&["handout", &file("misplacing.json", collection)]).contains("misplaced.json: "));
+}
+
+#[test]
 fn a_wrong_solution_makes_no_handout() {
     let mut json = json_of(&challenge("unseat-a-leader"));
     json["solution"][0]["by_ms"] = 1.into();

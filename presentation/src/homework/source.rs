@@ -2,8 +2,9 @@
 
 use super::words;
 use consensus_engine::input;
+use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::learning::{Challenge, Document};
+use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::scenario::{bounds, json};
 use serde_json::Value;
 use std::rc::Rc;
@@ -65,10 +66,8 @@ impl Source {
             Document::Lesson(_) => {}
             Document::Progress(_) => return Err(words::PROGRESS.to_owned()),
             Document::Collection(_) => {
-                for (path, item) in named(&mut json) {
-                    let text = load(&path)?;
-                    Document::from_json(&text).map_err(|sentence| format!("{path}: {sentence}"))?;
-                    *item = json::parse(text.as_bytes())?;
+                for (path, read, item) in named(&mut json) {
+                    *item = read(&load(&path)?).map_err(|sentence| format!("{path}: {sentence}"))?;
                 }
                 for item in challenges(&mut json) {
                     assignments.push(Assignment::Challenge(Rc::new(Challenge::from_json(&item.to_string())?)));
@@ -81,7 +80,7 @@ impl Source {
     /// Returns the paths for which [`Source::read`] will ask.
     pub fn named_files(text: &str) -> Vec<String> {
         let mut json = json::parse(text.as_bytes()).unwrap_or_default();
-        named(&mut json).into_iter().map(|(path, _)| path).collect()
+        named(&mut json).into_iter().map(|(path, ..)| path).collect()
     }
 
     pub fn title(&self) -> &str {
@@ -99,20 +98,41 @@ pub(super) fn challenges(file: &mut Value) -> Vec<&mut Value> {
     if file.get("mission").is_some() { vec![file] } else { items(file.get_mut("challenges"), "challenges") }
 }
 
+/// Checks the text of a named file, and returns what takes the place of its name. An error is one sentence.
+type Read = fn(&str) -> Result<Value, String>;
+
 /// Returns the items of a collection that stand for files, with their paths.
-fn named(collection: &mut Value) -> Vec<(String, &mut Value)> {
+fn named(collection: &mut Value) -> Vec<(String, Read, &mut Value)> {
     let mut named = Vec::new();
-    for (field, groups) in collection.as_object_mut().into_iter().flatten() {
-        let (list, folder) = match field.as_str() {
-            "groups" => ("lessons", ""),
-            "challenges" => ("challenges", "../challenges/"),
+    for (field, content) in collection.as_object_mut().into_iter().flatten() {
+        // A challenge that is listed as a lesson would keep its solution in the handout.
+        let (list, folder, read): (_, _, Read) = match field.as_str() {
+            "groups" => ("lessons", "", |text| Lesson::from_json(text).and_then(|_| json::parse(text.as_bytes()))),
+            "challenges" => ("challenges", "../challenges/", |text| {
+                Challenge::from_json(text).and_then(|_| json::parse(text.as_bytes()))
+            }),
+            "scenarios" => {
+                for item in content.as_array_mut().into_iter().flatten() {
+                    let path = item.as_str().filter(|name| name.ends_with(".json")).map(str::to_owned);
+                    named.extend(path.map(|path| (path, slide as Read, item)));
+                }
+                continue;
+            }
             _ => continue,
         };
-        for item in items(Some(groups), list) {
-            named.extend(item.as_str().map(|id| format!("{folder}{id}.json")).map(|path| (path, item)));
+        for item in items(Some(content), list) {
+            named.extend(item.as_str().map(|id| format!("{folder}{id}.json")).map(|path| (path, read, item)));
         }
     }
     named
+}
+
+/// Reads the file of a slide: a scenario or a link.
+fn slide(text: &str) -> Result<Value, String> {
+    Ok(match Run::from_file(text)? {
+        Run::Scenario(scenario) => scenario.to_value(),
+        Run::Link(link) => link.trim().into(),
+    })
 }
 
 /// Returns the elements of the field `list` in all groups.
