@@ -13,7 +13,11 @@ const failures = new Map();
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let compiled;
 
-export const source = provide({
+/**
+ * The site of this script. A page may import `playground.js` from several sites, and each one starts its own program.
+ * @type {import("../files.js").Source}
+ */
+export const source = {
   async file(name) {
     try {
       const url = new URL(name, site);
@@ -41,7 +45,8 @@ export const source = provide({
   program: () => (compiled ??= compile()),
 
   worker: () => new Worker(address("worker.js", site), { type: "module" }),
-});
+};
+provide(source);
 
 /** Compiles the program while it arrives. A checksum would have to wait for its end, so the program carries the id. */
 async function compile() {
