@@ -125,6 +125,18 @@ test("a practice set reports its score", async () => {
   assert.deepEqual([core.lesson_status, core.score.raw], ["failed", "33.33"]);
 });
 
+test("a collection hands in the link of each challenge, and each one once", async () => {
+  const challenges = ["first", "second"].map((id) => ({ ...CHALLENGE, id }));
+  const document = headless("handout", saved({ version: 1, title: "Week", challenges: [{ title: "Both", challenges }] }));
+  install(scormPackage({ document, page: PAGE }));
+  const { frame, leave } = await visit({ comments: "#v2.earlier " });
+  await frame.locator("#claim").click();
+  await frame.locator("#again").click();
+  await frame.locator("#claim").click();
+  await frame.locator("#again").waitFor();
+  assert.match((await leave()).comments, /^#v2\.earlier #v2\.\S+&impossible $/);
+});
+
 test("a full challenge makes no package", () => {
   assert.throws(() => scormPackage({ document: JSON.stringify(CHALLENGE), page: PAGE }), /make it from the handout/);
 });

@@ -79,12 +79,20 @@ export function launch({ start, tasks }) {
     set("cmi.core.score.raw", Math.round(share * 10_000) / 100);
   }
 
+  /** @param {string} text */
+  function handIn(text) {
+    const earlier = get("cmi.comments");
+    if (earlier.endsWith(text) || earlier.length + text.length > LONG_TEXT) return;
+    set("cmi.comments", text);
+    // Some platforms append to the comments. Others replace them, and would lose the links of the other challenges.
+    if (tasks.length > 1 && earlier && get("cmi.comments") === text) set("cmi.comments", earlier + text);
+  }
+
   /** @param {Result} result */
   function report({ kind, id, link, score }) {
     const place = tasks.indexOf(`${kind === "claim" ? "challenge" : kind}:${id}`);
     if (place < 0 || !counts) return;
-    // Some platforms append to the comments, and others replace them.
-    if (link && get("cmi.comments").length + link.length < LONG_TEXT) set("cmi.comments", `${link} `);
+    if (link) handIn(`${link} `);
     if (score) {
       setScore(score.right / score.of);
       set("cmi.core.lesson_status", score.right >= score.pass ? "passed" : "failed");
