@@ -76,6 +76,19 @@ test("after one visit the page works offline, also after a new deployment, and h
   assert.match(await fetches(page, "consensus-playground.html"), /could not be loaded/);
 });
 
+test("a lesson that the host's owner edits after the first visit is also the one that opens offline", async (t) => {
+  const site = await hosted(t);
+  const page = await open(site, { serviceWorkers: "allow", reducedMotion: "reduce" });
+  await until(page, () => navigator.serviceWorker.controller);
+  retitle(site.folder, "Edited");
+  assert.equal(await fetches(page, COLLECTION), true);
+  const copy = (name) => caches.match(name, { ignoreSearch: true }).then((response) => response.text());
+  await eventually(async () => assert((await page.evaluate(copy, COLLECTION)).includes("Edited")));
+  await site.host.close();
+  await choose(page, "Lessons");
+  await page.getByText("Edited", { exact: true }).waitFor();
+});
+
 test("an open page takes a file that the host's owner has edited, and refuses those of the next build", async (t) => {
   const site = await hosted(t);
   retitle(site.folder, "Edited");

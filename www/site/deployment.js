@@ -61,7 +61,7 @@ export async function fetchChecked(url, site) {
  * Returns whether the host has another build by now.
  * @param {URL} site
  */
-async function isReplaced(site) {
+export async function isReplaced(site) {
   // The time gets the request past the host's own caches.
   const list = await fetch(`${address(FILE_LIST, site)}&at=${Date.now()}`, { cache: "no-store" });
   return list.ok && (await list.json()).build !== BUILD;

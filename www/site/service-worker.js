@@ -1,5 +1,5 @@
 // Keeps one build of the site in the browser. It answers only for the page itself and for addresses that name this build.
-import { address, fetchChecked, isCode, matches } from "./deployment.js";
+import { address, fetchChecked, isCode, isReplaced, matches } from "./deployment.js";
 
 /** @typedef {Event & {waitUntil(work: Promise<unknown>): void}} Extendable */
 /** @typedef {Extendable & {request: Request, respondWith(response: Promise<Response>): void}} Fetch */
@@ -46,6 +46,9 @@ function isOwn(url) {
   return origin === site.origin && searchParams.get("build") === BUILD;
 }
 
+/** @param {string} url */
+const isData = (url) => new URL(url).pathname.endsWith(".json");
+
 /** Stores this build. If a file is missing or of another build, the earlier service worker and its files stay. */
 async function install() {
   await Promise.all(STORED_AT_ONCE.map((name) => store(address(name, site))));
@@ -79,7 +82,7 @@ async function store(url) {
   if (await stored(url)) return;
   const response = await fetchChecked(url, site);
   // The owner of the host may have removed lessons.
-  if (response.status === 404 && new URL(url).pathname.endsWith(".json")) return;
+  if (response.status === 404 && isData(url)) return;
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
   await put(url, response);
 }
@@ -105,7 +108,9 @@ async function answer(event, url) {
   /** @param {Response} response */
   async function keep(response) {
     const copy = response.clone();
-    if (copy.ok && (await matches(copy, url, site))) await put(url, copy);
+    if (!copy.ok) return;
+    // Data that differs from this build's is an edit, unless the host has another build.
+    if ((await matches(copy, url, site)) || (isData(url) && !(await isReplaced(site)))) await put(url, copy);
   }
   // The list of files is asked for to learn of other builds, and its answer must not replace this build's.
   if (event.request.cache !== "no-store") event.waitUntil(fetched.then(keep).catch(() => {}));
