@@ -77,7 +77,7 @@ struct Crashes {
 }
 
 impl Evaluation {
-    /// Creates an evaluation that has seen the run up to the event before `world`.
+    /// Creates an evaluation that has seen the run up to the moment before `world`.
     pub fn before(condition: Condition, world: &World) -> Evaluation {
         let looks_back = condition.looks_back();
         let mut evaluation = Evaluation { condition, windows: Vec::new(), crashes: Crashes::default() };
@@ -87,6 +87,10 @@ impl Evaluation {
                 if !past.step() {
                     break;
                 }
+            }
+            // A script can wait after the last event. What has lasted until now is the state after that event.
+            if past.events() == world.events() && past.now() < world.now() {
+                evaluation.holds(&past);
             }
         }
         evaluation

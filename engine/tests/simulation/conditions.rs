@@ -117,6 +117,19 @@ fn a_condition_over_time_looks_at_its_window() {
     assert!(!session.run_until(condition(json!({ "crashes": 2 }))));
 }
 
+#[test]
+fn the_state_after_the_last_event_lasts_until_an_expectation() {
+    // The last event is the arrival of the last message.
+    for (time, met) in [("always", true), ("never", false)] {
+        let script = json!([
+            { "at_ms": 100, "do": "propose", "node": 0, "value": "x" },
+            { "at_ms": 3000, "do": "expect", "that": { time: { "messages_in_flight": 0 }, "from_ms": 2000 } },
+        ]);
+        let session = run("best-effort", partially(), script, json!({}));
+        assert_eq!(!matches!(session.world().ended(), Some(EndReason::Unmet(_))), met, "{time}");
+    }
+}
+
 /// The sentence of an `expect` step that is not met.
 fn unmet(script: Value) -> Option<String> {
     match run("raft", partially(), script, json!({})).world().ended() {
