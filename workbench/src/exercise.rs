@@ -17,7 +17,7 @@ const FIELDS: &[&str] = &[
     "runs", "random", "searches", "events", "work",
 ];
 
-/// An exercise. `docs/scenario-format.md` describes its file.
+/// An exercise. `docs/exercise-format.md` describes its file.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Exercise {

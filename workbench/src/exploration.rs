@@ -40,9 +40,10 @@ impl Exploration {
         answer(origin, &self.planned.request.question, &self.search)
     }
 
-    /// Returns whether a counterexample is a shortest one.
+    /// Returns whether a counterexample is a shortest one. It need not be if the steps of the learners were added afterwards.
     pub fn finds_shortest(&self) -> bool {
-        self.world.is_none() && self.planned.request.order == Order::Breadth
+        let without_learners = self.search.model().cache().checked.chosen;
+        self.world.is_none() && self.planned.request.order == Order::Breadth && !without_learners
     }
 
     /// Returns the same search with learners, if `answer` shows that their reduction does not fit the program: no majority
