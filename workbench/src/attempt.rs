@@ -1,5 +1,6 @@
 //! One run of a trial, and what is wrong with it.
 
+use crate::goal::unmet_goal;
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::properties::Status;
 use consensus_engine::scenario::{Recording, Scenario};
@@ -91,7 +92,7 @@ impl Attempt {
         // The number of the step means nothing to a student.
         let reason = |sentence: &str| sentence.split_once(": ").map_or(sentence, |(_, reason)| reason).to_owned();
         violated(true).or_else(|| match world.ended()? {
-            EndReason::Unmet(why) => Some(self.found(GOAL, format!("A goal is not met: {}", reason(why)))),
+            EndReason::Unmet(_) => Some(self.found(GOAL, unmet_goal(world)?)),
             EndReason::Refused(why) => Some(self.found(SCRIPT, format!("The run cannot go on: {}", reason(why)))),
             _ => None,
         })

@@ -69,7 +69,7 @@ impl Exploration {
         let extent = match progress.ended {
             Some(StopReason::Exhausted) => format!("all {} states", progress.unique),
             _ => format!(
-                "only the first {} states, up to {} steps deep",
+                "the first {} states, up to {} steps deep, where the search was cut short",
                 progress.unique,
                 progress.depth.saturating_sub(1)
             ),

@@ -27,6 +27,7 @@ mod data;
 mod description;
 mod exercise;
 mod exploration;
+mod goal;
 mod handler;
 mod handlers;
 mod interpreter;
@@ -44,6 +45,7 @@ mod view;
 
 pub use cluster::{Activity, activity};
 pub use exercise::Exercise;
+pub use goal::unmet_goal;
 pub use interpreter::Interpreter;
 pub use program::{Loaded, allow, install, is_allowed, load};
 pub use stages::Scope;

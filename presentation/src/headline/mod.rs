@@ -70,7 +70,8 @@ impl Headline {
             }
             (_, Some(guarantee), _) => violated(situation, guarantee),
             (.., Some(EndReason::Unmet(why))) => {
-                Account::titled(Verdict::Unmet).saying([Verdict::Because(why.clone())])
+                let goal = world.scenario().protocol.source().and_then(|_| consensus_workbench::unmet_goal(world));
+                Account::titled(Verdict::Unmet).saying([Verdict::Because(goal.unwrap_or_else(|| why.clone()))])
             }
             _ if workbench::is_script(world.scenario().protocol) => workbench::headline::account(situation, picture),
             _ => network::offer(world, running(situation, logs, picture, diagnosis)),

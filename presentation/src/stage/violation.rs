@@ -49,8 +49,10 @@ impl BrokenGuarantee {
                 _ => None,
             })
             .collect();
-        // Of several names for the same guarantee, the one that speaks of positions comes first.
-        let mut all = broken.iter().filter(|it| it.0 == "State Machine Safety").chain(&broken);
+        // Of several names for the same guarantee, the one that speaks of positions comes first. For a program it does not:
+        // the workbench's verdict beside the stage gives the first name.
+        let built_in = world.scenario().protocol.source().is_none();
+        let mut all = broken.iter().filter(|it| built_in && it.0 == "State Machine Safety").chain(&broken);
         let shown = all.find_map(|it| Some((it, Some(disagreement(world, it.0, it.2)?))));
         let shown = shown.or_else(|| Some((broken.iter().find(|it| it.0 == first)?, None)));
         let ((name, text, event, why), disagreement) = shown?;

@@ -10,7 +10,8 @@ use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::ProtocolInfo;
 use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::{EndReason, World};
+use consensus_engine::simulation::World;
+use consensus_workbench::unmet_goal;
 
 /// Returns whether a protocol was written in JavaScript.
 pub fn is_script(protocol: &ProtocolInfo) -> bool {
@@ -30,10 +31,7 @@ pub fn may_be_leaderless(world: &World) -> bool {
 /// Says which promise a run has broken, or which goal it has missed.
 pub fn violation(world: &World) -> Option<String> {
     let broken = BrokenGuarantee::of(world).map(|broken| words::violation(broken.name, &broken.why));
-    broken.or_else(|| missing_progress(world)).or_else(|| match world.ended()? {
-        EndReason::Unmet(why) => Some(words::unmet(why)),
-        _ => None,
-    })
+    broken.or_else(|| missing_progress(world)).or_else(|| Some(unmet_goal(world)? + "."))
 }
 
 /// Says which progress a run that has ended still owes.

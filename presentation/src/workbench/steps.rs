@@ -3,10 +3,11 @@
 //! Steps are counted as the checker counts them. The first start of a node has no number, and a disk write or a message of a
 //! node to itself belongs to the step that caused it.
 
+use super::words;
 use crate::colour::{Label, Names};
 use crate::details::node::{NodeDetail, Variable, WorldBefore};
 use crate::english::upper;
-use consensus_engine::protocol::{Command, NodeId, Problem};
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 
@@ -57,10 +58,11 @@ impl Steps {
         let mut rows = Vec::new();
         while world.events() < to {
             let failed = has_failed(&world);
+            let writing = world.up().iter().filter(|node| world.writing(*node)).collect();
             if !world.step() {
                 break;
             }
-            rows.extend(Step::last(&world, &mut taken, !failed && has_failed(&world)));
+            rows.extend(Step::last(&world, &mut taken, !failed && has_failed(&world), writing));
         }
         let present = rows.iter().rposition(|row| row.event < cursor);
         let node = present.map(|place| NodeDetail::of(session, rows[place].node, &mut WorldBefore::default()));
@@ -88,8 +90,9 @@ fn has_failed(world: &World) -> bool {
 }
 
 impl Step {
-    /// Returns the row of the last event, unless there is nothing to say about it. `taken` counts the steps.
-    fn last(world: &World, taken: &mut u32, fails: bool) -> Option<Step> {
+    /// Returns the row of the last event, unless there is nothing to say about it. `taken` counts the steps. The disks of the
+    /// nodes in `writing` were busy before the event.
+    fn last(world: &World, taken: &mut u32, fails: bool, writing: NodeSet) -> Option<Step> {
         let (event, number) = (*world.trace().events.last()?, world.events() - 1);
         let activity = event.runs_handler().then(|| consensus_workbench::activity(world)).flatten();
         let (handler, logs) = activity.map_or((None, Vec::new()), |it| (Some(it.handler.to_string()), it.logs));
@@ -99,6 +102,12 @@ impl Step {
             return None;
         }
         *taken += u32::from(counted);
+        let mut text = upper(&describe(world, &event));
+        if let Some((_, detail)) = world.trace().details.last().filter(|(of, _)| *of == number) {
+            text = format!("{text} {detail}");
+        } else if event.kind == EventKind::Crash && writing.contains(event.node) {
+            text += words::UNWRITTEN;
+        }
         let names = Names::new(world.values());
         let label = |command: Command| {
             let (text, colour) = names.of(command);
@@ -108,7 +117,7 @@ impl Step {
             event: number,
             number: counted.then_some(*taken),
             node: event.node,
-            text: upper(&describe(world, &event)) + &effect,
+            text: text + &effect,
             commands: commands.into_iter().map(label).collect(),
             handler,
             logs,

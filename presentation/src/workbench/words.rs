@@ -10,6 +10,7 @@ pub const EXERCISES: &str = "Open the exercises";
 pub const LOADING: &str = "Loading the workbench …";
 pub const RUN: &str = "The run";
 pub const STEPS: &str = "The steps of the run";
+pub const UNWRITTEN: &str = " before its write is done";
 pub const LOGGED: &str = "log";
 pub const MEMORY: &str = "state";
 pub const DISK: &str = "disk";
@@ -30,11 +31,6 @@ pub fn variable(variable: &Variable) -> String {
 /// Says which guarantee is broken, and how.
 pub fn violation(name: &str, why: &str) -> String {
     format!("{name} is violated: {}.", why.trim_end_matches('.'))
-}
-
-/// Says that an `expect` step has ended the run.
-pub fn unmet(why: &str) -> String {
-    format!("A goal is not met: {}.", why.split_once(": ").map_or(why, |(_, reason)| reason).trim_end_matches('.'))
 }
 
 /// Says that the editor or the interpreter has not arrived. `cause` is a sentence.

@@ -54,7 +54,9 @@ fn an_exercise_must_demand_progress() {
     let mut program = answering(json!({}));
     assert_eq!(verdict(&program, options).sentence, "The exercise needs \"Ask\" among the timers of the protocol.");
     program["timers"] = json!(["Ask"]);
-    assert!(verdict(&program, options).sentence.starts_with("A goal is not met: expected at 6000 ms"));
+    let sentence = verdict(&program, options).sentence;
+    assert!(sentence.starts_with("A goal is not met at 6000 ms. It requires that "), "{sentence}");
+    assert!(sentence.contains(", but "), "{sentence}");
 }
 
 #[test]

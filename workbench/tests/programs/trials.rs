@@ -44,7 +44,7 @@ fn a_pass_states_its_seeds_and_bounds() {
     }
     let mut file = exercise();
     file["searches"][0]["bounds"]["states"] = json!(10);
-    assert!(graded(&dictator_with("none"), &file, Scope::Check).sentence.contains("only the first 10 states"));
+    assert!(graded(&dictator_with("none"), &file, Scope::Check).sentence.contains("in the first 10 states"));
 }
 
 #[test]
