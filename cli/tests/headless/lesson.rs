@@ -33,7 +33,8 @@ fn deck(name: &str, scenarios: Value) -> String {
 fn a_deck_lists_names_files_links_and_scenarios() {
     let link = good(&["link", &split_brain()]);
     file("slide one.json", std::fs::read(split_brain()).expect("a file"));
-    let own = json!({ "version": 1, "protocol": "paxos", "nodes": 3, "network": partially() });
+    let own =
+        json!({ "version": 1, "protocol": "paxos", "nodes": 3, "network": partially(), "stop": { "at_ms": 1000 } });
     let path = deck("deck.json", json!(["raft-figure-8", "slide one.json", link.trim(), own]));
     assert_eq!(good(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
     good(&["lesson", &repository("www/decks/consensus.json")]);
