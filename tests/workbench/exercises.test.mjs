@@ -64,6 +64,13 @@ for (const { id, title, file } of INDEX.exercises) {
   });
 }
 
+test("a broadcast that falls silent with its last acknowledgement passes", () => {
+  const code = solution("broadcast").replace(/^ +return;$/m, 'if (state.unacknowledged.length === 0) ctx.cancelTimer("Resend");\n$&');
+  assert.match(code, /cancelTimer/);
+  const { passed, sentence } = verdictOf(code, { exercise: exerciseFile("broadcast.json") });
+  assert.ok(passed, sentence);
+});
+
 describe("templates", () => {
   const [buggy, correct, empty] = INDEX.templates.map(({ file }) => exerciseFile(file));
 

@@ -14,6 +14,10 @@ export function wrongSolution(id, { edits }) {
 }
 
 const REARM = 'if (state.unacknowledged.length > 0) ctx.setTimer("Resend", RESEND_MS);';
+const GIVES_UP = [["if (state.unacknowledged.length > 0)", "state.tries = (state.tries ?? 0) + 1;\n    if (state.tries < 25)"]];
+const HIGHEST = "message.accepted?.ballot > round.best.ballot";
+const PERSIST_ACCEPTED = "ctx.persist({ promised: ballot, accepted: state.accepted });";
+const SEND_ACCEPTED = 'ctx.send(from, { type: "Accepted", ballot, command });';
 const PERSIST_THEN_SYNC = "ctx.persist({ log: state.log });\n      sync(state, ctx);";
 const NO_NOOP = ['append(state, "noop", ctx);', "state.match[ctx.me] = state.log.length;\n  replicateToAll(state, ctx);"];
 
@@ -22,6 +26,7 @@ export const MISTAKES = {
   broadcast: [
     { name: "delivers every copy", reason: /No duplication/, edits: [["if (state.delivered.includes(command)) return;", ""]] },
     { name: "repeats only once", reason: /Validity/, edits: [[REARM, ""]] },
+    { name: "gives up after five seconds", reason: /Validity/, edits: GIVES_UP },
     {
       name: "takes one acknowledgement for all",
       reason: /Validity/,
@@ -49,6 +54,7 @@ export const MISTAKES = {
         ["ctx.deliver(command);", "ctx.deliver(command);\n  state.seen.push(command);"],
       ],
     },
+    { name: "gives up after five seconds", reason: /Agreement/, edits: GIVES_UP },
     {
       name: "relays only once",
       reason: /Agreement/,
@@ -60,6 +66,16 @@ export const MISTAKES = {
       name: "sends before it persists",
       reason: /Total order/,
       edits: [[PERSIST_THEN_SYNC, "sync(state, ctx);\n      ctx.persist({ log: state.log });"]],
+    },
+    {
+      name: "lets an old message shorten a backup's log",
+      reason: /old message/,
+      edits: [["message.log.length > state.log.length", "message.log.length !== state.log.length"]],
+    },
+    {
+      name: "keeps a backup's log in memory only",
+      reason: /backup restarts/,
+      edits: [["message.log;\n        ctx.persist({ log: state.log });", "message.log;"]],
     },
     { name: "ignores a repeated request", reason: /lost answer/, edits: [["ctx.reply(command);", ""]] },
     {
@@ -91,7 +107,7 @@ export const MISTAKES = {
     {
       name: "forgets an accepted value at a restart",
       reason: /Agreement/,
-      edits: [["ctx.persist({ promised: ballot, accepted: state.accepted });", "ctx.persist({ promised: ballot });"]],
+      edits: [[PERSIST_ACCEPTED, "ctx.persist({ promised: ballot });"]],
     },
     {
       name: "accepts despite its promise",
@@ -105,6 +121,35 @@ export const MISTAKES = {
         ["Math.floor(state.promised / size)", "Math.floor((state.round?.ballot ?? 0) / size)"],
         ["state.promised = ballot;\n  state.round", "state.round"],
         ["ctx.persist({ promised: ballot });\n  ctx.send(ctx.nodes", "ctx.send(ctx.nodes"],
+      ],
+    },
+    { name: "takes the first reported value", reason: /Agreement/, edits: [[HIGHEST, "message.accepted && round.best.ballot === 0"]] },
+    { name: "takes the last reported value", reason: /Agreement/, edits: [[HIGHEST, "message.accepted"]] },
+    { name: "counts a promise twice", reason: /promise arrives twice/, edits: [["if (round.answered.includes(from)) return false;", ""]] },
+    {
+      name: "counts an acceptance twice",
+      reason: /acceptance arrives twice/,
+      edits: [["completesMajority(state.round, from, ctx)", "state.round.answered.push(from) === ctx.majority"]],
+    },
+    {
+      name: "counts a promise for an earlier ballot",
+      reason: /earlier ballot.*Agreement/,
+      edits: [["state.round?.ballot === ballot && state.round.phase === 1) {", "state.round?.phase === 1) {\nconst { ballot } = state.round;"]],
+    },
+    {
+      name: "accepts without raising its promise",
+      reason: /late Accept.*Agreement/,
+      edits: [
+        ["{ promised: ballot, accepted: { ballot, command } }", "{ accepted: { ballot, command } }"],
+        [PERSIST_ACCEPTED, "ctx.persist({ accepted: state.accepted });"],
+      ],
+    },
+    {
+      name: "answers before it persists",
+      reason: /during its write.*Agreement/,
+      edits: [
+        [SEND_ACCEPTED, ""],
+        [PERSIST_ACCEPTED, SEND_ACCEPTED + PERSIST_ACCEPTED],
       ],
     },
     { name: "never asks for a missed decision", reason: /Termination/, edits: [['ctx.send(ctx.others, { type: "Ask" });', ""]] },
@@ -126,6 +171,16 @@ export const MISTAKES = {
       name: "keeps a follower's entries in memory only",
       reason: /restart.*Leader Completeness/,
       edits: [["...entries];\n    ctx.persist({ log: state.log });", "...entries];"]],
+    },
+    {
+      name: "ignores the term of the previous entry",
+      reason: /longer log/,
+      edits: [["termAt(state, previous) !== previousTerm", "previous > state.log.length"]],
+    },
+    {
+      name: "forgets its vote at a restart",
+      reason: /Election Safety/,
+      edits: [["votedFor = null, log = [] } = disk;", "log = [] } = disk, votedFor = null;"]],
     },
     { name: "never commits what an earlier leader left", reason: /Agreement/, edits: [NO_NOOP] },
   ],
