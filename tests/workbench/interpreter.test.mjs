@@ -56,8 +56,10 @@ test("equal states have equal text", () => {
 
 test("a choice without an answer is asked for, even if the handler catches everything", () => {
   load(program("try { state.a = ctx.choose(2); state.b = ctx.choose(5); } catch {}"));
-  assert.deepEqual(call(), { choose: 2 });
-  assert.deepEqual(call({ choices: [1] }), { choose: 5 });
+  const { fuel, ...asked } = call();
+  assert.deepEqual(asked, { choose: 2 });
+  assert.ok(fuel > 0, "the work up to a choice counts");
+  assert.equal(call({ choices: [1] }).choose, 5);
   assert.deepEqual(call({ choices: [1, 3] }).state, { a: 1, b: 3 });
 });
 

@@ -80,7 +80,8 @@ export async function createInterpreter(wasm) {
     },
     call(request) {
       const answer = attempt(program, () => machine.call(handle, request));
-      if (answer.state) answer.fuel = machine.usedFuel() + program.length / BYTES_PER_FUEL;
+      // A call that stops at `choose` is repeated from its beginning, so its fuel counts too.
+      if (!answer.error) answer.fuel = machine.usedFuel() + program.length / BYTES_PER_FUEL;
       return JSON.stringify(withSortedKeys(answer));
     },
   };
