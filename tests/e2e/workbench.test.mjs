@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { verdictOf } from "../workbench/engine.mjs";
 import { solution } from "../workbench/mistakes.mjs";
 import { assertAccessible, assertQuiet, button, drawn, eventually, headline, moment, open, openFile, says, setUp } from "./lib.mjs";
 import { code, editor, openWorkbench, program, shared, write } from "./workbench.mjs";
@@ -58,7 +59,7 @@ test("Check shows the shortest failing run with its handlers lit, and an edit me
   await says(page.locator(".checked"), /failed before your edit\. It still fails/);
   await write(page, program({ leader: true }));
   await button(page, "Run").click();
-  await headline(page, /failed before passes now/);
+  await headline(page, /has not come back/);
   await button(page, "Check").click();
   await headline(page, /found no failing run/);
   await says(page.locator(".checked"), /\d states/);
@@ -106,7 +107,7 @@ test("bad code ends with a sentence and its line, and page and draft are intact"
       assert.equal(await page.evaluate(() => JSON.parse(localStorage.getItem("workbench:")).code), bad);
       await write(page, program({ leader: true }));
       await button(page, "Run").click();
-      await headline(page, /passes now|One run of many/);
+      await headline(page, /has not come back|One run of many/);
     });
   }
   assertQuiet(page);
@@ -190,6 +191,36 @@ test("a draft survives a reload, a template and someone's link, whose code runs 
   await button(frame, "Run this program").click();
   await headline(frame, /decided/);
   assert.deepEqual(await moment(frame), failure);
+  await page.context().close();
+});
+
+test("a link opens with the contract that it carries, and its handlers are lit whatever its line breaks", async () => {
+  const theirs = program({ extra: "state.votes.push(from);" }).replace('problem: "consensus", ', "").replaceAll("\n", "\r\n");
+  const { link } = verdictOf(theirs, { exercise: text("paxos.json") });
+  const page = await openWorkbench(stage, { address: link, reducedMotion: "reduce" });
+  await button(page, "Run this program").click();
+  await headline(page, /^This protocol fails after/);
+  await says(editor(page).locator(".failed"), /state\.votes/);
+  await page.context().close();
+});
+
+test("a template that is chosen after a link has opened keeps the draft", async () => {
+  const page = await openWorkbench(stage, { reducedMotion: "reduce" });
+  await write(page, program({ extra: "// theirs" }));
+  await button(page, "Check").click();
+  await headline(page, /breaks after/);
+  const { hash } = await shared(page);
+  const mine = program({ extra: "// mine" });
+  await write(page, mine);
+  await button(page, "Run").click();
+  await says(page.locator(".checked"), /It still fails/);
+  await button(page, "Templates").click();
+  // As the browser's back button does.
+  await page.evaluate((hash) => (location.hash = hash), hash);
+  await says(page.locator(".bench-code h2"), /shared program/);
+  await button(page.getByRole("dialog"), new RegExp(`^${catalogue.templates[1].title}`)).click();
+  await button(page, "Restore it").click();
+  assert.equal(await code(page), mine);
   await page.context().close();
 });
 

@@ -22,6 +22,7 @@ import { file, load } from "../files.js";
  * @typedef {object} Engine
  * @property {(interpreter: unknown) => void} useInterpreter
  * @property {(linkOrScenario: string) => string | undefined} codeOf
+ * @property {(code: string) => void} allowCode
  * @property {(code: string, exercise?: Uint8Array) => {warnings?: Remark[], error?: Remark}} describeCode
  * @property {(code: string, options: {exercise?: Uint8Array, like?: string}) => string} linkOfCode
  * @property {(file: Uint8Array) => {id: string, title: string, task: string, starter: string, hints: string[]}} readExercise

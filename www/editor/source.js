@@ -58,6 +58,14 @@ export class Source {
     return this.editor.text;
   }
 
+  /**
+   * Returns whether the editor holds this code. It has only one kind of line break.
+   * @param {string | null | undefined} code
+   */
+  shows(code) {
+    return code?.replace(/\r\n?/g, "\n") === this.code;
+  }
+
   /** @param {Exercise} exercise */
   showDraft(exercise) {
     this.#show(exercise, openDraft(exercise.key) ?? exercise.starter, false);
@@ -78,7 +86,8 @@ export class Source {
   showGuest(exercise, code) {
     this.#show(exercise, code, true);
     fill(this.#title, words.THEIRS);
-    fill(this.#links, button("link", words.COPY, () => this.#adopt()), button("link", words.MY_DRAFT, this.#owner.openDraft));
+    const copy = button("link", words.COPY, () => this.replace(this.code, false));
+    fill(this.#links, copy, button("link", words.MY_DRAFT, this.#owner.openDraft));
     this.say(words.READ_ONLY);
   }
 
@@ -115,19 +124,13 @@ export class Source {
     this.#owner.edited();
   }
 
-  /** Makes the program of the link the draft. */
-  #adopt() {
-    const { code } = this;
-    this.showDraft(this.#exercise);
-    this.replace(code, false);
-  }
-
   /**
    * Replaces the draft, and keeps the one before as an earlier version.
    * @param {string} code
    * @param {boolean} runs Whether the code may run unasked.
    */
   replace(code, runs) {
+    if (this.guest) this.showDraft(this.#exercise);
     const [before, { key, starter }] = [this.code, this.#exercise];
     const keeps = before !== code && before !== starter;
     if (keeps) keep(key, before);

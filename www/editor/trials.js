@@ -99,7 +99,9 @@ export class Trials {
    */
   open(text, code) {
     const { error } = this.#engine.describeCode(code);
-    if (error) return this.#refuse(error, code);
+    if (error?.line) return this.#refuse(error, code);
+    // The contract in the link can supply what the code does not declare. The page tells any other error.
+    this.#engine.allowCode(code);
     this.#page.open(text);
     this.#repeats = true;
   }
@@ -145,7 +147,7 @@ export class Trials {
     if (!verdict) return;
     if (!verdict.passed) return this.#fail(verdict, code);
     if (verdict.checked.length === 0) return this.#tell({ title: words.NOT_TESTED, lead: verdict.sentence });
-    this.#failing = undefined;
+    if (first) this.#failing = undefined;
     const solves = what === "grade" && !this.#source.guest;
     if (solves) update(this.#exercise.key, { pass: { code, sentence: verdict.checked.join(" ") } });
     this.#tell({ ...words.PASSED[what], notes: verdict.checked, offers: solves ? this.#owner.onward() : [] });
@@ -158,7 +160,7 @@ export class Trials {
    */
   follow(moment) {
     const { code, handler, label, line, playing, manual } = (this.#moment = moment);
-    if (code === this.#source.code) {
+    if (this.#source.shows(code)) {
       // The editor follows steps that an eye can follow. While the nodes start, it shows the beginning of the code.
       const scrolls = line !== null || (moment.events > moment.nodes && (manual || !playing));
       this.#source.editor.light({ handler: handler ?? undefined, label: label ?? "", line: line ?? undefined }, scrolls);
@@ -169,7 +171,7 @@ export class Trials {
     const link = this.#page.link();
     if (!link || moment.events !== this.#page.events()) return;
     this.#seen = code + sentence;
-    if (code === this.#source.code) this.#failing = link;
+    if (this.#source.shows(code)) this.#failing = link;
     this.#tellFailure({ sentence, line: line ?? undefined, property: moment.failure ? PROGRAM_FAILS : undefined }, code, link, []);
   }
 
@@ -197,7 +199,7 @@ export class Trials {
     this.#page.clear();
     this.#moment = undefined;
     this.#tell({ title: words.doesNotLoad(line), lead: sentence, offers: this.#toLine(line) });
-    if (code === this.#source.code) this.#source.editor.light({ line }, true);
+    if (this.#source.shows(code)) this.#source.editor.light({ line }, true);
   }
 
   /**

@@ -67,7 +67,10 @@ export const STOPPED = { title: "The test was stopped.", lead: "It had found no 
 export const NOT_TESTED = "The code could not be tested.";
 export const NO_RUN = "The test has failed.";
 export const RUNNING = { title: "One run of many", lead: "A single run says little. Try random faults and Check look for one that fails." };
-export const MENDED = { title: "The run that failed before passes now.", lead: "Here is another one. Try random faults and Check look for further failures." };
+export const MENDED = {
+  title: "The last failure has not come back.",
+  lead: "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
+};
 export const PASSED = {
   grade: { title: "The exercise is passed.", lead: "No run failed within these seeds and bounds." },
   faults: { title: "No run with random faults failed.", lead: "These runs are a sample. Check also tries the rare orders of events." },
