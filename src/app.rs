@@ -385,7 +385,7 @@ fn dialog(actions: &Actions, state: &State) -> Html {
         Some(Overlay::Links(node)) => links::links(actions, &view.cluster, *node),
         Some(Overlay::Check) => html! { <check::Check scenario={state.scenario.clone()} /> },
         Some(Overlay::Branches) => branches::branches(actions, &view.clock),
-        Some(Overlay::Share(link, playing)) => share::share(link, *playing),
+        Some(Overlay::Share(link, playing)) => share::share(link, *playing, state.course.as_ref()),
         Some(Overlay::Figure(request)) => html! { <figure::FigureDialog request={request.clone()} /> },
         Some(Overlay::Keys) => keys::keys(actions, state.keys),
         Some(Overlay::Glossary) => html! { <glossary::Glossary /> },

@@ -12,6 +12,7 @@ use indexmap::IndexSet;
 use js_sys::{Promise, Uint8Array};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -44,6 +45,21 @@ impl Courses {
     }
 }
 
+thread_local! {
+    /// The collection of the site, once it is loaded. A file that the visitor opens does not replace it.
+    static ON_SITE: RefCell<Courses> = RefCell::default();
+}
+
+/// Returns whether an address can name this lesson: one from the visitor's disk is unknown to another page.
+pub fn site_has_lesson(lesson: &Lesson) -> bool {
+    ON_SITE.with_borrow(|site| site.all_lessons().any(|own| own.id == lesson.id && own.title == lesson.title))
+}
+
+/// Returns whether an address can name this challenge, or the one of which it is a handout or a personal instance.
+pub fn site_has_challenge(challenge: &Challenge) -> bool {
+    ON_SITE.with_borrow(|site| site.all_challenges().any(|own| own.id == challenge.id && own.title == challenge.title))
+}
+
 /// Loads the collection that the address names, or else the one that comes with the playground. An error is one sentence.
 pub async fn load() -> Result<Courses, String> {
     let address = dom::parameter("lessons").unwrap_or_else(|| OWN.to_owned());
@@ -51,6 +67,7 @@ pub async fn load() -> Result<Courses, String> {
     let folder = address.rsplit_once('/').map_or("", |(folder, _)| folder);
     let in_file = |sentence| format!("{address}: {sentence}");
     let courses = complete(Collection::from_json(&text).map_err(in_file)?, folder).await.map_err(in_file)?;
+    ON_SITE.set(courses.clone());
     Ok(Courses { slides: slides(&text, &address).await.map_err(in_file)?, ..courses })
 }
 

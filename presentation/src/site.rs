@@ -45,6 +45,9 @@ pub mod dialog {
     pub const CLOSE: &str = "Close";
     pub const SHARE: &str = "Share this run";
     pub const SHARE_NOTE: &str = "The link opens the same run at the same moment.";
+    pub const SHARE_QUESTION: &str = "Share this question";
+    pub const QUESTION_NOTE: &str = "The link opens the same question.";
+    pub const EXERCISE_NOTE: &str = "The HTML below embeds this exercise, without your answers.";
     pub const ELEMENT_NOTE: &str = "For course notes and slides; it adapts its colours and its height:";
     pub const EMBED_NOTE: &str = "Where scripts are not allowed, as a plain HTML frame:";
     pub const COPY: &str = "Copy";

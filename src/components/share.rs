@@ -1,8 +1,9 @@
-//! The link to this run at this moment.
+//! The link to this run at this moment, and the HTML that embeds the run or its exercise.
 
 use super::dialog::Dialog;
 use crate::actions::{names_lesson, use_actions};
-use crate::{dom, single_file};
+use crate::{courses, dom, single_file};
+use consensus_presentation::learning::course::Course;
 use consensus_presentation::site::dialog as words;
 use gloo::utils::window;
 use wasm_bindgen_futures::JsFuture;
@@ -10,20 +11,23 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Returns the dialog. `link` may be the reason why there is none. `playing`: whether the run goes on when the dialog closes.
-pub fn share(link: &Result<String, String>, playing: bool) -> Html {
+pub fn share(link: &Result<String, String>, playing: bool, course: Option<&Course>) -> Html {
+    let (title, note) = match dom::parameter("practice") {
+        Some(_) => (words::SHARE_QUESTION, words::QUESTION_NOTE),
+        None => (words::SHARE, words::SHARE_NOTE),
+    };
     html! {
-        <Dialog key="share" title={words::SHARE}>
+        <Dialog key="share" {title}>
             {
                 match link {
                     Ok(link) => html! {
                         <>
-                            <CopyField label={words::SHARE_NOTE} text={address(link)} {playing} />
-                            // A frame shows the run, and not the challenge to which it belongs.
-                            if dom::parameter("challenge").is_none() && !link.is_empty() {
-                                if let Some(text) = element(link) {
-                                    <CopyField label={words::ELEMENT_NOTE} {text} />
-                                }
-                                <CopyField label={words::EMBED_NOTE} text={frame(link)} />
+                            <CopyField label={note} text={address(link)} {playing} />
+                            if let Some(query) = exercise(course) {
+                                <p>{ words::EXERCISE_NOTE }</p>
+                                { embeddings(&format!("?{query}"), &format!("&{query}")) }
+                            } else if dom::parameter("challenge").is_none() && !link.is_empty() {
+                                { embeddings(link, link) }
                             }
                         </>
                     },
@@ -32,6 +36,31 @@ pub fn share(link: &Result<String, String>, playing: bool) -> Html {
             }
             { super::figure::opener() }
         </Dialog>
+    }
+}
+
+/// Returns the parameters that open the present question, step of a lesson or challenge, if the site has it. They name no student.
+fn exercise(course: Option<&Course>) -> Option<String> {
+    let names: &[&str] = match course {
+        _ if dom::parameter("practice").is_some() => &["practice", "seed"],
+        Some(Course::Lesson(progress)) if courses::site_has_lesson(&progress.lesson) => &["lesson", "step"],
+        Some(Course::Challenge(attempt)) if courses::site_has_challenge(&attempt.challenge) => &["challenge"],
+        _ => return None,
+    };
+    dom::parameter(names[0])?;
+    let part = |name: &&str| Some(format!("{name}={}", dom::escaped_parameter(name)?));
+    Some(["lessons"].iter().chain(names).filter_map(part).collect::<Vec<_>>().join("&"))
+}
+
+/// Returns the fields with the element for `link`, and with the frame whose address ends in `end`.
+fn embeddings(link: &str, end: &str) -> Html {
+    html! {
+        <>
+            if let Some(text) = element(link) {
+                <CopyField label={words::ELEMENT_NOTE} {text} />
+            }
+            <CopyField label={words::EMBED_NOTE} text={frame(end)} />
+        </>
     }
 }
 

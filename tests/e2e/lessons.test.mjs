@@ -185,6 +185,7 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   const share = async () => {
     await choose(page, "Share");
     const link = await page.getByLabel("Link").inputValue();
+    assert.match(await page.getByLabel("For course notes and slides").inputValue(), / link="\?challenge=winner-of-term-4">/);
     await page.keyboard.press("Escape");
     return link;
   };

@@ -45,6 +45,8 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   await says(page.locator(".where"), /Question 1\s+0 of 1 right/);
   await button(page, "Share").click();
   assert.equal(await page.getByLabel("Link", { exact: false }).last().inputValue(), `${stage.host.url}?practice=raft-vote&seed=1`);
+  assert.match(await page.getByLabel("For course notes and slides").inputValue(), / link="\?practice=raft-vote&amp;seed=1">/);
+  assert.match(await page.getByLabel("as a plain HTML frame").inputValue(), /\?view=embed&practice=raft-vote&seed=1"/);
   await press(page, "Escape");
   await button(page, "It refuses").click();
   await button(page, "See it in the run").click();
