@@ -70,6 +70,17 @@ pub struct View {
 impl View {
     /// Computes the view of `session` at its cursor.
     pub fn of(session: &mut Session, status: PlaybackStatus, options: ViewOptions, cache: &mut ViewCache) -> View {
+        View::with_story(session, status, options, cache, true)
+    }
+
+    /// Does the same as [`View::of`]. Without `story`, the headline says what is going on, and never what to watch.
+    pub(crate) fn with_story(
+        session: &mut Session,
+        status: PlaybackStatus,
+        options: ViewOptions,
+        cache: &mut ViewCache,
+        story: bool,
+    ) -> View {
         let ended = session.next_at().is_none();
         let session = &*session;
         cache.past.follow(session);
@@ -90,7 +101,7 @@ impl View {
         let mut headline =
             headline::Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, broken.as_ref());
         if everything {
-            moment::introduce(&mut headline, session, status.shown);
+            moment::introduce_with(&mut headline, session, story && moment::lasts(session, status.shown));
         }
         let mut story = curve::Story::of(session, status, diagnosis, &mut cache.story);
         if let Some(viewer) = options.perspective {

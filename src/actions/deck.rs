@@ -64,7 +64,7 @@ impl Actions {
             Entry::Link(link) if self.is_of_present_scenario(link) => {
                 let beginning = self.playback.query(Player::beginning);
                 self.open_link(link);
-                self.playback.change(|player| player.begin_at(beginning));
+                self.playback.change(|player| player.resume_slide(beginning));
             }
             Entry::Beginning | Entry::Link(_) => {}
         }

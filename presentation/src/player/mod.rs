@@ -74,6 +74,8 @@ pub struct Player {
     goal_start: (u32, u64),
     /// The number of events at which stepping back by stops ends.
     beginning: u32,
+    /// Whether the run is a slide, or a clicker has moved it. What to watch is then said at its beginning only.
+    presented: bool,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -107,6 +109,7 @@ impl Player {
             cache: ViewCache::default(),
             run_until: None,
             watch: Watch::default(),
+            presented: false,
             challenge: None,
             asked_at: None,
             goal_start: (0, 0),
@@ -135,7 +138,8 @@ impl Player {
         let Player { playing, speed, run_until, .. } = *self;
         let quiet = playing && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
-        let view = View::of(&mut self.session, status, self.options, &mut self.cache);
+        let story = !self.presented || self.session.world().events() <= self.beginning();
+        let view = View::with_story(&mut self.session, status, self.options, &mut self.cache, story);
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
     }
 
@@ -197,6 +201,7 @@ impl Player {
         self.shown = opens_at.unwrap_or(0).max(session.world().now()) as f64;
         self.session = session;
         (self.cache, self.run_until, self.watch, self.challenge, self.ahead) = Default::default();
+        self.presented = false;
         self.pace = Pace::default();
         (self.asked_at, self.beginning) = (None, 0);
     }

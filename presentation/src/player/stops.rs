@@ -133,6 +133,7 @@ impl Player {
     fn stop_at(&mut self, stop: Option<u32>) -> bool {
         self.pause();
         let Some(stop) = stop else { return false };
+        self.presented = true;
         self.navigate(|session| session.seek(stop));
         let (now, opens_at) = (self.session.world().now(), self.session.scenario().opens_at_us);
         match opens_at.filter(|at| stop == self.beginning() && *at >= now) {
@@ -174,6 +175,13 @@ impl Player {
         }
         self.pause();
         self.begin_here();
+        self.presented = true;
+    }
+
+    /// Makes the present run a slide that began after `event` events.
+    pub fn resume_slide(&mut self, event: u32) {
+        self.begin_at(event);
+        self.presented = true;
     }
 
     /// Returns the sentence for a cursor behind which no event follows, and `None` elsewhere.
@@ -212,6 +220,22 @@ mod tests {
         let first = player.session().world().events();
         let others = std::iter::from_fn(|| click(player).then(|| player.session().world().events()));
         std::iter::once(first).chain(others).collect()
+    }
+
+    #[test]
+    fn what_to_watch_is_said_at_the_beginning_of_a_slide_only() {
+        for stem in ["raft-first-run", "raft-figure-8"] {
+            let scenario = library::find(stem).unwrap().scenario().unwrap();
+            let watch = moment::first_sentence(&scenario.watch).0;
+            let mut player = slide(&scenario);
+            assert_eq!(player.view().headline.lead.0, watch, "{stem}");
+            assert!(player.next_stop());
+            let headline = player.view().headline;
+            assert_eq!(headline.title, scenario.title);
+            assert_ne!(headline.lead.0, watch, "{stem}");
+            assert!(player.previous_stop());
+            assert_eq!(player.view().headline.lead.0, watch, "{stem}");
+        }
     }
 
     #[test]

@@ -43,12 +43,17 @@ pub fn lasts(session: &Session, shown: u64) -> bool {
 /// Keeps the author's title over a run that the visitor has not changed, until a property is violated. Below it stands what to
 /// watch while the moment lasts, and what is going on at other times.
 pub fn introduce(headline: &mut Headline, session: &Session, shown: u64) {
+    introduce_with(headline, session, lasts(session, shown));
+}
+
+/// Does the same as [`introduce`]. `story`: whether what to watch stands below the title.
+pub(crate) fn introduce_with(headline: &mut Headline, session: &Session, story: bool) {
     let scenario = session.scenario();
     if scenario.title.is_empty() || headline.broken.is_some() || !session.interventions().is_empty() {
         return;
     }
     let live = std::mem::replace(&mut headline.title, scenario.title.clone());
-    if lasts(session, shown) {
+    if story {
         let (first, rest) = first_sentence(&scenario.watch);
         headline.lead = if scenario.watch.is_empty() {
             (String::new(), SOON_BROKEN.to_owned())
