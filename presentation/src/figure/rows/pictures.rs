@@ -32,7 +32,9 @@ fn decisions(table: &mut Table, decisions: &[Option<Label>]) {
 pub fn attempts(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
     use paxos::words as said;
     if attempts.wants.iter().any(Option::is_some) {
-        table.column(said::WANTS, &|node| value(attempts.wants[node.index()].as_ref()));
+        // In this figure, a cell means that a value is accepted.
+        let wish = |label: &Label| Symbol::Words(shortened(&label.text));
+        table.column(said::WANTS, &|node| attempts.wants[node.index()].as_ref().map_or(Symbol::Empty, wish));
     }
     for column in &attempts.columns {
         let attempt = match column {
