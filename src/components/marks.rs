@@ -3,8 +3,8 @@
 use super::claim::judge_claim;
 use super::file::save;
 use crate::actions::{use_actions, with_collection};
-use crate::dom;
 use crate::state::Action;
+use crate::{courses, dom};
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::{self, Mark, Row, Status};
@@ -166,7 +166,10 @@ fn progress(work: &'static str, done: Option<(usize, usize)>, cancel: Callback<M
 
 fn row(assignment: &Assignment, row: &Row, mark: &Mark) -> Html {
     let kind = if assignment.challenge().is_some() { "challenge" } else { "set" };
-    let run = mark.link.as_ref().map(|link| with_collection(&format!("{kind}={}{link}", assignment.id())));
+    // A new tab does not know a challenge from the lecturer's disk, so it shows the bare run.
+    let known = assignment.challenge().is_none_or(|challenge| courses::site_has_challenge(challenge));
+    let named = if known { format!("{kind}={}", assignment.id()) } else { String::new() };
+    let run = mark.link.as_ref().map(|link| with_collection(&format!("{named}{link}")));
     let open = matches!(mark.status, Status::Unreadable | Status::Inconclusive | Status::OtherId);
     html! {
         <tr class={classes!(open.then_some("open"))}>

@@ -8,7 +8,7 @@ pub const CHALLENGE: &str = "Challenge";
 pub const NO_CHOICE: &str = "Choose a challenge";
 pub const CHOOSE: &str =
     "The links do not show which challenge this is. Choose it, or open its file first and then this table again.";
-pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Why not"];
+pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Remarks"];
 pub const MARKING: &str = "Marking …";
 pub const CHECKING: &str = "Checking the claim that the challenge is impossible …";
 pub const CANCEL: &str = "Cancel";
