@@ -56,13 +56,11 @@ pub fn promises(model: Model) -> [&'static str; 4] {
 /// What is no longer promised, if the protocol of a run is outside its model. A single node sends no message to another.
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
     let has_model = scenario.nodes > 1 && !crate::workbench::is_script(scenario.protocol);
-    let title = scenario.protocol.title;
-    Some(match Promise::of(scenario.protocol, scenario.network.model).lost().filter(|_| has_model)? {
-        Lost::Progress => format!("{title} cannot promise progress: delays are unbounded."),
-        Lost::AgreementAndTermination => {
-            format!("{title} is outside its model: agreement and termination are no longer promised.")
-        }
-    })
+    let lost = match Promise::of(scenario.protocol, scenario.network.model).lost().filter(|_| has_model)? {
+        Lost::Progress => "progress is no longer promised",
+        Lost::AgreementAndTermination => "agreement and termination are no longer promised",
+    };
+    Some(format!("{} is outside its model: {lost}.", scenario.protocol.title))
 }
 
 /// The choice that tells what a scenario is about.
