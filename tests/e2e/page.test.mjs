@@ -178,7 +178,7 @@ test("protocol, nodes and network are chosen in two clicks each", async () => {
   await pick("25 nodes", /^3$/, /on 3 nodes/);
   // Each protocol runs.
   await button(run(page), "FloodSet").click();
-  const protocols = await page.getByRole("dialog").locator("button[aria-pressed] b").allInnerTexts();
+  const protocols = await page.getByRole("dialog").locator("button[aria-pressed]:not(#protocol-own) b").allInnerTexts();
   assert(protocols.length >= 11, protocols.join());
   await press(page, "Escape");
   let present = "FloodSet";
