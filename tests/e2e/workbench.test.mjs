@@ -55,8 +55,9 @@ test("Check shows the shortest failing run with its handlers lit, and an edit me
   await steps(page).locator(".fails [aria-current]").waitFor();
 
   await write(page, program({ extra: "// c z p ?" }));
+  await headline(page, /^An earlier version breaks after 2 steps\.$/);
   await page.keyboard.press("ControlOrMeta+Enter");
-  await says(page.locator(".checked"), /failed before your edit\. It still fails/);
+  await says(page.locator(".checked"), /failed before your edit was tried first/);
   await write(page, program({ leader: true }));
   await button(page, "Run").click();
   await headline(page, /has not come back/);
@@ -124,6 +125,9 @@ test("a draft survives a reload, a template and someone's link, whose code runs 
   await author.reload();
   await headline(author, /^Your protocol breaks after/);
   assert.deepEqual(await moment(author), failure, "own code needs no consent");
+  await write(author, program({ leader: true }));
+  await author.reload();
+  await headline(author, /^An earlier version breaks after/);
   await author.context().close();
 
   // Counts the programs that reach the interpreter.
@@ -141,6 +145,7 @@ test("a draft survives a reload, a template and someone's link, whose code runs 
     await headline(frame, /Do you want to run it/);
     assert.equal(await code(frame), theirs);
     assert.equal(await hasRun(frame), false);
+    assert.equal(await button(frame, "Run").count(), 0);
   };
   await page.goto(`${stage.host.url}?workbench`);
   const mine = program({ extra: "// mine" });
@@ -213,7 +218,7 @@ test("a template that is chosen after a link has opened keeps the draft", async 
   const mine = program({ extra: "// mine" });
   await write(page, mine);
   await button(page, "Run").click();
-  await says(page.locator(".checked"), /It still fails/);
+  await says(page.locator(".checked"), /was tried first/);
   await button(page, "Templates").click();
   // As the browser's back button does.
   await page.evaluate((hash) => (location.hash = hash), hash);
@@ -241,6 +246,7 @@ test("an exercise has its own draft, a check can be stopped, and a pass is kept 
   await headline(page, /exercise is passed/);
   await says(page.locator(".checked"), /seeds/i);
   await page.reload();
+  await page.getByText("You have passed this exercise").click();
   await says(page.locator(".checked"), /You have passed this exercise[^]*seeds/i);
 
   // A lecturer's exercise, as a file and by its address.

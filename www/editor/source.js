@@ -4,6 +4,7 @@ import { button, element, fill } from "./dom.js";
 import { isStored, keep, openDraft, saveDraft, work } from "./drafts.js";
 import { Editor } from "./editor.js";
 import { sentenceOf } from "./engine.js";
+import { Task } from "./task.js";
 import * as words from "./words.js";
 
 /** @typedef {import("./catalogue.js").Exercise} Exercise */
@@ -32,7 +33,7 @@ export class Source {
   #exercise;
   #title = element("h2");
   #links = element("div", { className: "links" });
-  #task = element("details", { className: "task" });
+  #task = new Task();
   #note = element("p", { className: "note", role: "status" });
 
   /**
@@ -51,7 +52,7 @@ export class Source {
     this.editor = new Editor({ onEdit: (code) => this.#save(code), onRun: owner.run });
     const head = element("div", { className: "head" }, this.#title, this.#links);
     const foot = element("div", { className: "below" }, this.#note, element("p", { className: "leave" }, words.LEAVE));
-    this.element = element("section", { className: "bench-code", ariaLabel: words.CODE }, head, this.#task, this.editor.element, foot);
+    this.element = element("section", { className: "bench-code", ariaLabel: words.CODE }, head, this.#task.element, this.editor.element, foot);
   }
 
   get code() {
@@ -109,12 +110,8 @@ export class Source {
     this.#exercise = exercise;
     this.guest = guest;
     this.editor.open(code, guest);
-    const paragraphs = exercise.task.split(/\n+/).map((text) => element("p", {}, text));
-    const hints = exercise.hints.map((hint, place) =>
-      element("details", {}, element("summary", {}, words.hint(place + 1)), element("p", {}, hint)),
-    );
-    fill(this.#task, element("summary", {}, words.task(hints.length)), element("div", { tabIndex: 0 }, ...paragraphs, ...hints));
-    this.#task.hidden = !exercise.file || guest;
+    this.#task.show(exercise);
+    this.#task.element.hidden = !exercise.file || guest;
   }
 
   /** @param {string} code */

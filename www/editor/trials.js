@@ -129,7 +129,7 @@ export class Trials {
       if (verdict) return this.#fail(verdict, code);
       this.#failing = undefined;
     }
-    this.#tell(tries ? words.MENDED : words.RUNNING);
+    this.#tell(tries ? { ...words.MENDED, code, earlier: { title: words.EARLIER_TITLES.mended } } : words.RUNNING);
     this.#start(code, true);
     reveal(STAGE);
   }
@@ -150,7 +150,8 @@ export class Trials {
     if (first) this.#failing = undefined;
     const solves = what === "grade" && !this.#source.guest;
     if (solves) update(this.#exercise.key, { pass: { code, sentence: verdict.checked.join(" ") } });
-    this.#tell({ ...words.PASSED[what], notes: verdict.checked, offers: solves ? this.#owner.onward() : [] });
+    const earlier = { title: words.EARLIER_TITLES[what] };
+    this.#tell({ ...words.PASSED[what], notes: verdict.checked, offers: solves ? this.#owner.onward() : [], code, earlier });
     if (this.running !== code) this.#start(code, false);
   }
 
@@ -198,7 +199,10 @@ export class Trials {
   #refuse({ sentence, line }, code) {
     this.#page.clear();
     this.#moment = undefined;
-    this.#tell({ title: words.doesNotLoad(line), lead: sentence, offers: this.#toLine(line) });
+    // A note below the editor may speak of the stage.
+    if (!this.#source.guest) this.#source.say();
+    const earlier = { title: words.EARLIER_TITLES.doesNotLoad };
+    this.#tell({ title: words.doesNotLoad(line), lead: words.capitalised(sentence), offers: this.#toLine(line), code, earlier });
     if (this.#source.shows(code)) this.#source.editor.light({ line }, true);
   }
 
@@ -263,7 +267,7 @@ export class Trials {
       const trial = new this.#engine.Trial(code, { exercise: this.#exercise.file, nodes: this.#moment?.nodes, ...options });
       return await finish(trial, ({ sentence }) => begun === this.#begun && (this.#owner.progress(sentence), true));
     } catch (error) {
-      this.#tell({ title: words.NOT_TESTED, lead: sentenceOf(error) });
+      this.#tell({ title: words.NOT_TESTED, lead: words.capitalised(sentenceOf(error)) });
       return undefined;
     }
   }
@@ -274,12 +278,13 @@ export class Trials {
    * @param {string} code
    */
   #fail(verdict, code) {
-    if (!verdict.link) return this.#tell({ title: words.NO_RUN, lead: verdict.sentence, notes: verdict.steps });
+    const earlier = { title: words.EARLIER_TITLES.noRun };
+    if (!verdict.link) return this.#tell({ title: words.NO_RUN, lead: verdict.sentence, notes: verdict.steps, code, earlier });
     this.#failing = verdict.link;
     this.#repeats = false;
     this.#page.open(verdict.link);
     this.#page.remember();
-    const notes = verdict.shortest ? [words.SHORTEST] : verdict.stage === "first" ? [words.STILL_FAILS] : [];
+    const notes = verdict.shortest ? [words.SHORTEST] : verdict.stage === "first" ? [words.TRIED_FIRST] : [];
     this.#tellFailure(verdict, code, verdict.link, notes);
   }
 
@@ -296,8 +301,10 @@ export class Trials {
     /** @type {NonNullable<Account["offers"]>} */
     const offers = [...this.#toLine(line)];
     if (steps > 0) offers.push([words.play(steps), play]);
-    const title = words.fails(this.#source.guest, steps, property !== PROGRAM_FAILS);
-    const told = { code, account: { title, lead: sentence, notes, offers } };
+    const violates = property !== PROGRAM_FAILS;
+    const title = words.fails(this.#source.guest ? "guest" : "own", steps, violates);
+    const earlier = { title: words.fails("earlier", steps, violates) };
+    const told = { code, account: { title, lead: sentence, notes, offers, code, earlier } };
     if (!shortest && stage !== "search" && steps > 1) offers.push([words.SHORTEN, () => this.#shorten(told, steps)]);
     this.#told = told;
     this.#tell(told.account);

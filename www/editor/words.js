@@ -15,7 +15,7 @@ export const SAVE = "Save";
 export const KEPT = "This browser keeps your draft.";
 export const NOT_KEPT = "This browser does not store your draft. Save it as a file before you leave.";
 export const EDITED = "The stage shows the code before your edit. Ctrl+Enter runs the new code.";
-export const task = (/** @type {number} */ hints) => (hints > 0 ? "The whole task, and hints" : "The whole task");
+export const TASK = "The whole task";
 export const hint = (/** @type {number} */ number) => `Hint ${number}`;
 export const warning = (/** @type {import("./engine.js").Remark} */ { sentence, line }) => (line ? `Line ${line}: ${sentence}` : sentence);
 
@@ -47,7 +47,7 @@ export const REPLACED = "Your previous draft is kept under Templates.";
 export const RESTORE = "Restore it";
 export const TOO_LARGE = "The file is larger than 1 MB. Choose an exercise or a program.";
 export const passed = (/** @type {string} */ title) => `${title} ✓ passed`;
-export const passedBefore = (/** @type {string} */ checked) => `✓ You have passed this exercise. ${checked}`;
+export const PASSED_BEFORE = "✓ You have passed this exercise.";
 export const next = (/** @type {string} */ title) => `Next: ${title}`;
 export const version = (/** @type {number} */ at) => `Replaced on ${new Date(at).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" })}`;
 export const outline = (/** @type {string} */ code) => `${count(code.trimEnd().split("\n").length, "line")}: ${code.trimStart().split("\n")[0].slice(0, 60)}`;
@@ -76,23 +76,35 @@ export const PASSED = {
   faults: { title: "No run with random faults failed.", lead: "These runs are a sample. Check also tries the rare orders of events." },
   check: { title: "The check found no failing run.", lead: "That holds within these bounds. Progress is tested by Try random faults." },
 };
+/** The titles of these verdicts once the code has been edited. */
+export const EARLIER_TITLES = {
+  grade: "An earlier version passed the exercise.",
+  faults: "An earlier version passed the runs with random faults.",
+  check: "An earlier version passed the check.",
+  mended: "With an earlier version, the last failure did not come back.",
+  noRun: "An earlier version failed the test.",
+  doesNotLoad: "An earlier version did not load.",
+};
 export const SHORTEST = "Within its bounds, the checker found no failing run with fewer steps.";
-export const STILL_FAILS = "This is the run that failed before your edit. It still fails.";
+export const TRIED_FIRST = "The run that failed before your edit was tried first, and led to this failure.";
 export const SHORTEN = "Look for a shorter run";
 export const NONE_SHORTER = "The checker found no shorter run. It does not judge progress.";
 export const goTo = (/** @type {number} */ line) => `Go to line ${line}`;
 export const play = (/** @type {number} */ steps) => (steps === 1 ? "Play this step" : `Play these ${count(steps, "step")}`);
 export const doesNotLoad = (/** @type {number | undefined} */ line) => (line ? `The code has an error in line ${line}.` : "The code does not load.");
+/** The engine's errors begin with a small letter. */
+export const capitalised = (/** @type {string} */ sentence) => sentence.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 
 /**
  * The title over a failing run.
- * @param {boolean} guest Whether it is the program of a link.
+ * @param {"own" | "guest" | "earlier"} whose The draft, the program of a link, or the draft before an edit.
  * @param {number} steps
  * @param {boolean} violates Whether a promise is broken.
  */
-export function fails(guest, steps, violates) {
+export function fails(whose, steps, violates) {
   const when = steps === 0 ? "at its start" : `after ${count(steps, "step")}`;
-  return `${guest ? "This" : "Your"} protocol ${violates ? "breaks" : "fails"} ${when}.`;
+  const subject = { own: "Your protocol", guest: "This protocol", earlier: "An earlier version" }[whose];
+  return `${subject} ${violates ? "breaks" : "fails"} ${when}.`;
 }
 
 /**

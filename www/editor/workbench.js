@@ -11,6 +11,7 @@ import { Trials } from "./trials.js";
 import * as words from "./words.js";
 
 /** @typedef {import("./catalogue.js").Exercise} Exercise */
+/** @typedef {import("./head.js").Account} Account */
 
 export class Workbench {
   #page;
@@ -33,6 +34,10 @@ export class Workbench {
   #opened = 0;
   /** Whether the list of exercises opens as soon as the page has a place for it. */
   #listsExercises = false;
+  /** What the head tells, and whether it is about other code than the editor's. @type {{account: Account, outdated: boolean} | undefined} */
+  #told;
+  /** @type {import("./page.js").Moment | undefined} */
+  #moment;
 
   /**
    * @param {import("./page.js").Page} page
@@ -47,7 +52,7 @@ export class Workbench {
     this.#free = free;
     this.#exercise = free;
     this.#source = new Source(engine, catalogue, this.#chooser, free, {
-      edited: () => this.#trials?.running !== undefined && this.#source.say(words.EDITED),
+      edited: () => this.#edited(),
       replaced: (runs) => this.#replaced(runs),
       run: () => this.#trials?.run(),
       chooseExercise: () => this.#chooseExercise(),
@@ -61,6 +66,7 @@ export class Workbench {
    */
   attach(host) {
     if (!host) return this.#trials?.stop();
+    if (!document.querySelector(".bench-steps")) this.#head.awaitRun();
     host.replaceChildren(this.#head.element, this.#source.element, this.#chooser.element);
     if (this.#listsExercises) this.#chooseExercise();
     this.#listsExercises = false;
@@ -71,7 +77,9 @@ export class Workbench {
    * @param {string} moment A `Moment` as JSON.
    */
   show(moment) {
-    this.#trials?.follow(JSON.parse(moment));
+    this.#trials?.follow((this.#moment = JSON.parse(moment)));
+    this.#head.admitRun();
+    this.#head.compare(this.#moment);
   }
 
   /**
@@ -138,21 +146,42 @@ export class Workbench {
     this.#trials?.cancel();
     this.#trials = undefined;
     this.#page.clear();
-    this.#head.show({ ...words.CONSENT, offers: [[words.AGREE, () => (this.#agreed.add(code), run())]] }, false);
+    this.#tell({ ...words.CONSENT, offers: [[words.AGREE, () => (this.#agreed.add(code), run())]] });
+  }
+
+  /** @param {Account} account */
+  #tell(account) {
+    const outdated = this.#isOutdated(account.code);
+    this.#told = { account, outdated };
+    this.#head.show(outdated ? { ...account, ...account.earlier } : account, this.#trials !== undefined);
+    this.#head.compare(this.#moment);
+  }
+
+  /** @param {string | undefined} code */
+  #isOutdated(code) {
+    return code !== undefined && !this.#source.shows(code);
+  }
+
+  /** Says what is now about an earlier version of the code. An undo takes that back. */
+  #edited() {
+    if (this.#isOutdated(this.#trials?.running)) this.#source.say(words.EDITED);
+    const told = this.#told;
+    if (told && told.outdated !== this.#isOutdated(told.account.code)) this.#tell(told.account);
   }
 
   /** Lets the code in the editor be tested, and shows the task. */
   #permit() {
     this.#trials?.cancel();
     this.#trials = new Trials(this.#page, this.#engine, this.#source, this.#exercise, {
-      tell: (account) => (this.#head.show(account, true), reveal(".bench > .headline")),
+      tell: (account) => (this.#tell(account), reveal(".bench > .headline")),
       progress: (sentence) => this.#head.showProgress(sentence),
       onward: () => this.#onward(),
     });
     const { key, title, task } = this.#exercise;
     const { pass } = work(key);
-    const account = { title, lead: task.split("\n")[0], notes: pass ? [words.passedBefore(pass.sentence)] : [] };
-    this.#head.show(this.#source.guest ? words.GUEST : account, true);
+    /** @type {Account} */
+    const account = { title, lead: task.split("\n")[0], introduces: true, folded: pass && [words.PASSED_BEFORE, pass.sentence] };
+    this.#tell(this.#source.guest ? words.GUEST : account);
     return this.#trials;
   }
 

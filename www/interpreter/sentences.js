@@ -1,7 +1,7 @@
 // What the author reads when a program reaches a limit. Both the prelude and the host can notice that.
 
 export const OUT_OF_FUEL =
-  "The code ran for more than 10 million steps. Look for a loop that never ends, here or further down. A handler cannot wait: return, and continue when a message or a timer arrives.";
+  "The code ran for more than 10 million steps. Look for a loop that never ends. It can be above or below this line. A handler cannot wait: return, and continue when a message or a timer arrives.";
 export const TOO_DEEP = "Calls or data are nested too deeply. Look for a recursion that never ends, or use a loop.";
 export const OUT_OF_MEMORY = "The code used more than 16 MB of memory. Look for a list or a string that keeps growing.";
 export const NOT_ASYNCHRONOUS =
