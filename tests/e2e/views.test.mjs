@@ -98,8 +98,9 @@ test("axe-core finds nothing in any view, at any size, in light and dark", async
   assert.deepEqual(problems, []);
   // On paper, the drawing of the messages would not fit the rows.
   await page.emulateMedia({ media: "print" });
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   assert.equal(await page.locator("section:has(#node-0) canvas:visible").count(), 0);
-  await node(page, 0).waitFor();
+  await page.locator(".printed svg").getByText("n0", { exact: true }).first().waitFor();
   assertQuiet(page);
   await page.context().close();
 });
