@@ -18,10 +18,16 @@ const SCENARIO = {
   clients: { count: 1, operations: 5 },
   stop: { at_ms: 2000 },
 };
-const INPUTS = { scenario: SCENARIO, wrong: readFileSync(path("www/scenarios/bugs/paxos-any-value.json"), "utf8") };
+const CHALLENGE = path("www/challenges/unseat-a-leader.json");
+const INPUTS = {
+  scenario: SCENARIO,
+  wrong: readFileSync(path("www/scenarios/bugs/paxos-any-value.json"), "utf8"),
+  challenge: readFileSync(CHALLENGE, "utf8"),
+  solution: headless("grade", CHALLENGE, "--solution").trim(),
+};
 
 /** Uses each part of the interface once, wherever it runs. */
-async function tour({ Run, check, linearize, list }, { scenario, wrong }) {
+async function tour({ Run, check, grade, linearize, list }, { scenario, wrong, challenge, solution }) {
   const run = new Run(scenario);
   run.runUntil({ commands_delivered: 2 });
   const effects = [run.intervene({ do: "crash", node: "leader" }), run.intervene({ do: "resume", node: 2 })];
@@ -36,7 +42,8 @@ async function tour({ Run, check, linearize, list }, { scenario, wrong }) {
     { process: 1, type: "ok", f: "read", value: 2 },
   ];
   const history = linearize(operations.map((operation) => JSON.stringify(operation)).join("\n"));
-  return { effects, link: run.link(), report: run.report(), answer, history, catalogue: list() };
+  const met = [solution, run.link()].map((link) => grade(challenge, link).met);
+  return { effects, link: run.link(), report: run.report(), svg: run.export(), answer, history, met, catalogue: list() };
 }
 
 let project, inNode;
@@ -69,8 +76,10 @@ test("20 seeds in Node have the hashes of the command line", () => {
   }
 });
 
-test("Node intervenes, checks and linearizes", () => {
-  const { effects, link, report, answer, history } = inNode;
+test("Node intervenes, exports, checks, grades and linearizes", () => {
+  const { effects, link, report, svg, answer, history, met } = inNode;
+  assert.equal(svg.trim(), headless("export", link).trim());
+  assert.deepEqual(met, [true, false]);
   assert.deepEqual(effects, [true, false]);
   assert.deepEqual(report.nodes.map((node) => node.up), [false, true, true]);
   assert.equal(JSON.parse(headless("run", link)).trace_hash, report.trace_hash);
@@ -114,6 +123,9 @@ test("the types describe every export and the real results, and refuse a wrong c
 });
 
 test("the examples of the manual print what their comments say", () => {
+  project.write("unseat.json", INPUTS.challenge);
+  project.write("link.txt", INPUTS.solution);
+  project.write("class.csv", `Ada,${INPUTS.solution}\n`);
   for (const document of ["docs/javascript.md", "npm/README.md"]) {
     const examples = [...readFileSync(path(document), "utf8").matchAll(/```js\n(.*?)```/gs)].map(([, code]) => code);
     assert(examples.length > 0);
