@@ -194,10 +194,15 @@ export async function openScenario(page, stem) {
   await page.evaluate(async (text) => {
     const { Run } = await import(new URL("playground.js", document.baseURI).href);
     const run = new Run(text, false);
-    const opened = new Promise((done) => addEventListener("hashchange", done, { once: true }));
-    location.hash = run.link();
+    const link = run.link();
     run.free();
-    await opened;
+    // Shortly after a change, the page writes its present run into the address. That can come before it has read this link.
+    const isRead = () =>
+      new Promise((done) => {
+        addEventListener("hashchange", ({ newURL }) => done(newURL === location.href), { once: true, capture: true });
+        location.hash = link;
+      });
+    while (!(await isRead()));
   }, file);
   await drawn(page);
 }
