@@ -4,6 +4,7 @@
 //! name that its components have in the page. A feature's sentences are in its `words`.
 
 pub mod algorithm;
+pub mod beats;
 pub mod check;
 pub mod claims;
 pub mod clients;

@@ -1,0 +1,49 @@
+//! One step of the story of a run.
+
+use consensus_engine::protocol::{Contents, NodeId, NodeSet};
+use std::ops::Range;
+
+/// One step of the story of a run: a fault, a timeout, a round of messages, or a result.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Beat {
+    /// The events that lead from the previous beat to this one. Its picture shows the run after the last of them.
+    pub events: Range<u32>,
+    /// Its name in a few words: "n1 asks for votes".
+    pub name: String,
+    /// What happens, and why.
+    pub sentence: String,
+    /// The nodes that it is about.
+    pub nodes: NodeSet,
+    /// The messages that it tells of, in the order in which they were sent. Some may have arrived.
+    pub messages: Vec<BeatMessage>,
+    /// Whether it folds repetitions: "three more elections fail".
+    pub folded: bool,
+}
+
+/// A message of which a beat tells.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct BeatMessage {
+    /// Its number in the trace.
+    pub id: u32,
+    pub from: NodeId,
+    pub to: NodeId,
+    /// Its place among the protocol's kinds of message.
+    pub kind: u8,
+    pub contents: Contents,
+    /// What has become of it at the end of the beat.
+    pub fate: Fate,
+    /// What it says, in a few words: "votes for n1". The messages of one broadcast have the same label.
+    pub label: String,
+}
+
+/// What has become of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fate {
+    InFlight,
+    Arrived,
+    /// It was dropped or stopped by a cut, or its receiver was down.
+    Lost,
+}

@@ -1,0 +1,5 @@
+//! A run, told in beats.
+
+mod beat;
+
+pub use beat::{Beat, BeatMessage, Fate};
