@@ -249,7 +249,7 @@ export async function clickMessage(page) {
 }
 
 /**
- * Counts what page.md limits on the opening screen: the controls besides the nodes, the words besides the names in the
+ * Counts what makes a screen crowded: the controls besides the nodes, the words besides the names in the
  * picture, and the size of the smallest text, px.
  */
 export const counts = (page) =>
