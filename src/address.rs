@@ -133,6 +133,16 @@ pub fn unescape() {
     }
 }
 
+/// Puts the link of a `hashchange` event back into the address. The browser reports a new link a moment after it has got it,
+/// and the page may have written its present run over it in between.
+pub fn restore(change: &web_sys::Event) {
+    let address = js_sys::Reflect::get(change, &"newURL".into()).ok().and_then(|address| address.as_string());
+    let link = address.as_deref().and_then(|address| Some(&address[address.find('#')?..]));
+    if let Some(link) = link.filter(|link| link.len() > 1 && *link != dom::hash()) {
+        dom::replace_address(link);
+    }
+}
+
 /// Puts the run into the present entry of the browser's history.
 pub fn remember(playback: &Playback) {
     if let (false, Ok(link)) = (WAITS.get(), link_with_layout(playback)) {
