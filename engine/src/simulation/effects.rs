@@ -91,6 +91,9 @@ impl World {
 
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8) {
         self.message_counts[usize::from(kind)].sent += 1;
+        if self.applied.is_some() {
+            self.sent_contents.push((self.messages, self.cluster.message_contents(from, slot)));
+        }
         match self.network.transmit(self.now, from, to) {
             Transmission::Lost => {
                 let blocked = self.network.blocked(from, to);

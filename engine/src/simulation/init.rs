@@ -92,6 +92,7 @@ impl World {
             applications: Vec::new(),
             scratch: Vec::new(),
             applied: None,
+            sent_contents: Vec::new(),
             nodes,
             cluster,
             options,

@@ -105,6 +105,8 @@ pub struct World {
     pub(super) scratch: Vec<Effect>,
     /// The rules that the handler has reported; only during [`World::step_reporting`].
     pub(super) applied: Option<Vec<AppliedRule>>,
+    /// See [`World::sent_contents`].
+    pub(super) sent_contents: Vec<(u32, Contents)>,
 }
 
 impl World {
@@ -158,8 +160,15 @@ impl World {
     /// Executes exactly one event, and returns the rules that its handler reported. Returns `None` if the run has ended.
     pub fn step_reporting(&mut self) -> Option<Vec<AppliedRule>> {
         self.applied = Some(Vec::new());
+        self.sent_contents.clear();
         let stepped = self.step();
         self.applied.take().filter(|_| stepped)
+    }
+
+    /// Returns the ids and contents of the messages that were sent in the last [`World::step_reporting`], those that were
+    /// lost at once included. Copies that the network makes are left out.
+    pub fn sent_contents(&self) -> &[(u32, Contents)] {
+        &self.sent_contents
     }
 
     /// Whether the run has reached its event limit.
