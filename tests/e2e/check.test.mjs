@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertQuiet, button, choose, eventually, headless, headline, moment, open, openScenario, press, says, serve, setUp,
+  assertQuiet, button, choose, eventually, goTo, headless, headline, moment, open, openScenario, press, says, serve, setUp,
   speed, until,
 } from "./lib.mjs";
 
@@ -109,10 +109,7 @@ test("an adversary keeps Paxos undecided for more than 1,500 deliveries, and a s
   await until(page, (hash) => document.querySelector("[data-event]").dataset.hash === hash, before.hash);
 
   await openScenario(page, "paxos-adversary");
-  await speed(page, "10 times faster");
-  await button(page, "Play").click();
-  await until(page, () => Number(document.querySelector("[data-event]").dataset.event) > 1600);
-  await button(page, "Pause").click();
+  await goTo(page, 1601);
   await says(page.locator(".lead"), /nothing is decided/);
   const { hash } = await moment(page);
   await button(page, "Share").click();

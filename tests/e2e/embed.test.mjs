@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headline, moment, node, nodes, open, press, reaches, setUp,
+  assertAccessible, assertQuiet, button, drawn, eventually, goesOn, moment, node, nodes, open, press, reaches, record, setUp,
 } from "./lib.mjs";
 
 const frame = (link) => `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
@@ -34,8 +34,9 @@ test("in a sandboxed frame the page shows headline, nodes and clock, and does no
   assert.deepEqual(await moment(frame), before, "it does not play by itself");
   await button(inside, "Play").click();
   await goesOn(frame, before.event);
+  const shown = await record(frame);
   await button(inside, "Crash the leader").click();
-  await headline(inside, /has crashed/);
+  await shown(({ title }) => title.includes("has crashed"));
   await eventually(async () => {
     const wide = await frame.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.equal(wide, 0, "nothing is cut off on the right");

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, clickMessage, details, drawn, eventually, fingers, goesOn, headless, headline, leaders, lists,
-  moment, node, nodes, open, openScenario, playUntil, press, reaches, refused, says, setUp, speed, until,
+  assertAccessible, assertQuiet, button, choose, clickMessage, details, drawn, eventually, fingers, goesOn, goTo, headless, headline, leaders,
+  lists, moment, node, nodes, open, openScenario, playUntil, press, reaches, record, refused, says, setUp, speed, until,
 } from "./lib.mjs";
 
 let stage;
@@ -119,17 +119,14 @@ test("the guarantees of a broken variant name the one that is violated, and the 
 test("the events are found by a word or by a command, and have the same numbers everywhere", async () => {
   const page = await openPaused();
   await press(page, "c");
-  await speed(page, "10 times faster");
-  await button(page, "Play").click();
-  await until(page, () => Number(document.querySelector("[data-event]").dataset.event) > 4000);
-  await button(page, "Pause").click();
-  const { event } = await moment(page);
+  const event = 4000;
+  await goTo(page, event);
   await choose(page, "Events");
   const list = details(page).getByRole("listitem").getByRole("button");
   const present = details(page).locator("[aria-current]");
   await says(present, new RegExp(`^${event - 1}\\b`));
   assert((await list.count()) < 100, "only the visible lines are rendered");
-  const results = /\w+ is (committed|elected): | (yes|no):/g;
+  const results = /\w+ is (committed|elected): | (yes|no):| for \w+$/g;
   const words = (await present.innerText()).split("\n").at(-1).replace(results, "").trim();
   await button(page, "Close").click();
   await button(page, "Share").click();
@@ -159,9 +156,9 @@ test("the events can be read while the run plays, and Escape closes them", async
   const top = () => body.evaluate((body) => body.scrollTop);
   await speed(page, "10 times slower");
   const { event } = await moment(page);
-  await button(page, "Play").click();
   // The list follows the run, until the visitor scrolls back.
   const followed = await top();
+  await button(page, "Play").click();
   await goesOn(page, event + 60);
   assert((await top()) > followed);
   await body.evaluate((body) => body.scrollTo(0, 240));
@@ -314,10 +311,8 @@ test("three crashes stop five nodes: the page says why, and offers the smallest 
   }
   await button(details(page), "Close").click();
   await headline(page, /^No quorum: no new command can be committed/);
-  await speed(page, "Real time");
-  await button(page, "Play").click();
+  await goTo(page, (await moment(page)).event + 150);
   await page.getByText(/commands? waits?$/).first().waitFor();
-  await button(page, "Pause").click();
   await page.getByRole("button", { name: /^Restart n\d$/ }).click();
   await headline(page, /^(?!No quorum)/);
   // With all nodes down, no term 0 is named.
@@ -356,12 +351,12 @@ test("a message that the script delivers arrives when its way ends", async () =>
   const page = await open(stage);
   await choose(page, "Scenarios");
   await button(page, /by protocol$/).click();
+  const shown = await record(page);
   await button(page, "A node votes twice in one term").click();
-  await headline(page, /^A node votes twice/);
+  const opened = await shown(({ title }) => title.startsWith("A node votes twice"));
+  const broken = await shown(({ title }) => title.startsWith("A guarantee is broken"));
   // The next message breaks a guarantee. A frame passes a tenth of a second at most, and the message needs more than two.
-  await drawn(page, 10);
-  await headline(page, /^A node votes twice/);
-  await headline(page, /^A guarantee is broken/);
+  assert(broken.frame - opened.frame > 10, `${broken.frame - opened.frame} frames`);
   await page.context().close();
 });
 
@@ -373,8 +368,9 @@ test("a run that has ended can be played again, and a stalled one goes on after 
   const again = button(page, "Play again from the start");
   await again.waitFor();
   const { event } = await moment(page);
+  const shown = await record(page);
   await again.click();
-  await until(page, (event) => Number(document.querySelector("[data-event]").dataset.event) < event, event);
+  await shown((it) => it.event < event);
   await again.waitFor();
   assertQuiet(page);
   await page.context().close();

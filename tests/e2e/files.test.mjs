@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, headline, open, refused, says, setUp, until } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, headline, open, record, refused, says, setUp, until } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -33,8 +33,9 @@ test("an unrelated file leaves the progress alone, and saved progress is merged 
     await upload(page, sample("page-unrelated.json"));
     await refused(page, /not a lesson, a challenge, a collection or saved progress/);
     assert.deepEqual(await stored(page), own);
+    const shown = await record(page);
     await upload(page, JSON.stringify({ lessons: ["zab", "paxos"], challenges: [] }));
-    await says(page.locator(".notice"), /^Added 1 lesson and 0 challenges to your progress/);
+    await shown(({ notice }) => notice.startsWith("Added 1 lesson and 0 challenges to your progress"));
     assert.deepEqual(await stored(page), { lessons: ["paxos", "zab"], challenges: ["nobody-leads"] });
     assert.equal(await page.locator(".stop.done").count(), 2);
   }));

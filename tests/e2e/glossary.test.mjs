@@ -1,7 +1,7 @@
 // The glossary: marked terms, the entry that they open, and the dialog with all entries.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, headline, open, press, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, headline, open, press, says, setUp } from "./lib.mjs";
 
 const pages = {
   "/course.html": `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
@@ -44,8 +44,7 @@ test("on a phone, a tap opens the entry of each term and a second tap closes it"
 });
 
 test("the focus opens an entry, and stays in its text while the run changes that text", async () => {
-  const page = await open(stage);
-  await speed(page, "Real time");
+  const page = await open(stage, { reducedMotion: "reduce" });
   await page.locator(".lead [data-term]").last().focus();
   await entry(page).waitFor();
   // The key crashes the leader.

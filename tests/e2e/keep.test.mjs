@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, playUntil, press, reaches, refused, says,
-  scenarioFile, setUp, speed, until,
+  addressed, assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, playUntil, press, reaches,
+  refused, says, scenarioFile, setUp, until,
 } from "./lib.mjs";
 
 let stage;
@@ -33,10 +33,8 @@ test("a reload keeps the run and the theme, and the browser's buttons lead from 
   await button(run(page), "Raft").click();
   await page.getByRole("dialog").getByText("Paxos", { exact: true }).click();
   await says(run(page), /^Paxos/);
-  const opened = page.url();
   await press(page, "ArrowRight", 7);
-  // The address follows when the run rests.
-  await page.waitForURL((url) => url.href !== opened);
+  await addressed(page);
   const paxos = await moment(page);
   await page.goBack();
   await says(run(page), /^Raft/);
@@ -145,10 +143,8 @@ test("scenarios and files open without a connection, and the page goes on", asyn
   await page.getByRole("button", { name: split.title }).first().click();
   await says(run(page), /^Raft/);
   // It opens shortly before its moment: two nodes lead soon.
-  await speed(page, "10 times faster");
-  await button(page, "Play").click();
+  await playUntil(page, "a node is elected");
   await leaders(page, 2);
-  await button(page, "Pause").click();
   await choose(page, "Events");
   await page.getByRole("complementary").locator("[aria-current]").waitFor();
   await button(page, "Close").click();

@@ -144,6 +144,57 @@ export const reaches = (page, event) =>
 export const goesOn = (page, event) =>
   until(page, (event) => Number(document.querySelector("[data-event]")?.dataset.event) > event, event);
 
+/** Pauses the present run after `event` events. Unlike a click on *Pause*, that is the same moment on every machine. */
+export async function goTo(page, event) {
+  await button(page, "Share").click();
+  const link = new URL(await page.getByLabel("Link").first().inputValue()).hash;
+  await press(page, "Escape");
+  await page.evaluate(async ([link, event]) => {
+    const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(link);
+    run.seek(event);
+    location.hash = run.link();
+    run.free();
+  }, [link, event]);
+  await reaches(page, event);
+  await drawn(page);
+}
+
+/** Waits until the address names the moment that the page shows. The page writes it shortly after the run has come to rest. */
+export const addressed = (page) =>
+  eventually(async () => {
+    const { hash } = await moment(page);
+    const named = await page.evaluate(async () => {
+      const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(location.hash);
+      const { hash } = run;
+      run.free();
+      return hash;
+    });
+    assert.equal(named, hash);
+  });
+
+/**
+ * Notes what the page shows from now on, so that a test cannot miss what passes by itself. Returns a function that waits for
+ * the first `{ title, notice, event, frame }` for which `matches` holds, and returns it. `frame` counts animation frames.
+ */
+export async function record(page) {
+  const shown = await page.evaluateHandle(() => {
+    const shown = [];
+    let frame = 0;
+    const count = () => ((frame += 1), requestAnimationFrame(count));
+    const text = (selector) => document.querySelector(selector)?.textContent ?? "";
+    const note = () =>
+      shown.push({ title: text("h1"), notice: text(".notice"), event: Number(document.querySelector("[data-event]")?.dataset.event), frame });
+    new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ["data-event"] });
+    count();
+    return shown;
+  });
+  return (matches) =>
+    eventually(async () => {
+      const all = await shown.jsonValue();
+      return all.find(matches) ?? assert.fail(`never ${matches}; last: ${JSON.stringify(all.at(-1))}`);
+    });
+}
+
 /** Returns the button, or the buttons, with a name: the whole name, or a pattern. */
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -194,15 +245,10 @@ export async function openScenario(page, stem) {
   await page.evaluate(async (text) => {
     const { Run } = await import(new URL("playground.js", document.baseURI).href);
     const run = new Run(text, false);
-    const link = run.link();
+    const opened = new Promise((done) => addEventListener("hashchange", done, { once: true }));
+    location.hash = run.link();
     run.free();
-    // Shortly after a change, the page writes its present run into the address. That can come before it has read this link.
-    const isRead = () =>
-      new Promise((done) => {
-        addEventListener("hashchange", ({ newURL }) => done(newURL === location.href), { once: true, capture: true });
-        location.hash = link;
-      });
-    while (!(await isRead()));
+    await opened;
   }, file);
   await drawn(page);
 }

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertQuiet, button, choose, counts, drawn, eventually, goesOn, headline, leaders, lists, moment, node, nodes, open, press,
-  reaches, says, setUp, speed, until,
+  assertQuiet, button, choose, counts, drawn, eventually, goesOn, headless, headline, leaders, lists, moment, node, nodes, open, playUntil,
+  press, reaches, record, says, setUp, speed, until,
 } from "./lib.mjs";
 
 let stage;
@@ -47,16 +47,19 @@ test("the opening run plays by itself, and its log grows", async () => {
 test("a double click crashes the leader and does nothing else", async () => {
   const page = await openPaused();
   const { x, y, width, height } = await button(page, "Crash the leader").boundingBox();
-  await page.mouse.dblclick(x + width / 2, y + height / 2, { delay: 100 });
+  // The second click comes when the first one has put another button in that place.
+  await page.mouse.click(x + width / 2, y + height / 2);
   await headline(page, /^n\d has crashed/);
-  await page.waitForTimeout(300);
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await drawn(page);
   assert.equal(await nodes(page, /crashed/).count(), 1);
   assert.equal(await page.locator(".headline [aria-pressed=true]").count(), 0);
   await button(page, "Play").waitFor();
   await page.context().close();
 });
 
-test("the suggestions lead from a crash to a new leader, a cut network and one that heals", async () => {
+test("after a suggestion by keyboard, the next key plays the run", async () => {
   const page = await openPaused();
   const [first] = await leaders(page);
   await button(page, "Crash the leader").focus();
@@ -68,11 +71,19 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   await page.keyboard.press("Space");
   await button(page, "Pause").waitFor();
   assert.equal(await nodes(page, /crashed/).count(), 1);
-  await speed(page, "Real time");
+  await page.context().close();
+});
+
+test("the suggestions lead from a crash to a new leader, a cut network and one that heals", async () => {
+  // Each step waits for the run to stop by itself, so that the faults come at the same events on every machine.
+  const page = await openPaused();
+  const [first] = await leaders(page);
+  await button(page, "Crash the leader").click();
+  await playUntil(page, "a node is elected");
   await headline(page, /^n\d leads now/);
   assert.notEqual((await leaders(page))[0], first);
   await button(page, /cut the network$/).click();
-  // Later the clients may have asked the other side, too, and then nothing waits here.
+  await playUntil(page, "a node is elected");
   await page.getByText(/commands? waits?$/).first().waitFor();
   await page.getByText("no message passes").first().waitFor();
   await page.getByText("no quorum", { exact: true }).first().waitFor();
@@ -81,6 +92,8 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   await leaders(page, 2);
   await button(page, "Heal the network").first().click();
   await page.getByText("no message passes").waitFor({ state: "detached" });
+  await speed(page, "Real time");
+  await button(page, "Play").click();
   await leaders(page);
   // Nothing that was confirmed is lost, and each list is as long as the others again.
   await eventually(async () => {
@@ -210,8 +223,9 @@ test("what a visitor has done to a run happens with more nodes, too", async () =
   await press(page, "c");
   await nodes(page, /crashed/).waitFor();
   await button(run(page), "5 nodes").click();
+  const shown = await record(page);
   await page.getByRole("dialog").getByRole("button", { name: /^7$/ }).click();
-  await says(page.locator(".notice"), /^The same faults/);
+  await shown(({ notice }) => notice.startsWith("The same faults"));
   assert.equal(await nodes(page, /crashed/).count(), 0, "the run opens before the crash");
   await speed(page, "10 times slower");
   await button(page, "Play").click();
@@ -237,6 +251,18 @@ test("settings apply to a new run, and a wrong one is refused beside its field",
   assert.notEqual((await moment(page)).hash, before.hash);
   await choose(page, "All settings");
   assert.equal(await dialog.getByLabel("Longest delay Δ (ms)").inputValue(), "90");
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("a new link opens although the page writes its own run into the address before it has read that link", async () => {
+  const page = await openPaused();
+  await page.evaluate((link) => {
+    location.hash = link;
+    // This event makes the page write its address at once. The browser reports the new link afterwards.
+    dispatchEvent(new Event("pagehide"));
+  }, headless("link", "paxos-duel").trim());
+  await says(run(page), /^Paxos/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -1,7 +1,7 @@
 // The page while the browser translates it, as Chrome and Edge do. The translator of these tests can only shout.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, headline, leaders, nodes, open, setUp, speed } from "./lib.mjs";
+import { assertQuiet, headline, leaders, nodes, open, record, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -40,9 +40,10 @@ for (const keeps of [false, true]) {
     const press = (name) => page.getByRole("button", { name }).first().click();
     await page.evaluate(translate, keeps);
     await headline(page, /^FIVE NODES, ONE LOG/);
+    const shown = await record(page);
     await press(/^crash the leader$/i);
     // A text that the translator has kept is the page's own again once it changes.
-    await headline(page, keeps ? /has crashed/i : /HAS CRASHED/);
+    await shown(({ title }) => (keeps ? /has crashed/i : /HAS CRASHED/).test(title));
     await nodes(page, /crashed/).waitFor();
     await speed(page, "REAL TIME");
     await headline(page, /leads now/i);
