@@ -1,5 +1,6 @@
 //! Executes the effects of a handler in their order. A disk write holds back the effects behind it.
 
+use super::lapses::LapseCause;
 use super::network::{InFlight, Transmission};
 use super::queue::Due;
 use super::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
@@ -61,6 +62,9 @@ impl World {
         let config = self.network.config();
         if config.model == Model::Synchronous && at > self.now + config.delta_us {
             self.break_assumption(Assumption::StepsWithinDelta, "a disk write that took longer than Δ");
+            if self.lapses.is_empty() {
+                self.note_momentary(LapseCause::SlowDisk(node));
+            }
         }
         let seq = self.queue.add(at, Due::Written { node: node.0 });
         let state = &mut self.nodes[node.index()];
@@ -224,6 +228,7 @@ impl World {
             };
             self.break_assumption(assumption, "a message that took longer than Δ");
             self.stable_since = self.now;
+            self.note_late(&flight, reached);
         }
     }
 

@@ -1,6 +1,7 @@
 //! Faults of nodes: crash and restart, pause, and clock skew.
 
 use super::application::Application;
+use super::lapses::LapseCause;
 use super::queue::Due;
 use super::script::FollowUp;
 use super::trace::{EventKind, MilestoneKind};
@@ -15,6 +16,7 @@ impl World {
         if !self.nodes[node.index()].up {
             return;
         }
+        self.note_overdue();
         self.fault(EventKind::Crash, node, node, 0);
         self.cluster.crash(node);
         for other in NodeId::all(self.nodes.len()).filter(|other| *other != node) {
@@ -124,6 +126,9 @@ impl World {
         let now = self.now;
         let asynchronous = self.network.config().model == Model::Asynchronous;
         self.nodes[node.index()].clock.skew(now, by_us, ppm);
+        if by_us != 0 {
+            self.note_momentary(LapseCause::Clock(node));
+        }
         for timer in 0..self.nodes[node.index()].timers.len() {
             let clock = self.nodes[node.index()].clock;
             let armed = &mut self.nodes[node.index()].timers[timer];

@@ -84,6 +84,7 @@ impl World {
             members: (0, NodeId::all(n).collect()),
             adversary: None,
             withholding: Withholding::default(),
+            lapses: Default::default(),
             judge: None,
             plan: VecDeque::new(),
             ended: None,
@@ -128,7 +129,10 @@ impl World {
         }
         if let Some(bound) = self.lease_drift() {
             if config.model == Model::Asynchronous {
-                self.break_assumption(Assumption::LeaseClocks, "the asynchronous model, which has no clocks");
+                self.break_assumption(
+                    Assumption::LeaseClocks,
+                    "the asynchronous model, where no node can rely on its clock",
+                );
             } else if config.drift_ppm > bound {
                 self.break_assumption(Assumption::LeaseClocks, "network.drift_ppm");
             }

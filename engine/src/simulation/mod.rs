@@ -13,6 +13,7 @@ mod effects;
 mod expectations;
 mod faults;
 mod init;
+mod lapses;
 mod liveness;
 mod manual;
 mod membership;
@@ -35,6 +36,7 @@ mod world;
 
 pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
+pub use lapses::{Lapse, LapseCause};
 pub use network::{InFlight, Network};
 pub use random::Random;
 pub use timeline::{Branch, Timeline};

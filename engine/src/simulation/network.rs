@@ -130,6 +130,16 @@ impl Network {
         from != to && (cut(from, to) || self.in_order() && cut(to, from))
     }
 
+    /// Returns whether a partition separates two nodes. A cut of single links is no partition.
+    pub fn is_parted(&self, one: NodeId, other: NodeId) -> bool {
+        self.parted[one.index()].contains(other)
+    }
+
+    /// Returns whether a `cut` step has cut the link from `from` to `to`.
+    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cut[from.index()].contains(to)
+    }
+
     /// Returns the nodes of `among` that `node` reaches in both directions. They include `node` itself.
     pub fn neighbors(&self, node: NodeId, among: NodeSet) -> NodeSet {
         among.iter().filter(|other| !self.blocked(node, *other) && !self.blocked(*other, node)).collect()

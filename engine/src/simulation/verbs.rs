@@ -209,6 +209,7 @@ impl World {
             // The script judges it.
             Verb::Expect { .. } => {}
         }
+        self.review_lapse();
         Ok(())
     }
 
@@ -312,11 +313,12 @@ impl World {
             MessageFault::Duplicate if self.network.in_order() => return,
             fault => fault,
         };
-        let InFlight { from, to, kind, .. } = self.in_flight[slot as usize];
+        let flight @ InFlight { from, to, kind, .. } = self.in_flight[slot as usize];
         self.note_disturbance();
         match fault {
             MessageFault::Drop => {
                 self.broken_links("drop");
+                self.note_dropped(&flight);
                 self.lose(slot, EventKind::Drop);
             }
             MessageFault::Duplicate => {

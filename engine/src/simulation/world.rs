@@ -2,6 +2,7 @@
 
 use super::application::Application;
 use super::clients::Clients;
+use super::lapses::Lapse;
 use super::network::{InFlight, Network};
 use super::queue::{Due, Entry, Queue};
 use super::random::Random;
@@ -68,6 +69,7 @@ pub struct World {
     pub(super) trace: Trace,
     pub(super) monitor: Monitor,
     pub(super) ledger: AssumptionLedger,
+    pub(super) lapses: PersistentVec<Lapse>,
     pub(super) leaderships: PersistentVec<LeadershipInterval>,
     pub(super) snapshots: PersistentVec<(SnapshotRef, Application)>,
     pub(super) message_counts: Vec<MessageCounts>,
