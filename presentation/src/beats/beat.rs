@@ -1,5 +1,6 @@
 //! One step of the story of a run.
 
+use super::claim::BeatClaim;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet};
 use std::ops::Range;
 
@@ -19,6 +20,10 @@ pub struct Beat {
     pub messages: Vec<BeatMessage>,
     /// Whether it folds repetitions: "three more elections fail".
     pub folded: bool,
+    /// What its name and its sentence claim.
+    pub claim: BeatClaim,
+    /// Whether it shows only what earlier beats have shown, and no news follows soon. A slide ends before it.
+    pub repeats: bool,
 }
 
 /// A message of which a beat tells.

@@ -1,5 +1,31 @@
-//! A run, told in beats.
+//! A run, told in beats: a fault, a timeout, a round of messages, the answers, a result. Each beat has one
+//! [claim](BeatClaim), which `tests/beats` checks against the engine.
+//!
+//! ```text
+//! observer   plays a copy of the run, and reports each event with its messages and their causes
+//! reader     turns these into items, each part of a thread: an election, a command or a round
+//! selection  chooses the threads that are told
+//! assembly   joins their items into beats, and folds the rest
+//! ```
+//!
+//! What is particular to a protocol is in two tables, `phrases` and `reasons`. A protocol that is in neither is told by the
+//! purposes of its messages.
 
+mod assembly;
 mod beat;
+mod claim;
+pub(crate) mod headline;
+mod item;
+mod observer;
+mod phrases;
+mod reader;
+mod reasons;
+mod selection;
+mod story;
+mod template;
+pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};
+pub use claim::{Answer, BeatClaim, Fault, Fold, Reason, Silence, Tally};
+pub(crate) use story::Story;
+pub use story::{between, point};

@@ -38,6 +38,9 @@ impl Player {
         }
         let Some(last) = last else { return };
         let passed = (now - last).clamp(0.0, LONGEST_FRAME_MS);
+        if self.telling.is_some() {
+            return self.advance_telling(passed);
+        }
         if self.session.world().network().adversarial() {
             return self.advance_deliveries(passed);
         }

@@ -10,8 +10,10 @@ pub mod pace;
 pub mod scene;
 pub mod status;
 mod stops;
+mod telling;
 mod watch;
 
+use crate::beats;
 use crate::details::Details;
 use crate::scenarios::moment;
 use crate::view::{View, ViewCache, ViewOptions};
@@ -26,6 +28,7 @@ use goal::{Goal, RunUntil};
 use pace::Pace;
 use status::PlaybackStatus;
 use std::rc::Rc;
+use telling::Telling;
 use watch::Watch;
 
 /// The speeds on offer, in virtual seconds per second.
@@ -76,6 +79,8 @@ pub struct Player {
     beginning: u32,
     /// Whether the run is a slide, or a clicker has moved it. What to watch is then said at its beginning only.
     presented: bool,
+    /// The story by whose beats the run is moving.
+    telling: Option<Telling>,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -114,6 +119,7 @@ impl Player {
             asked_at: None,
             goal_start: (0, 0),
             beginning: 0,
+            telling: None,
             last_frame: None,
         }
     }
@@ -136,10 +142,13 @@ impl Player {
     /// Returns the view of the present moment. It fills caches, and leaves the run as it is.
     pub fn view(&mut self) -> View {
         let Player { playing, speed, run_until, .. } = *self;
-        let quiet = playing && (self.pace.quiet() || self.fast_forwards());
+        let quiet = playing && self.telling.is_none() && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
-        let story = !self.presented || self.session.world().events() <= self.beginning();
-        let view = View::with_story(&mut self.session, status, self.options, &mut self.cache, story);
+        let story = self.told().is_empty() && (!self.presented || self.session.world().events() <= self.beginning());
+        let mut view = View::with_story(&mut self.session, status, self.options, &mut self.cache, story);
+        if let Some(beat) = self.told().last() {
+            beats::headline::tell(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
+        }
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
     }
 
@@ -203,7 +212,7 @@ impl Player {
         (self.cache, self.run_until, self.watch, self.challenge, self.ahead) = Default::default();
         self.presented = false;
         self.pace = Pace::default();
-        (self.asked_at, self.beginning) = (None, 0);
+        (self.asked_at, self.beginning, self.telling) = (None, 0, None);
     }
 
     /// Marks the present moment as the one at which a lesson asks what happens next.
@@ -234,6 +243,7 @@ impl Player {
 
     /// Computes all events at once until each watched condition has held.
     pub fn hurry(&mut self) {
+        self.telling = None;
         for _ in 0..HURRY_EVENTS {
             if self.session.next_at().is_none() || !self.session.step() || self.follow() {
                 break;
@@ -244,6 +254,7 @@ impl Player {
 
     /// Computes all events at once until only a person can go on. The messages that wait have arrived.
     pub fn rest(&mut self) {
+        self.telling = None;
         self.session.rest();
         self.watch.look(&self.session);
         let world = self.session.world();
@@ -253,6 +264,7 @@ impl Player {
 
     /// Computes all events up to `at` µs at once.
     pub fn run_to(&mut self, at: u64) {
+        self.telling = None;
         self.session.advance(at);
         self.watch.look(&self.session);
         self.shown = at as f64;
@@ -301,27 +313,31 @@ impl Player {
         session.at_head() && session.next_at().is_none() && !session.world().network().manual()
     }
 
-    /// Plays the run.
+    /// Plays the run. An election that is being told goes on beat by beat.
     pub fn play(&mut self) {
+        self.telling.take_if(|telling| !telling.is_automatic());
         (self.playing, self.run_until, self.last_frame) = (true, None, None);
     }
 
     /// Pauses the run.
     pub fn pause(&mut self) {
+        self.finish_motion();
         (self.playing, self.run_until) = (false, None);
     }
 
     /// Plays the run at full speed until it reaches `goal`, ends or is paused.
     pub fn run_until(&mut self, goal: Goal) {
+        self.telling = None;
         self.play();
         self.goal_start = (self.session.world().events(), self.session.world().frontier());
         self.run_until = Some(RunUntil::Running(goal));
     }
 
-    /// Selects a speed by its place in [`SPEEDS`].
+    /// Selects a speed by its place in [`SPEEDS`]. An election is no longer told beat by beat then.
     pub fn set_speed(&mut self, place: usize) {
         if let Some(speed) = SPEEDS.get(place) {
             self.speed = *speed;
+            self.telling.take_if(|telling| telling.is_automatic());
         }
     }
 
@@ -344,6 +360,8 @@ impl Player {
     /// Executes an intervention at the cursor; returns false if it had no effect.
     pub fn act(&mut self, action: Action) -> bool {
         let before = self.session.world().events();
+        // A beat that was on its way has not asked for the run to play on.
+        self.playing &= self.telling.take().is_none_or(|telling| telling.is_automatic());
         self.run_until = None;
         self.session.act(action);
         self.look_again();
@@ -353,6 +371,9 @@ impl Player {
             self.session.prolong(until.min(bounds::AT_MS * 1000));
         }
         self.shown = self.shown.max(self.session.world().now() as f64);
+        if done {
+            self.tell_election(before);
+        }
         done
     }
 

@@ -19,7 +19,7 @@ impl Player {
 
     /// Pauses the run and moves the cursor.
     pub(super) fn navigate<T>(&mut self, navigate: impl FnOnce(&mut Session) -> T) -> T {
-        (self.playing, self.run_until) = (false, None);
+        (self.playing, self.run_until, self.telling) = (false, None, None);
         let result = navigate(&mut self.session);
         self.look_again();
         self.shown = self.session.world().now() as f64;

@@ -1,151 +1,38 @@
-//! The events at which a clicker stops: each election, fault and violation, the first few routine events after each of
-//! them, and the end of the run.
+//! The stops of a clicker: the beats of a run from the beginning of a slide, for as long as they bring news.
 
 use super::Player;
 use crate::scenarios::moment;
 use crate::site;
-use consensus_engine::protocol::{NodeSet, Problem};
-use consensus_engine::scenario::Scheduler;
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 
-/// The number of events within which the next stop must lie.
-const NEAR: u32 = 50_000;
-/// The number of routine events in a row that are stops: commits of a replicated log, and the phases or messages of a run
-/// that is short enough to follow them.
-const COMMITS: u8 = 3;
-const PHASES: u8 = 10;
-
-/// Reads a trace from its start, and finds the stops. They depend on the trace alone, so both directions meet the same ones.
-#[derive(Default)]
-struct Stops {
-    /// The numbers of events, milestones and messages that have been read.
-    events: u32,
-    milestones: usize,
-    messages: usize,
-    /// The number of routine stops since the last other one, or since the scenario has opened.
-    routine: u8,
-    opened: bool,
-    /// The kind of message of the present phase, and the nodes that have sent it to several others.
-    phase: Option<(u8, NodeSet)>,
-}
-
-impl Stops {
-    /// Returns the next stop in the trace of `world`, as a number of events.
-    fn next(&mut self, world: &World) -> Option<u32> {
-        while self.events < world.events() {
-            if self.read_event(world) {
-                return Some(self.events);
-            }
-        }
-        None
-    }
-
-    /// Reads one event; returns whether it is a stop.
-    fn read_event(&mut self, world: &World) -> bool {
-        let (trace, scenario, event) = (world.trace(), world.scenario(), self.events);
-        self.events += 1;
-        let record = trace.events.get(event as usize);
-        if !self.opened && record.map(|it| it.at) > scenario.opens_at_us {
-            (self.opened, self.routine) = (true, 0);
-        }
-        let problem = scenario.protocol.problem;
-        // A log under a random scheduler has too many messages to follow.
-        let detailed = problem != Problem::Replication || scenario.network.scheduler != Scheduler::Random;
-        let mut routine = match problem {
-            Problem::Broadcast => record.is_some_and(|it| it.kind == EventKind::Arrive),
-            Problem::Consensus | Problem::Replication => detailed && self.begins_phase(world, event),
-        };
-        let mut important = false;
-        while let Some(mark) = trace.milestones.get(self.milestones).filter(|mark| mark.event <= event) {
-            self.milestones += 1;
-            match (mark.kind, problem) {
-                (MilestoneKind::Delivered { .. }, Problem::Replication | Problem::Broadcast) => routine = true,
-                // Duelling proposers are elected without end.
-                (MilestoneKind::Elected { .. }, Problem::Consensus) => routine = true,
-                _ => important = true,
-            }
-        }
-        if important {
-            self.routine = 0;
-        }
-        let most = if detailed { PHASES } else { COMMITS };
-        let counts = routine && !important && self.routine < most;
-        self.routine += u8::from(counts);
-        important || counts
-    }
-
-    /// Reads the messages of an event. A phase begins when a node sends another kind of message to several nodes, or the
-    /// same kind once more.
-    fn begins_phase(&mut self, world: &World, event: u32) -> bool {
-        let (messages, first) = (&world.trace().messages, self.messages);
-        while messages.get(self.messages).is_some_and(|message| message.sent <= event) {
-            self.messages += 1;
-        }
-        if self.messages < first + 2 {
-            return false;
-        }
-        let last = &messages[self.messages - 1];
-        match &mut self.phase {
-            Some((kind, senders)) if *kind == last.kind && !senders.contains(last.from) => {
-                senders.insert(last.from);
-                false
-            }
-            phase => {
-                *phase = Some((last.kind, NodeSet::from_iter([last.from])));
-                true
-            }
-        }
-    }
-}
+/// The most stops through which a slide is searched for its last one.
+const MOST_STOPS: usize = 400;
 
 impl Player {
     /// Pauses, and goes to the next stop. Returns false, and stays at the present event, if none is near.
     pub fn next_stop(&mut self) -> bool {
-        let now = self.session.world().events();
-        // A copy runs ahead, so that the clock does not give away what follows.
-        let (mut ahead, mut stops) = (self.session.head().clone(), Stops::default());
-        let stop = loop {
-            match stops.next(&ahead) {
-                Some(stop) if stop > now => break Some(stop),
-                Some(_) => {}
-                None if ahead.next_at().is_none() || !ahead.step() => break Some(ahead.events()),
-                None if ahead.events() > now.saturating_add(NEAR) => break None,
-                None => {}
-            }
-        };
-        self.stop_at(stop.filter(|stop| *stop > now))
+        let moved = self.play_to_next_stop();
+        self.pause();
+        moved
+    }
+
+    /// Begins to play up to the next stop. Returns false, and pauses, if none is near.
+    pub fn play_to_next_stop(&mut self) -> bool {
+        self.begin_next(|beat| !beat.repeats)
     }
 
     /// Pauses, and goes to the previous stop or to the [beginning](Player::beginning). Returns false if the cursor is there
     /// already, or before it.
     pub fn previous_stop(&mut self) -> bool {
-        let (world, beginning) = (self.session.world(), self.beginning());
-        let (now, mut stops) = (world.events(), Stops::default());
-        let stop = std::iter::from_fn(|| stops.next(world)).take_while(|stop| *stop < now).last();
-        self.stop_at((now > beginning).then(|| stop.unwrap_or(0).max(beginning)))
+        self.previous_beat()
     }
 
     /// Goes to the last stop that a clicker reaches from here.
     pub fn last_stop(&mut self) {
-        while self.next_stop() {}
-    }
-
-    fn stop_at(&mut self, stop: Option<u32>) -> bool {
-        self.pause();
-        let Some(stop) = stop else { return false };
-        self.presented = true;
-        self.navigate(|session| session.seek(stop));
-        let (now, opens_at) = (self.session.world().now(), self.session.scenario().opens_at_us);
-        match opens_at.filter(|at| stop == self.beginning() && *at >= now) {
-            Some(opens_at) => self.show_at(opens_at),
-            // What the event has sent is hidden behind its sender until some time has passed.
-            None => {
-                let next = self.session.next_at().unwrap_or(now);
-                let flies = self.session.world().in_flight().next().is_some();
-                self.show_at(if flies { now.midpoint(next) } else { now });
+        for _ in 0..MOST_STOPS {
+            if !self.next_stop() {
+                break;
             }
         }
-        true
     }
 
     /// Returns the number of events at which stepping back by stops ends: at the earliest when all nodes have started.
@@ -174,6 +61,7 @@ impl Player {
             self.show_at(self.session.scenario().opens_at_us.unwrap_or(0));
         }
         self.pause();
+        self.telling = None;
         self.begin_here();
         self.presented = true;
     }
@@ -182,6 +70,7 @@ impl Player {
     pub fn resume_slide(&mut self, event: u32) {
         self.begin_at(event);
         self.presented = true;
+        self.resume_telling();
     }
 
     /// Returns the sentence for a cursor behind which no event follows, and `None` elsewhere.
@@ -200,8 +89,10 @@ impl Player {
 mod tests {
     use super::*;
     use crate::view::ViewOptions;
+    use consensus_engine::protocol::Problem;
     use consensus_engine::scenario::{Scenario, library};
     use consensus_engine::session::Session;
+    use consensus_engine::simulation::MilestoneKind;
 
     fn slide(scenario: &Scenario) -> Player {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };

@@ -20,6 +20,11 @@ impl Watch {
         Watch { held: vec![false; conditions.len()], conditions, ..Watch::default() }
     }
 
+    /// Returns whether there is no condition.
+    pub fn is_empty(&self) -> bool {
+        self.conditions.is_empty()
+    }
+
     /// For each condition, whether it has held.
     pub fn held(&self) -> &[bool] {
         &self.held

@@ -1,0 +1,170 @@
+//! Joins the items that are told into beats, and folds the others.
+
+use super::beat::{Beat, Fate};
+use super::claim::{BeatClaim, Fold};
+use super::item::{Item, ThreadKind};
+use super::selection::{Choice, Outlook};
+use super::words;
+use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::simulation::{MessageStatus, World};
+use std::ops::Range;
+
+/// The number of beats over which an item is joined with a later one of its group.
+const REACH: usize = 12;
+/// The fewest commits or broadcasts that are worth a fold: between two threads that are told, and within one.
+const FEW: usize = 2;
+const MANY: usize = 6;
+
+/// Items that are joined.
+struct Joined {
+    item: Item,
+    nodes: NodeSet,
+    again: bool,
+}
+
+/// Returns the beats of a part of the run, which begins with the event `from`. If the run ends there, the last beat leads to
+/// its `end`.
+pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: u32, end: Option<u32>) -> Vec<Beat> {
+    let chosen = || outlook.items.iter().zip(choices);
+    let mut joined: Vec<Joined> = Vec::new();
+    for (item, choice) in chosen().filter(|(_, choice)| **choice != Choice::Folded) {
+        let mut new =
+            Joined { item: item.clone(), nodes: NodeSet::from_iter([item.node]), again: *choice == Choice::Again };
+        if let Some(place) = earlier_part(outlook, &joined, item) {
+            new = join(joined.remove(place), new);
+        }
+        joined.push(new);
+    }
+    let folded: Vec<&Item> = chosen().filter(|(_, choice)| **choice == Choice::Folded).map(|(item, _)| item).collect();
+    let (mut beats, mut from) = (Vec::new(), from);
+    for (place, next) in joined.iter().enumerate() {
+        let continues = |later: &Joined| {
+            let thread = later.item.thread.filter(|_| !later.item.opens);
+            thread.is_some() && joined[..place].iter().rev().take(REACH).any(|earlier| earlier.item.thread == thread)
+        };
+        let interrupts = continues(next) || next.again;
+        if let Some((events, fold)) = fold(outlook, &folded, from..next.item.event, interrupts) {
+            from = events.end;
+            beats.push(folding(world, events, fold));
+        }
+        let events = from..next.item.event + 1;
+        from = events.end;
+        beats.push(beat(world, events, next));
+    }
+    match (fold(outlook, &folded, from..u32::MAX, false), end) {
+        (Some((events, fold)), _) if end.is_some() || joined.last().is_none_or(|last| !last.again) => {
+            beats.push(folding(world, from..end.unwrap_or(events.end), fold));
+        }
+        (None, Some(end)) if end > from => beats.push(words::beat(world, from..end, BeatClaim::Ended, Vec::new())),
+        _ => {}
+    }
+    beats
+}
+
+/// Returns the place of the earlier items of the same group, if they can be told together with `item`.
+fn earlier_part(outlook: &Outlook<'_>, joined: &[Joined], item: &Item) -> Option<usize> {
+    let group = Some(item.group?);
+    let back = joined.iter().rev().take(REACH).position(|earlier| earlier.item.group == group)?;
+    let (earlier, between) = joined[joined.len() - 1 - back..].split_first()?;
+    let orders = |claim: &BeatClaim| matches!(claim, BeatClaim::Delivered { .. } | BeatClaim::Applied { .. });
+    let separates = |other: &Joined| {
+        let shares_node = other.nodes.0 & earlier.nodes.0 != 0;
+        match (&item.claim, &other.item.claim) {
+            (BeatClaim::Faults(_), _) | (_, BeatClaim::Faults(_) | BeatClaim::Violated { .. }) => true,
+            (BeatClaim::Removed { .. } | BeatClaim::CaughtUp { .. }, other) => matches!(other, BeatClaim::Leads { .. }),
+            (_, BeatClaim::Leads { .. } | BeatClaim::Committed { .. }) if other.item.thread == item.thread => true,
+            (_, BeatClaim::Removed { .. }) => false,
+            _ if other.item.parent == group => true,
+            (own, theirs) => {
+                shares_node
+                    && (outlook.manual
+                        || orders(own) && orders(theirs)
+                        || orders(theirs) && other.item.thread == item.thread)
+            }
+        }
+    };
+    // The first decision has a reason of its own.
+    let alone = outlook.problem == Problem::Consensus && earlier.item.wins();
+    (!alone && !between.iter().any(separates)).then(|| joined.len() - 1 - back)
+}
+
+/// Joins two parts of a beat.
+fn join(earlier: Joined, later: Joined) -> Joined {
+    let Joined { mut item, nodes, again } = earlier;
+    match (&mut item.claim, later.item.claim) {
+        (BeatClaim::Faults(faults), BeatClaim::Faults(more)) => faults.extend(more),
+        (BeatClaim::Sent { from, to, .. }, BeatClaim::Sent { from: senders, to: receivers, .. }) => {
+            (from.0, to.0) = (from.0 | senders.0, to.0 | receivers.0);
+        }
+        (BeatClaim::Answered { answers, tally, .. }, BeatClaim::Answered { answers: more, tally: newer, .. }) => {
+            answers.extend(more);
+            *tally = newer;
+        }
+        (BeatClaim::Delivered { nodes, reason, .. }, BeatClaim::Delivered { nodes: more, .. }) => {
+            (nodes.0, *reason) = (nodes.0 | more.0, None);
+        }
+        (BeatClaim::Removed { nodes, commands }, BeatClaim::Removed { nodes: more, commands: others }) => {
+            nodes.0 |= more.0;
+            commands.extend(others);
+        }
+        (BeatClaim::Applied { nodes, .. } | BeatClaim::CaughtUp { nodes }, _) => nodes.0 |= later.nodes.0,
+        (claim, other) => debug_assert!(false, "{claim:?} and {other:?} are of one group"),
+    }
+    item.event = later.item.event;
+    item.messages.extend(later.item.messages);
+    Joined { item, nodes: NodeSet(nodes.0 | later.nodes.0), again }
+}
+
+fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joined) -> Beat {
+    let mut messages = item.messages.clone();
+    for message in &mut messages {
+        let record = world.trace().messages[message.id as usize];
+        message.fate = match record.status {
+            _ if record.ended >= events.end => Fate::InFlight,
+            MessageStatus::Arrived => Fate::Arrived,
+            _ => Fate::Lost,
+        };
+    }
+    let nodes = match &item.claim {
+        BeatClaim::Faults(faults) => faults.iter().filter(|it| it.event.kind.local()).map(|it| it.event.node).collect(),
+        BeatClaim::Violated { .. } => NodeSet::default(),
+        _ => *nodes,
+    };
+    Beat { nodes, repeats: *again, ..words::beat(world, events, item.claim.clone(), messages) }
+}
+
+fn folding(world: &World, events: Range<u32>, fold: Fold) -> Beat {
+    Beat { folded: true, ..words::beat(world, events, BeatClaim::Folded(fold), Vec::new()) }
+}
+
+/// Returns what the folded items among `events` amount to, and the events up to the last of them; `None` if that is too little
+/// for a beat. `interrupts`: the beat would stand between those of one thread.
+fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts: bool) -> Option<(Range<u32>, Fold)> {
+    let items = &folded
+        [folded.partition_point(|it| it.event < events.start)..folded.partition_point(|it| it.event < events.end)];
+    let mut fold = Fold::default();
+    for item in items {
+        match (&item.claim, item.thread.filter(|_| item.opens).map(|thread| thread.kind)) {
+            (BeatClaim::Leads { node, .. }, _) => fold.leaders.push(*node),
+            (BeatClaim::Committed { commands, .. }, _) => fold.committed += commands.len(),
+            (_, Some(ThreadKind::Attempt)) if fails(outlook, item) => fold.failed.push(item.event),
+            (_, Some(ThreadKind::Command)) if outlook.problem == Problem::Broadcast => fold.broadcast += 1,
+            (_, Some(ThreadKind::Round)) => fold.rounds += 1,
+            _ => {}
+        }
+    }
+    let (attempts, commands) = (fold.failed.len() + fold.leaders.len() + fold.rounds, fold.committed + fold.broadcast);
+    let worth = if interrupts { attempts >= FEW || commands >= MANY } else { attempts > 0 || commands >= FEW };
+    let last = items.last().filter(|_| worth || !fold.leaders.is_empty())?;
+    Some((events.start..last.event + 1, fold))
+}
+
+/// Returns whether the attempt that `first` opens is known to fail: it does not win, and its node or another one moves on.
+fn fails(outlook: &Outlook<'_>, first: &Item) -> bool {
+    let later = || outlook.items[outlook.items.partition_point(|it| it.event <= first.event)..].iter();
+    let replaces = |it: &Item| {
+        let attempts = it.opens && it.thread.is_some_and(|it| it.kind == ThreadKind::Attempt && it.node == first.node);
+        attempts || it.wins()
+    };
+    later().any(replaces) && !later().any(|it| it.thread == first.thread && it.wins())
+}

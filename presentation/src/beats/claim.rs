@@ -1,0 +1,115 @@
+//! What a beat claims. The comment on each claim says exactly when it is true.
+
+use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::simulation::Event;
+
+/// What a beat claims about the events up to its end.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum BeatClaim {
+    /// These events are faults, repairs, or changes to single messages.
+    Faults(Vec<Fault>),
+    /// A timer of the node has fired in `event`, and the node has begun an election because of it.
+    TimedOut { node: NodeId, event: u32, silence: Silence },
+    /// The nodes of `from` have sent the beat's messages, of one kind, to those of `to`. `joins`: another node has sent that
+    /// kind first. `epoch` is the one that the messages name, or 0.
+    Sent { kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool, reason: Option<Reason> },
+    /// Messages of `kind` from `asker`, with these commands, have arrived, and the beat's messages answer them.
+    Answered { kind: u8, asker: NodeId, epoch: u64, commands: Vec<Command>, answers: Vec<Answer>, tally: Option<Tally> },
+    /// The node has become the leader of the epoch. `elected`: a quorum has answered it.
+    Leads { node: NodeId, epoch: u64, elected: bool, reason: Option<Reason> },
+    /// The node has led, is up, and no longer leads.
+    StepsDown { node: NodeId, reason: Option<Reason> },
+    /// The node is the first to apply these commands. `stored`: a quorum has had them in its logs.
+    Committed { node: NodeId, commands: Vec<Command>, stored: bool },
+    /// Each of the nodes has delivered or decided the command. `before`: other nodes have done so earlier.
+    Delivered { nodes: NodeSet, command: Command, before: bool, reason: Option<Reason> },
+    /// The nodes have applied the rule.
+    Applied { nodes: NodeSet, reason: Reason },
+    /// Each of the commands has stood at a position of one of these logs, and no longer does.
+    Removed { nodes: NodeSet, commands: Vec<Command> },
+    /// The nodes have been sent committed entries that they lacked, and have them now.
+    CaughtUp { nodes: NodeSet },
+    /// The node has been recovering, and no longer is.
+    Recovered { node: NodeId },
+    /// The last event has violated the property. `why` is the engine's reason.
+    Violated { property: &'static str, why: String },
+    /// The beat's events hold repetitions of what was told before.
+    Folded(Fold),
+    /// No event follows by itself.
+    Ended,
+}
+
+/// A fault or a repair.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Fault {
+    pub number: u32,
+    pub event: Event,
+    /// Whether its node led before it.
+    pub led: bool,
+    /// After a partition: the sides of the network.
+    pub sides: Vec<NodeSet>,
+}
+
+/// What a node was waiting for when it timed out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Silence {
+    /// It took `leader` for the leader. `for_us`: the time since a message of that node last arrived, if it is known and
+    /// time counts in this run. `up`: that node has not crashed.
+    Leader { leader: NodeId, for_us: Option<u64>, up: bool },
+    /// It was taking part in an election.
+    Election,
+    /// It was the leader.
+    OwnQuorum,
+    /// It knew no leader, or no decision.
+    Unknown,
+}
+
+/// The answer of one node.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Answer {
+    pub from: NodeId,
+    /// Whether it grants, promises or acknowledges.
+    pub yes: bool,
+    pub reason: Option<Reason>,
+}
+
+/// How many nodes have said yes so far, whether or not their answers have arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Tally {
+    /// It has the asker, if that counts itself.
+    pub have: NodeSet,
+    /// The size of a quorum.
+    pub need: usize,
+}
+
+/// A rule of the pseudocode that a node has applied.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reason {
+    pub event: u32,
+    /// The name of the rule.
+    pub rule: &'static str,
+    /// The values that decided.
+    pub operands: Vec<String>,
+}
+
+/// What has happened in the events of a beat that folds them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Fold {
+    /// The first event of each election or ballot that begins here and fails.
+    pub failed: Vec<u32>,
+    /// The nodes that become the leader of a log, in their order.
+    pub leaders: Vec<NodeId>,
+    /// The number of commands that a log commits.
+    pub committed: usize,
+    /// The number of messages that are broadcast for the first time.
+    pub broadcast: usize,
+    /// The number of rounds that begin.
+    pub rounds: usize,
+}

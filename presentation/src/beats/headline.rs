@@ -1,0 +1,24 @@
+//! The headline while a beat is told.
+
+use super::{Beat, BeatClaim};
+use crate::english::upper;
+use crate::headline::Headline;
+use consensus_engine::scenario::Scenario;
+
+/// Puts the beat in place of what the headline says. What it suggests stays.
+pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
+    // The headline of a violation says more than its beat.
+    if matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some() {
+        return;
+    }
+    let title = std::mem::replace(&mut headline.title, format!("{}.", upper(&beat.name)));
+    let (stress, body) = std::mem::take(&mut headline.lead);
+    // Where the story sums up, the state of the run says why it goes no further.
+    let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
+    headline.lead = match &beat.claim {
+        BeatClaim::Ended if !state.0.is_empty() => state,
+        BeatClaim::Folded(fold) if fold.committed == 0 && headline.stalled.is_some() => state,
+        _ => (String::new(), beat.sentence.clone()),
+    };
+    headline.announcement = format!("{} {}", headline.title, beat.sentence);
+}

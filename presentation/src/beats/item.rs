@@ -1,0 +1,63 @@
+//! What the reader finds in one event. Items of one group become one beat, and the items of a thread are told or folded
+//! together.
+
+use super::beat::BeatMessage;
+use super::claim::BeatClaim;
+use consensus_engine::protocol::NodeId;
+
+/// A chain of causes: an election, a command or a round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Thread {
+    pub kind: ThreadKind,
+    /// The event in which it began; for a round, its number.
+    pub number: u32,
+    /// The node that began it.
+    pub node: NodeId,
+}
+
+/// What a thread is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ThreadKind {
+    /// An election, a view change or a ballot.
+    Attempt,
+    Command,
+    Round,
+    /// A recovery, or what a protocol without phrases does by itself.
+    Other,
+}
+
+/// A part of a beat.
+#[derive(Clone, Debug)]
+pub struct Item {
+    pub event: u32,
+    /// The node at which it happens.
+    pub node: NodeId,
+    pub thread: Option<Thread>,
+    /// Whether it is the first of its thread.
+    pub opens: bool,
+    /// Items with the same group can be joined. `parent` is the group that has caused it.
+    pub group: Option<u32>,
+    pub parent: Option<u32>,
+    pub claim: BeatClaim,
+    pub messages: Vec<BeatMessage>,
+}
+
+impl Item {
+    /// Returns an item that belongs to no thread and to no group.
+    pub fn new(event: u32, node: NodeId, claim: BeatClaim) -> Item {
+        Item { event, node, thread: None, opens: false, group: None, parent: None, claim, messages: Vec::new() }
+    }
+
+    /// Returns whether the story begins afresh behind it: what was routine before is told again.
+    pub fn is_turning_point(&self) -> bool {
+        match &self.claim {
+            BeatClaim::Faults(_) => self.messages.is_empty(),
+            claim => matches!(claim, BeatClaim::Violated { .. }),
+        }
+    }
+
+    /// Returns whether it is the success of its attempt.
+    pub fn wins(&self) -> bool {
+        matches!(self.claim, BeatClaim::Leads { .. } | BeatClaim::Delivered { before: false, .. })
+    }
+}

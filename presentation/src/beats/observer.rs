@@ -1,0 +1,169 @@
+//! Plays a copy of a run, and reports what the trace does not keep: what messages carry, and which handler has sent them.
+
+use consensus_engine::protocol::pseudocode::AppliedRule;
+use consensus_engine::protocol::{Command, Contents, Effect, NodeId, NodeRole, TimerPurpose};
+use consensus_engine::simulation::{Event, EventKind, MessageRecord, MessageStatus, MilestoneKind, Trace, World};
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// The number of entries at the end of a log in which replacements are noticed.
+const TAIL: u64 = 24;
+
+/// What is known of a node between two of its events.
+#[derive(Clone, Default)]
+pub struct NodeState {
+    /// `None` while it is down.
+    pub role: Option<NodeRole>,
+    pub leads: bool,
+    pub leader: Option<NodeId>,
+    /// The last position of its log, and the commands at the end of the log.
+    pub last: u64,
+    pub tail: Vec<(u64, Command)>,
+    /// The timers that would only repeat messages.
+    repeaters: Vec<u8>,
+}
+
+impl NodeState {
+    fn of(world: &World, node: NodeId) -> NodeState {
+        let cluster = world.cluster();
+        let Some(summary) = cluster.summary(node) else { return NodeState::default() };
+        let positions = summary.first.max(summary.last.saturating_sub(TAIL) + 1)..=summary.last;
+        let timers = world.timers(node).map(|(timer, ..)| timer);
+        NodeState {
+            role: cluster.role(node),
+            leads: summary.leads,
+            leader: summary.leader,
+            last: summary.last,
+            tail: positions.filter_map(|at| Some((at, cluster.log_entry(node, at)?.command))).collect(),
+            repeaters: timers.filter(|timer| cluster.timer_purpose(node, *timer) == TimerPurpose::Retransmit).collect(),
+        }
+    }
+}
+
+/// An event, with what its handler did.
+pub struct Handler {
+    pub number: u32,
+    pub event: Event,
+    /// The message that has arrived; of a copy, the original.
+    pub message: Option<u32>,
+    pub rules: Vec<AppliedRule>,
+    /// The node before the event.
+    pub before: NodeState,
+}
+
+impl Handler {
+    /// Returns whether it handles a timer that does more than repeat messages.
+    pub fn times_out(&self) -> bool {
+        self.event.kind == EventKind::Fire && !self.before.repeaters.contains(&self.event.aux)
+    }
+}
+
+/// A message that has just been sent.
+pub struct Sent {
+    pub id: u32,
+    pub record: MessageRecord,
+    pub contents: Contents,
+    /// An earlier event, if the message has waited for the disk.
+    pub handler: Rc<Handler>,
+}
+
+/// One event.
+pub struct Observation {
+    pub handler: Rc<Handler>,
+    /// The handler whose effects it executes: an earlier one if the disk has just written.
+    pub cause: Rc<Handler>,
+    pub sent: Vec<Sent>,
+    pub milestones: Vec<MilestoneKind>,
+}
+
+/// A copy of a run that plays forward.
+pub struct Observer {
+    world: World,
+    nodes: Vec<NodeState>,
+    /// For each node, the handlers of the messages that wait for its disk.
+    unsent: Vec<VecDeque<Rc<Handler>>>,
+    /// The handlers of all effects that wait for a disk, by their events.
+    writers: BTreeMap<u32, Rc<Handler>>,
+    /// The contents of the messages in flight, and of the one that the last event has ended.
+    contents: BTreeMap<u32, Contents>,
+    ended: Option<u32>,
+}
+
+impl Observer {
+    pub fn new(world: World) -> Observer {
+        let all = NodeId::all(world.scenario().nodes.into());
+        let nodes = all.clone().map(|node| NodeState::of(&world, node)).collect();
+        let contents = world.in_flight().map(|(slot, flight)| (flight.id, world.message_contents(slot))).collect();
+        let unsent = all.map(|_| VecDeque::new()).collect();
+        Observer { world, nodes, unsent, writers: BTreeMap::new(), contents, ended: None }
+    }
+
+    /// Returns the contents of a message that is in flight, or that the last event has ended.
+    pub fn contents(&self, id: u32) -> Option<&Contents> {
+        self.contents.get(&id)
+    }
+
+    /// Returns the world after the last event.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Plays one event. Returns `None` if none follows by itself.
+    pub fn step(&mut self) -> Option<Observation> {
+        let (number, milestones) = (self.world.events(), self.world.trace().milestones.len());
+        self.world.next_at()?;
+        let rules = self.world.step_reporting()?;
+        let event = *self.world.trace().events.get(number as usize)?;
+        let before = std::mem::replace(&mut self.nodes[event.node.index()], NodeState::of(&self.world, event.node));
+        let message = (event.kind == EventKind::Arrive).then(|| original(self.world.trace(), event.data));
+        let handler = Rc::new(Handler { number, event, message, rules, before });
+        let sent = self.read_sent(&handler);
+        self.read_unsent(&handler);
+        let milestones = self.world.trace().milestones.from(milestones).map(|mark| mark.kind).collect();
+        self.keep_contents(&event, &sent);
+        let written = (event.kind == EventKind::Write).then(|| self.writers.remove(&event.cause)).flatten();
+        Some(Observation { cause: written.unwrap_or_else(|| handler.clone()), handler, sent, milestones })
+    }
+
+    fn keep_contents(&mut self, event: &Event, sent: &[Sent]) {
+        let ends = matches!(event.kind, EventKind::Arrive | EventKind::Lose | EventKind::Drop);
+        if let Some(ended) = std::mem::replace(&mut self.ended, ends.then_some(event.data)) {
+            self.contents.remove(&ended);
+        }
+        let travelling = sent.iter().filter(|sent| sent.record.status == MessageStatus::InFlight);
+        self.contents.extend(travelling.map(|sent| (sent.id, sent.contents.clone())));
+    }
+
+    fn read_sent(&mut self, handler: &Rc<Handler>) -> Vec<Sent> {
+        let (world, unsent) = (&self.world, &mut self.unsent);
+        let read = |(id, contents): &(u32, Contents)| {
+            let record = world.trace().messages[*id as usize];
+            let waited = if handler.event.runs_handler() { None } else { unsent[record.from.index()].pop_front() };
+            Sent { id: *id, record, contents: contents.clone(), handler: waited.unwrap_or_else(|| handler.clone()) }
+        };
+        world.sent_contents().iter().map(read).collect()
+    }
+
+    /// Notes the handler of each message that it has left waiting for the disk. A crash empties the outbox.
+    fn read_unsent(&mut self, handler: &Rc<Handler>) {
+        let node = handler.event.node;
+        let waiting = self.world.outbox(node).filter(|effect| matches!(effect, Effect::Send { .. })).count();
+        self.unsent[node.index()].resize(waiting, handler.clone());
+        if handler.event.runs_handler() && self.world.writing(node) {
+            self.writers.insert(handler.number, handler.clone());
+        }
+    }
+}
+
+/// Returns the message of which this one is a copy, or else itself.
+fn original(trace: &Trace, id: u32) -> u32 {
+    let record = trace.messages[id as usize];
+    let copies = |earlier: &u32| {
+        let earlier = trace.messages[*earlier as usize];
+        (earlier.sent, earlier.to, earlier.kind) == (record.sent, record.to, record.kind)
+    };
+    match trace.events[record.sent as usize] {
+        Event { kind: EventKind::Duplicate, data, .. } => original(trace, data),
+        _ => id.checked_sub(1).filter(copies).unwrap_or(id),
+    }
+}

@@ -1,0 +1,243 @@
+//! The part that each kind of message plays in a story, and its words. See `template` for the placeholders.
+
+use consensus_engine::erased::AnyProtocol;
+use consensus_engine::protocol::Purpose;
+
+/// The part that a kind of message plays.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// A node begins or continues an election of its own.
+    Election,
+    /// A node calls for an election, and the others join it with messages of the same kind.
+    Call,
+    /// The nodes send it to the one that is to lead.
+    Report,
+    /// Another step that its sender takes for all.
+    Request,
+    /// It spreads the commands of clients.
+    Command,
+    /// Every node sends it in each round.
+    Round,
+    /// It answers the message whose arrival has caused it.
+    Answer,
+    /// A heartbeat, or bookkeeping.
+    Routine,
+}
+
+/// The words for a kind of message.
+#[derive(Clone, Copy, Debug)]
+pub struct Phrase {
+    pub part: Part,
+    /// The name of the beat, and the label of its messages.
+    pub name: &'static str,
+    pub sentence: &'static str,
+    /// What a node does that says yes; for a [`Part::Call`], what the others do; for a [`Part::Round`], what one node sends.
+    pub reply: &'static str,
+}
+
+const fn phrase(part: Part, name: &'static str, sentence: &'static str, reply: &'static str) -> Phrase {
+    Phrase { part, name, sentence, reply }
+}
+
+const ROUTINE: Phrase = phrase(Part::Routine, "{kind}", "", "");
+const ANSWER: Phrase = phrase(Part::Answer, "{kind}", "", "");
+const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
+const PROMISES: &str = "promise{s} {epoch}";
+const LOG: Phrase =
+    phrase(Part::Command, "{from} sends {what}", "{from} sends {what} to {to} in {a kind} message.", ACKNOWLEDGES);
+const BROADCAST: Phrase = phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
+
+/// The phrases by protocol and kind of message. In these protocols, any other kind is an answer or routine.
+pub const PHRASES: &[(&str, &str, Phrase)] = &[
+    (
+        "raft",
+        "PreVote",
+        phrase(
+            Part::Election,
+            "{from} asks for pre-votes",
+            "{from} sends PreVote to {to}, to learn whether it could win {epoch}.",
+            "would vote for {to}",
+        ),
+    ),
+    (
+        "raft",
+        "RequestVote",
+        phrase(
+            Part::Election,
+            "{from} asks for votes",
+            "{from} begins {epoch} as a candidate, votes for itself, and sends RequestVote to {to}.",
+            "vote{s} for {to}",
+        ),
+    ),
+    ("raft", "AppendEntries", LOG),
+    (
+        "multi-paxos",
+        "Prepare",
+        phrase(
+            Part::Election,
+            "{from} asks for promises",
+            "{from} sends Prepare to {to}: it asks for a promise to refuse all ballots below {epoch}.",
+            PROMISES,
+        ),
+    ),
+    ("multi-paxos", "Accept", Phrase { reply: "accept{s} {what}", ..LOG }),
+    (
+        "paxos",
+        "Prepare",
+        phrase(
+            Part::Election,
+            "{from} asks for promises",
+            "{from} sends Prepare to {to}: it asks for a promise to refuse all ballots below {epoch}.",
+            PROMISES,
+        ),
+    ),
+    (
+        "paxos",
+        "Accept",
+        phrase(
+            Part::Request,
+            "{from} proposes {what}",
+            "{from} sends Accept to {to}, with {what} in {epoch}.",
+            "accept{s} {what}",
+        ),
+    ),
+    (
+        "zab",
+        "Notification",
+        phrase(
+            Part::Call,
+            "{from} looks for a leader",
+            "{from} sends its vote to {to}. A node changes its vote when it hears of a better candidate.",
+            "send{s} {its} own vote{plural}",
+        ),
+    ),
+    (
+        "zab",
+        "CEPOCH",
+        phrase(
+            Part::Report,
+            "{from} follow{s} {to}",
+            "{from} take{s} {to} for the winner, and tell{s} it with CEPOCH which epoch {it} last promised.",
+            "",
+        ),
+    ),
+    (
+        "zab",
+        "NEWEPOCH",
+        phrase(
+            Part::Request,
+            "{from} asks for promises",
+            "{from} sends NEWEPOCH to {to}: it asks for a promise for {epoch}, and for the history of each.",
+            PROMISES,
+        ),
+    ),
+    (
+        "zab",
+        "NEWLEADER",
+        phrase(
+            Part::Request,
+            "{from} sends its history",
+            "{from} sends NEWLEADER to {to}, with the history on which {epoch} builds.",
+            "adopt{s} the history",
+        ),
+    ),
+    ("zab", "PROPOSE", LOG),
+    (
+        "vr",
+        "STARTVIEWCHANGE",
+        phrase(
+            Part::Call,
+            "{from} calls for {epoch}",
+            "{from} leaves its view, and sends STARTVIEWCHANGE for {epoch} to {to}.",
+            "join{s} the view change",
+        ),
+    ),
+    (
+        "vr",
+        "DOVIEWCHANGE",
+        phrase(
+            Part::Report,
+            "{from} send{s} {its} log{plural} to {to}",
+            "The primary of {epoch} is to be {to}, so {from} send{s} it {its} log{plural} with DOVIEWCHANGE.",
+            "",
+        ),
+    ),
+    ("vr", "PREPARE", LOG),
+    (
+        "vr",
+        "RECOVERY",
+        phrase(
+            Part::Request,
+            "{from} asks for the log",
+            "{from} has lost its log in the crash, and sends RECOVERY to {to}.",
+            "answer{s} {to}",
+        ),
+    ),
+    (
+        "floodset",
+        "Flood",
+        phrase(Part::Round, "the messages of {epoch}", "Each node floods its set of values.", "send{s} {what}"),
+    ),
+    (
+        "ben-or",
+        "Report",
+        phrase(Part::Round, "the reports of {epoch}", "Each node tells the others its value.", "report{s} {what}"),
+    ),
+    (
+        "ben-or",
+        "Proposal",
+        phrase(
+            Part::Round,
+            "the proposals of {epoch}",
+            "A node proposes a value if enough nodes have reported it.",
+            "propose{s} {what}",
+        ),
+    ),
+    ("best-effort", "Data", BROADCAST),
+    ("reliable", "Data", BROADCAST),
+    ("fifo", "Data", BROADCAST),
+    ("causal", "Data", BROADCAST),
+    (
+        "sequencer",
+        "Request",
+        phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to the sequencer {to} first.", ""),
+    ),
+    (
+        "sequencer",
+        "Order",
+        phrase(
+            Part::Command,
+            "{from} numbers {what}",
+            "The sequencer {from} gives {what} the next number, and sends it to {to}.",
+            "",
+        ),
+    ),
+];
+
+/// Returns whether the table has phrases for a protocol.
+pub fn exist(protocol: &AnyProtocol) -> bool {
+    PHRASES.iter().any(|(id, ..)| *id == protocol.id)
+}
+
+/// Returns the name of a kind of message.
+pub fn kind_name(protocol: &AnyProtocol, kind: u8) -> &'static str {
+    protocol.message_kinds().get(usize::from(kind)).map_or("message", |kind| kind.name)
+}
+
+/// Returns the phrase of a kind of message. For a protocol without phrases, it follows from the purpose of the message.
+pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
+    if exist(protocol) {
+        let Some(kind) = protocol.message_kinds().get(usize::from(kind)) else { return ROUTINE };
+        let listed = PHRASES.iter().find(|(id, name, _)| (*id, *name) == (protocol.id, kind.name));
+        let answers = kind.reply && !kind.heartbeat;
+        return listed.map_or(if answers { ANSWER } else { ROUTINE }, |(.., phrase)| *phrase);
+    }
+    let sends = |part| phrase(part, "{from} sends {kind}", "{from} sends {kind} to {to}.", "answer{s} with {reply}");
+    match purpose {
+        Purpose::Alive => ROUTINE,
+        Purpose::Stored | Purpose::Support | Purpose::Refuse => ANSWER,
+        Purpose::AskToLead => sends(Part::Election),
+        Purpose::Store => sends(Part::Command),
+        Purpose::Confirm | Purpose::CatchUp => sends(Part::Request),
+    }
+}

@@ -1,0 +1,105 @@
+//! Reads the events of a run, and finds the items of its story: [`rounds`] those about messages, and [`results`] all others.
+
+mod results;
+mod rounds;
+
+use super::item::{Item, Thread};
+use super::observer::Observer;
+use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::scenario::Scheduler;
+use consensus_engine::simulation::{EventKind, World};
+use indexmap::IndexMap;
+use rounds::{Round, RoundKey};
+
+/// What an item of a group is about, apart from the rounds of messages.
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Topic {
+    /// The faults of one instant, µs.
+    Faults(u64),
+    Disturbances,
+    Delivered(Command),
+    Applied(&'static str, Vec<String>),
+    Removed,
+    CaughtUp,
+}
+
+/// Reads a run.
+pub struct Reader {
+    observer: Observer,
+    /// The items that have not been taken yet.
+    pub items: Vec<Item>,
+    rounds: Vec<Round>,
+    by_key: IndexMap<RoundKey, usize>,
+    /// The rounds of the messages in flight.
+    by_message: IndexMap<u32, usize>,
+    /// For each node, the last round of an election in which it took part.
+    last_round: Vec<Option<usize>>,
+    /// The thread in which each command was first sent.
+    by_command: IndexMap<Command, Thread>,
+    groups: IndexMap<Topic, u32>,
+    next_group: u32,
+    /// When a message last arrived, by receiver and sender, µs.
+    heard: IndexMap<(NodeId, NodeId), u64>,
+    /// The nodes that a fault may have left behind.
+    lagging: NodeSet,
+    /// The event of the last violation that was found, and whether nodes disagree because of it.
+    violation: Option<(u32, bool)>,
+}
+
+impl Reader {
+    /// Prepares to read the events that follow in `world`.
+    pub fn new(world: World) -> Reader {
+        let nodes = NodeId::all(world.scenario().nodes.into());
+        Reader {
+            items: Vec::new(),
+            rounds: Vec::new(),
+            by_key: IndexMap::new(),
+            by_message: IndexMap::new(),
+            last_round: nodes.clone().map(|_| None).collect(),
+            by_command: IndexMap::new(),
+            groups: IndexMap::new(),
+            next_group: 0,
+            heard: IndexMap::new(),
+            lagging: nodes.filter(|node| world.application(*node).position + 2 < world.frontier()).collect(),
+            violation: None,
+            observer: Observer::new(world),
+        }
+    }
+
+    /// Returns the world after the last event that was read.
+    pub fn world(&self) -> &World {
+        self.observer.world()
+    }
+
+    /// Reads one event. Returns false if none follows by itself.
+    pub fn read(&mut self) -> bool {
+        let Some(seen) = self.observer.step() else { return false };
+        let event = seen.handler.event;
+        self.read_fault(&seen);
+        self.read_changes(&seen);
+        // A node that is elected in this event announces it with the event's messages.
+        let announced = self.read_election(&seen);
+        self.read_messages(&seen, announced);
+        self.read_deliveries(&seen);
+        self.read_violation(&seen);
+        if event.kind == EventKind::Arrive {
+            self.heard.insert((event.node, event.peer), event.at);
+        }
+        true
+    }
+
+    /// Returns whether a script or a person picks each message. Then the order of single messages matters.
+    pub fn is_manual(&self) -> bool {
+        self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
+    }
+
+    fn new_group(&mut self) -> u32 {
+        self.next_group += 1;
+        self.next_group
+    }
+
+    fn group(&mut self, topic: Topic) -> Option<u32> {
+        let new = self.new_group();
+        Some(*self.groups.entry(topic).or_insert(new))
+    }
+}

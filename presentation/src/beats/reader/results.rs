@@ -1,0 +1,209 @@
+//! Finds faults, and what the messages have brought about: elections, commits, deliveries, changed logs and violations.
+
+use super::{Reader, Topic};
+use crate::beats::beat::{BeatMessage, Fate};
+use crate::beats::claim::{BeatClaim, Fault};
+use crate::beats::item::{Item, Thread, ThreadKind};
+use crate::beats::observer::{Handler, Observation};
+use crate::beats::reasons::{self, Use};
+use crate::perspective::Perspective;
+use crate::stage::cluster::Cluster;
+use crate::stage::violation::BrokenGuarantee;
+use crate::workbench;
+use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem};
+use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind};
+
+/// The number of events after a violation within which two nodes are expected to disagree because of it.
+const CONSEQUENCE_EVENTS: u32 = 1000;
+
+impl Reader {
+    pub(super) fn read_fault(&mut self, seen: &Observation) {
+        let Handler { number, event, before, .. } = &*seen.handler;
+        let mut fault = Fault { number: *number, event: *event, led: before.leads, sides: Vec::new() };
+        let mut messages = Vec::new();
+        let topic = match event.kind {
+            EventKind::Drop | EventKind::Duplicate | EventKind::Delay => {
+                // A lost heartbeat is no news.
+                let Some(message) = self.told(event.data).filter(|_| self.by_message.contains_key(&event.data)) else {
+                    return;
+                };
+                messages.push(message);
+                Topic::Disturbances
+            }
+            EventKind::Rule | EventKind::TakeOver => return,
+            _ if seen.milestones.contains(&MilestoneKind::Fault) => Topic::Faults(event.at),
+            _ => return,
+        };
+        let world = self.world();
+        if event.kind == EventKind::Partition {
+            fault.sides =
+                Cluster::of(&Perspective::everything(world), world.now()).sides.iter().map(|it| it.nodes).collect();
+        }
+        if messages.is_empty() {
+            let behind = |node: &NodeId| world.application(*node).position + 2 < world.frontier();
+            self.lagging = NodeId::all(world.scenario().nodes.into()).filter(behind).collect();
+            // What is repeated after a fault is news again.
+            self.by_key.retain(|key, _| key.0 == ThreadKind::Round || key.4.is_none());
+        }
+        let group = self.group(topic);
+        self.items.push(Item { group, messages, ..Item::new(*number, event.node, BeatClaim::Faults(vec![fault])) });
+    }
+
+    /// Finds what has changed in the node of an event: its role and its log.
+    pub(super) fn read_changes(&mut self, seen: &Observation) {
+        let handler = &*seen.handler;
+        let (number, node, before) = (handler.number, handler.event.node, &handler.before);
+        let world = self.world();
+        let Some(summary) = world.cluster().summary(node).filter(|_| handler.event.runs_handler()) else { return };
+        let mut claims = Vec::new();
+        if before.leads && !summary.leads && self.is_log() {
+            claims.push((None, BeatClaim::StepsDown { node, reason: reasons::first(world, handler, Use::StepDown) }));
+        }
+        let nodes = NodeSet::from_iter([node]);
+        let is_gone = |(position, command): &&(u64, Command)| {
+            let entry = world.cluster().log_entry(node, *position);
+            *position >= summary.first && entry.is_none_or(|entry| entry.command != *command)
+        };
+        let commands: Vec<Command> = before.tail.iter().filter(is_gone).map(|(_, command)| *command).collect();
+        let recovered = before.role == Some(NodeRole::Recovering) && !world.cluster().recovering(node);
+        let gains = handler.message.is_some()
+            && !summary.leads
+            && before.last < world.frontier()
+            && summary.last >= world.frontier();
+        if self.is_log() && !commands.is_empty() {
+            claims.push((Some(Topic::Removed), BeatClaim::Removed { nodes, commands }));
+        } else if recovered {
+            claims.push((None, BeatClaim::Recovered { node }));
+        } else if self.is_log() && gains && self.lagging.contains(node) {
+            claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
+        }
+        for reason in reasons::applied(world, handler, |used| matches!(used, Use::Beat(_))) {
+            claims.push((
+                Some(Topic::Applied(reason.rule, reason.operands.clone())),
+                BeatClaim::Applied { nodes, reason },
+            ));
+        }
+        if gains {
+            self.lagging.remove(node);
+        }
+        for (topic, claim) in claims {
+            if let (BeatClaim::Recovered { .. }, Some(round)) = (&claim, self.cause(handler)) {
+                self.rounds[round].settled = true;
+            }
+            // A toss belongs to its round, and a message that is held back to its broadcast.
+            let thread = self.cause(handler).map(|round| self.rounds[round].thread).filter(|_| !self.is_log());
+            let tosses = thread.is_some_and(|thread| thread.kind == ThreadKind::Round) && handler.rules.len() > 1;
+            let messages = handler.message.filter(|_| !tosses).and_then(|id| self.told(id)).into_iter().collect();
+            let group = topic.and_then(|topic| self.group(topic));
+            self.items.push(Item { thread, group, messages, ..Item::new(number, node, claim) });
+        }
+    }
+
+    /// Returns whether a node has become the leader of a log.
+    pub(super) fn read_election(&mut self, seen: &Observation) -> bool {
+        let elected =
+            |kind: &MilestoneKind| if let MilestoneKind::Elected { epoch } = kind { Some(*epoch) } else { None };
+        let Some(epoch) = seen.milestones.iter().find_map(elected).filter(|_| self.is_log()) else { return false };
+        let (handler, world) = (&*seen.cause, self.world());
+        let node = handler.event.node;
+        let claim = BeatClaim::Leads {
+            node,
+            epoch,
+            elected: handler.event.kind == EventKind::Arrive && workbench::is_proven(world.scenario()),
+            reason: reasons::first(world, handler, Use::Remark),
+        };
+        let round = self.cause(handler).or(self.last_round[node.index()]);
+        let thread = round.map(|round| self.rounds[round].thread).filter(|thread| thread.kind == ThreadKind::Attempt);
+        self.rounds.iter_mut().rev().take(64).filter(|it| Some(it.thread) == thread).for_each(|it| it.settled = true);
+        self.items.push(Item { thread, ..Item::new(seen.handler.number, node, claim) });
+        true
+    }
+
+    pub(super) fn read_deliveries(&mut self, seen: &Observation) {
+        let (number, node) = (seen.handler.number, seen.handler.event.node);
+        // A node that restarts delivers again what is on its disk.
+        let restarts = seen.handler.event.kind == EventKind::Start
+            && self.world().frontier() > 0
+            && seen.milestones.iter().all(|it| !matches!(it, MilestoneKind::Delivered { .. }));
+        let all = self.world().application(node).delivered.iter().rev().take_while(|it| it.event == number);
+        let mut deliveries: Vec<Delivery> = all.copied().collect();
+        if deliveries.is_empty() || restarts {
+            return;
+        }
+        deliveries.reverse();
+        let is_first = |it: &Delivery| seen.milestones.contains(&MilestoneKind::Delivered { position: it.position });
+        if self.is_log() {
+            let commands = deliveries.iter().filter(|it| is_first(it) && it.applied).map(|it| it.command);
+            return self.read_commit(number, node, commands.collect());
+        }
+        let handler = &*seen.cause;
+        let reason = reasons::first(self.world(), handler, Use::Delivery);
+        let decides = self.world().scenario().protocol.problem == Problem::Consensus;
+        for (place, delivery) in deliveries.iter().enumerate() {
+            let command = delivery.command;
+            let before = if decides {
+                !is_first(delivery) && self.is_decided(node, command)
+            } else {
+                self.groups.contains_key(&Topic::Delivered(command))
+            };
+            let round = self.cause(handler).or(self.last_round[node.index()].filter(|_| decides));
+            let thread: Option<Thread> = if decides {
+                round.map(|round| self.rounds[round].thread)
+            } else {
+                self.by_command.get(&command).copied()
+            };
+            let brings = |it: &BeatMessage| it.contents.commands.iter().any(|(_, it)| *it == command);
+            let by_quorum = decides && self.cause(handler).is_some();
+            let arrived = handler.message.filter(|_| !by_quorum).and_then(|id| self.told(id));
+            let nodes = NodeSet::from_iter([node]);
+            let claim = BeatClaim::Delivered {
+                nodes,
+                command,
+                before,
+                reason: reason.clone().filter(|_| decides || place > 0),
+            };
+            let group = self.group(Topic::Delivered(command));
+            let messages = arrived.into_iter().filter(brings).collect();
+            self.items.push(Item { thread, group, messages, ..Item::new(number, node, claim) });
+        }
+    }
+
+    /// Returns whether another node has decided the same value.
+    fn is_decided(&self, node: NodeId, command: Command) -> bool {
+        let world = self.world();
+        let mut others = NodeId::all(world.scenario().nodes.into()).filter(|other| *other != node);
+        others.any(|other| world.application(other).delivered.iter().any(|it| it.command.value == command.value))
+    }
+
+    fn read_commit(&mut self, event: u32, node: NodeId, commands: Vec<Command>) {
+        let threads: Vec<Thread> =
+            commands.iter().filter_map(|command| self.by_command.get(command).copied()).collect();
+        if !commands.is_empty() {
+            let stored = workbench::is_proven(self.world().scenario());
+            let claim = BeatClaim::Committed { node, commands, stored };
+            self.items.push(Item { thread: threads.first().copied(), ..Item::new(event, node, claim) });
+        }
+    }
+
+    pub(super) fn read_violation(&mut self, seen: &Observation) {
+        let (number, node, world) = (seen.handler.number, seen.handler.event.node, self.world());
+        let is_first = seen.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Violated { .. }));
+        let delivers = world.application(node).delivered.last().is_some_and(|it| it.event == number);
+        let follows = match self.violation {
+            Some((event, disagree)) => delivers && !disagree && number < event + CONSEQUENCE_EVENTS,
+            None => world.monitor().violated().is_some(),
+        };
+        let Some(broken) = (is_first || follows).then(|| BrokenGuarantee::of(world)).flatten() else { return };
+        self.violation = Some((broken.event, broken.disagreement.is_some()));
+        if broken.event == number {
+            self.items.push(Item::new(number, node, BeatClaim::Violated { property: broken.name, why: broken.why }));
+        }
+    }
+
+    /// Returns the message of the last event, or one that is in flight.
+    fn told(&self, id: u32) -> Option<BeatMessage> {
+        let record = self.world().trace().messages.get(id as usize).filter(|it| it.from != it.to)?;
+        let (from, to, kind, contents) = (record.from, record.to, record.kind, self.observer.contents(id)?.clone());
+        Some(BeatMessage { id, from, to, kind, contents, fate: Fate::InFlight, label: String::new() })
+    }
+}

@@ -1,0 +1,163 @@
+//! The rules of the pseudocode that a story tells, in the third person. See `template` for the placeholders; `{0}` to `{9}`
+//! are the operands of the rule, and `{to}` is the node that has asked.
+
+use super::claim::Reason;
+use super::observer::Handler;
+use consensus_engine::protocol::pseudocode::Operand;
+use consensus_engine::simulation::World;
+
+/// Where a story uses a rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Use {
+    /// A clause that says why a node refuses.
+    Refusal,
+    /// A clause that says what a node adds to its yes.
+    Addition,
+    /// A clause that says why a leader steps down.
+    StepDown,
+    /// A sentence behind that of a request or of an election.
+    Remark,
+    /// A clause that says why a node delivers or decides.
+    Delivery,
+    /// The sentence of a beat of its own, with this name.
+    Beat(&'static str),
+}
+
+const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
+const HEARS_LEADER: &str = "{it} still take{s} {0} for the leader";
+const LEASE: &str = "a leader’s lease may rely on {them}";
+const HIGHER_BALLOT: &str = "{it} {has} promised the higher ballot {1}";
+const NO_QUORUM: &str = "no quorum has answered it in time";
+const HOLDS_BACK: Use = Use::Beat("{from} hold{s} {0} back");
+const WAS_PENDING: &str = "it no longer has to wait for an earlier message";
+
+/// The rules by protocol and name.
+pub const REASONS: &[(&str, &str, Use, &str)] = &[
+    ("raft", "HEARS_LEADER", Use::Refusal, HEARS_LEADER),
+    ("raft", "STILL_LEADS", Use::Refusal, "{it} lead{s} term {0}"),
+    ("raft", "BOUND_BY_LEASE", Use::Refusal, LEASE),
+    ("raft", "STALE_CANDIDATE", Use::Refusal, "{it} {is} already in term {1}"),
+    ("raft", "ALREADY_VOTED", Use::Refusal, "{it} {has} already voted for {0} in term {1}"),
+    ("raft", "OLDER_LAST_TERM", Use::Refusal, NEWER_LOG),
+    ("raft", "SHORTER_LOG", Use::Refusal, NEWER_LOG),
+    ("raft", "PRE_VOTE_TERM_USED", Use::Refusal, "{it} {is} already in term {1}"),
+    ("raft", "PRE_VOTE_HEARS_LEADER", Use::Refusal, HEARS_LEADER),
+    ("raft", "PRE_VOTE_BOUND_BY_LEASE", Use::Refusal, LEASE),
+    ("raft", "PRE_VOTE_LOG_BEHIND", Use::Refusal, NEWER_LOG),
+    ("raft", "STALE_LEADER", Use::Refusal, "{it} {is} already in term {1}"),
+    ("raft", "MISSING_PREVIOUS", Use::Refusal, "{it} lack{s} earlier entries"),
+    ("raft", "DIFFERENT_PREVIOUS", Use::Refusal, "{its} entry at index {0} is not {to}’s"),
+    ("raft", "NEWER_TERM", Use::StepDown, "it has heard of term {0}, which is newer than its own"),
+    ("raft", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
+    ("raft", "REMOVED_LEADER", Use::StepDown, "it is no longer a member"),
+    (
+        "raft",
+        "OLDER_ENTRY",
+        Use::Beat("{from} may not commit yet"),
+        "A majority has the entry at index {0}, but it is of term {1}. {from} counts copies only for entries of its own \
+         term, {2}.",
+    ),
+    (
+        "raft",
+        "READ_LOCALLY",
+        Use::Beat("{from} answers a read by itself"),
+        "By the clock of {from}, its lease still holds. So it answers from its own state, and asks no other node.",
+    ),
+    ("multi-paxos", "REFUSE_PREPARE", Use::Refusal, HIGHER_BALLOT),
+    ("multi-paxos", "REFUSE_LEADER", Use::Refusal, HIGHER_BALLOT),
+    ("multi-paxos", "GIVE_UP", Use::StepDown, "it has heard of the higher ballot {1}"),
+    ("multi-paxos", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
+    ("multi-paxos", "FILL_GAP", Use::Remark, "No promise reports a command for slot {0}, so it gets a no-op."),
+    ("multi-paxos", "PROPOSE_AGAIN", Use::Remark, "It must propose {1} again for slot {0}, as a promise reports it."),
+    ("paxos", "REFUSE_PREPARE", Use::Refusal, HIGHER_BALLOT),
+    ("paxos", "REFUSE_ACCEPT", Use::Refusal, HIGHER_BALLOT),
+    ("paxos", "REPORT_ACCEPTED", Use::Addition, "report{s} {0} from ballot {1}"),
+    ("paxos", "ADOPT_VALUE", Use::Remark, "It wanted {1}, but a promise reports {0}, which may have been chosen."),
+    ("paxos", "KEEP_REPORTED_VALUE", Use::Remark, "A promise reports that value from ballot {1}."),
+    ("paxos", "OWN_VALUE", Use::Remark, "No promise reports a value, so it is free to choose."),
+    ("paxos", "DECIDE", Use::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
+    ("paxos", "LEARN_DECISION", Use::Delivery, "{1} has told {them} the decision"),
+    ("zab", "PROMISED_ELSEWHERE", Use::Refusal, "{it} {has} promised epoch {0} to {1}"),
+    ("zab", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
+    ("zab", "LATER_PROMISE", Use::StepDown, "{0} has promised the later epoch {1}"),
+    ("zab", "CHOOSE_HISTORY", Use::Remark, "It has chosen the history of {0}."),
+    ("vr", "PRIMARY_STALLED", Use::StepDown, "it has been unable to commit for {1} ms"),
+    ("vr", "START_VIEW_CHANGE", Use::StepDown, "it leaves for view {1}"),
+    ("vr", "START_VIEW", Use::Remark, "The view starts with the log of {1}."),
+    (
+        "floodset",
+        "LATE",
+        Use::Beat("a message comes too late"),
+        "{from} ignore{s} the set that {1} sent in round {0}, because that round is over.",
+    ),
+    ("floodset", "DECIDE", Use::Delivery, "it is the least value of {its} set, {1}"),
+    (
+        "ben-or",
+        "TOSS",
+        Use::Beat("{from} toss{es} a coin"),
+        "{from} {has} seen no value among the proposals, and toss{es} a coin: it shows {0}.",
+    ),
+    ("ben-or", "DECIDE", Use::Delivery, "{it} {has} received it in the proposals of {1}"),
+    ("ben-or", "LEARN", Use::Delivery, "{1} has told {them} the decision"),
+    (
+        "fifo",
+        "HOLD_BACK",
+        HOLDS_BACK,
+        "{from} {has} received {0}, message {1} of {2}, but must deliver message {3} first.",
+    ),
+    ("fifo", "DELIVER_PENDING", Use::Delivery, WAS_PENDING),
+    (
+        "causal",
+        "WAIT_FOR_SENDER",
+        HOLDS_BACK,
+        "{from} {has} received {0}, but must first deliver an earlier message of {3}.",
+    ),
+    (
+        "causal",
+        "WAIT_FOR_CAUSE",
+        HOLDS_BACK,
+        "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is still missing.",
+    ),
+    ("causal", "DELIVER_PENDING", Use::Delivery, WAS_PENDING),
+    (
+        "sequencer",
+        "HOLD_BACK",
+        HOLDS_BACK,
+        "{from} {has} received {0} as number {1}, but must deliver number {2} first.",
+    ),
+    ("sequencer", "DELIVER_PENDING", Use::Delivery, WAS_PENDING),
+];
+
+/// Returns the use and the words of a rule.
+pub fn entry(protocol: &str, rule: &str) -> Option<(Use, &'static str)> {
+    REASONS.iter().find(|(id, name, ..)| (*id, *name) == (protocol, rule)).map(|(.., used, words)| (*used, *words))
+}
+
+/// Returns the rules that a handler has applied and that have a `wanted` use, in the order of the table.
+pub fn applied<'a>(
+    world: &'a World,
+    handler: &'a Handler,
+    wanted: impl Fn(Use) -> bool + 'a,
+) -> impl Iterator<Item = Reason> + 'a {
+    let protocol = world.scenario().protocol.id;
+    let table = if handler.rules.is_empty() { &[] } else { REASONS };
+    let rules = table.iter().filter(move |(id, _, used, _)| wanted(*used) && *id == protocol);
+    let applied = rules.flat_map(|(_, name, ..)| handler.rules.iter().filter(|applied| applied.rule.name == *name));
+    applied.map(|applied| Reason {
+        event: handler.number,
+        rule: applied.rule.name,
+        operands: applied.operands.iter().map(|operand| show(world, operand)).collect(),
+    })
+}
+
+/// Returns the first of the [`applied`] rules with this use.
+pub fn first(world: &World, handler: &Handler, wanted: Use) -> Option<Reason> {
+    applied(world, handler, |used| used == wanted).next()
+}
+
+fn show(world: &World, operand: &Operand) -> String {
+    match operand {
+        Operand::Nodes(nodes) => super::template::nodes(*nodes),
+        _ => operand.show(&|value| world.values().show(value)),
+    }
+}

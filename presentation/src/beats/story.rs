@@ -1,0 +1,206 @@
+//! The beats of a run from one event on. They are computed part by part, each up to the next fault.
+
+use super::assembly::assemble;
+use super::beat::Beat;
+use super::claim::BeatClaim;
+use super::reader::Reader;
+use super::selection::{Outlook, Selection};
+use crate::scenarios::moment;
+use consensus_engine::protocol::Problem;
+use consensus_engine::scenario::Recording;
+use consensus_engine::session::Session;
+use std::ops::Range;
+
+/// The events that are read before a story begins, so that it knows the rounds that are under way.
+const WARM_UP: u32 = 600;
+/// The longest part: if a step of the script or an intervention is still to come, and otherwise. An adversary and a protocol in
+/// JavaScript take much longer for an event.
+const SCRIPTED_EVENTS: u32 = 100_000;
+const PART_EVENTS: u32 = 2_000;
+const SLOW_PART_EVENTS: u32 = 300;
+/// The share of these events that is read beyond a part, so that the fate of its last elections is known.
+const BEYOND: u32 = 8;
+/// The number of parts without any beat after which a story is taken to be over.
+const SILENT_PARTS: u32 = 10;
+/// The most beats from the opening of a scenario to its point.
+const POINT: usize = 15;
+
+/// The beats of a run from one event on.
+pub struct Story {
+    reader: Reader,
+    selection: Selection,
+    /// The event at which it begins, and the one at which it must end.
+    events: Range<u32>,
+    beats: Vec<Beat>,
+    /// The number of interventions of the run, those after the cursor included.
+    interventions: usize,
+    /// Whether the reader has come to the end of the run, and whether all beats are known.
+    read: bool,
+    over: bool,
+}
+
+impl Story {
+    /// Prepares the story of these events of the present branch. The session stays as it is.
+    pub fn new(session: &Session, events: Range<u32>) -> Story {
+        let mut reader = Reader::new(session.at(events.start.saturating_sub(WARM_UP)));
+        while reader.world().events() < events.start && reader.read() {}
+        reader.items.clear();
+        let interventions = session.interventions().len();
+        Story {
+            reader,
+            selection: Selection::default(),
+            events,
+            beats: Vec::new(),
+            interventions,
+            read: false,
+            over: false,
+        }
+    }
+
+    /// Returns the number of events at which it begins.
+    pub fn start(&self) -> u32 {
+        self.events.start
+    }
+
+    /// Returns the beats that are known so far.
+    pub fn known(&self) -> &[Beat] {
+        &self.beats
+    }
+
+    /// Returns the time of an event of a known beat, µs.
+    pub fn time(&self, event: u32) -> u64 {
+        self.reader.world().trace().events.get(event as usize).map_or(0, |event| event.at)
+    }
+
+    /// Returns the beat at a place, and computes it if necessary.
+    pub fn get(&mut self, place: usize) -> Option<&Beat> {
+        let mut silent = 0;
+        while self.beats.len() <= place && !self.over {
+            let known = self.beats.len();
+            self.read_part();
+            silent = if self.beats.len() == known { silent + 1 } else { 0 };
+            self.over |= silent == SILENT_PARTS;
+        }
+        self.beats.get(place)
+    }
+
+    /// Puts the beats of the events from `start` on before the others; returns their number.
+    pub fn prepend(&mut self, session: &Session, start: u32) -> usize {
+        let earlier = between(session, start..self.events.start);
+        self.events.start = start;
+        if let Some(first) = self.beats.first_mut() {
+            first.events.start = earlier.last().map_or(start, |last| last.events.end);
+        }
+        self.beats.splice(..0, earlier.iter().cloned());
+        earlier.len()
+    }
+
+    fn read_part(&mut self) {
+        let from = self.beats.last().map_or(self.events.start, |last| last.events.end);
+        let (length, leads_somewhere) = self.read_items();
+        let (world, items) = (self.reader.world(), &self.reader.items);
+        let is_last = length == items.len() && self.read
+            || items.get(length).map_or(world.events(), |it| it.event) >= self.events.end;
+        let problem = world.scenario().protocol.problem;
+        let ends = is_last && self.read && world.events() <= self.events.end;
+        let outlook = Outlook {
+            problem,
+            manual: self.reader.is_manual(),
+            items,
+            length,
+            leads_somewhere: leads_somewhere || ends,
+        };
+        let choices = self.selection.choose(&outlook);
+        for mut beat in assemble(world, &outlook, &choices, from, ends.then(|| world.events())) {
+            beat.repeats |=
+                beat.folded && !outlook.leads_somewhere && self.beats.last().is_some_and(|last| last.folded);
+            self.beats.push(beat);
+        }
+        self.reader.items.drain(..length);
+        self.over = is_last;
+    }
+
+    /// Reads the next part and a little more. Returns its number of items, and whether it ends with a turning point.
+    fn read_items(&mut self) -> (usize, bool) {
+        let world = self.reader.world();
+        let slow = world.network().adversarial() || world.scenario().protocol.source().is_some();
+        let (first, usual) = (world.events(), if slow { SLOW_PART_EVENTS } else { PART_EVENTS });
+        let mut searched = 0;
+        let turning_point = loop {
+            let (world, items) = (self.reader.world(), &self.reader.items);
+            if let Some(found) = items[searched..].iter().position(|item| item.is_turning_point()) {
+                break Some(searched + found);
+            }
+            searched = items.len();
+            let awaits = !slow && (world.scripted() || world.interventions().len() < self.interventions);
+            let longest = if awaits { SCRIPTED_EVENTS } else { usual };
+            if world.events() >= self.events.end.min(first + longest) || !self.read_one() {
+                break None;
+            }
+        };
+        let until = self.reader.world().events() + usual / BEYOND;
+        while self.reader.world().events() < until && self.read_one() {}
+        let items = &self.reader.items;
+        let length = match turning_point {
+            // The faults of one instant stay together.
+            Some(place) => {
+                place
+                    + 1
+                    + items[place + 1..]
+                        .iter()
+                        .take_while(|it| it.group.is_some() && it.group == items[place].group)
+                        .count()
+            }
+            None if self.read => return self.before_end(),
+            None => searched,
+        };
+        let within = items.partition_point(|item| item.event < self.events.end);
+        (length.min(within), turning_point.is_some_and(|place| place < within))
+    }
+
+    /// Returns the same as [`Story::read_items`], where the run has ended within the few events beyond the part.
+    fn before_end(&self) -> (usize, bool) {
+        let within = self.reader.items.partition_point(|item| item.event < self.events.end);
+        let turning_point = self.reader.items[..within].iter().position(|item| item.is_turning_point());
+        (turning_point.map_or(within, |place| place + 1), turning_point.is_some())
+    }
+
+    fn read_one(&mut self) -> bool {
+        self.read = self.read || !self.reader.read();
+        !self.read
+    }
+}
+
+/// Returns the beats of these events of the present branch, which need not be computed yet. The session stays as it is.
+pub fn between(session: &Session, events: Range<u32>) -> Vec<Beat> {
+    let mut story = Story::new(session, events);
+    story.get(usize::MAX);
+    story.beats
+}
+
+/// Returns the events from the moment at which the scenario opens to its point: the violation that it leads to, or else the
+/// last result before the story turns to the next fault or repeats itself. The session stays as it is.
+pub fn point(session: &Session) -> Range<u32> {
+    let Ok(mut opened) = Session::open(Recording { cursor: Some(0), ..session.recording() }) else { return 0..0 };
+    moment::open(&mut opened);
+    let start = opened.world().events();
+    let mut story = Story::new(&opened, start..u32::MAX);
+    story.get(3 * POINT);
+    let beats = story.known();
+    let violation = beats.iter().take(3 * POINT).find(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
+    let early = &beats[..beats.iter().take(POINT).take_while(|beat| !beat.repeats).count()];
+    let is_result = |beat: &Beat| match beat.claim {
+        BeatClaim::Delivered { .. } | BeatClaim::Committed { .. } | BeatClaim::Removed { .. } => true,
+        BeatClaim::Leads { .. } | BeatClaim::CaughtUp { .. } | BeatClaim::Recovered { .. } => true,
+        _ => false,
+    };
+    // What follows a long fold is another episode.
+    let is_log = session.scenario().protocol.problem == Problem::Replication;
+    let episode = match early.iter().position(is_result) {
+        Some(first) if is_log => first + early[first..].iter().take_while(|beat| !beat.folded).count(),
+        _ => early.len(),
+    };
+    let last = early[..episode].iter().rfind(|beat| is_result(beat));
+    let last = violation.or(last).or_else(|| early.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended));
+    start..last.or(early.last()).map_or(start, |beat| beat.events.end)
+}

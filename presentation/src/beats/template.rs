@@ -1,0 +1,64 @@
+//! Fills in the placeholders of phrases and reasons.
+//!
+//! | placeholder | stands for |
+//! |---|---|
+//! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
+//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{plural}` | the forms that agree with the subject |
+//! | `{epoch}`, `{what}` | "term 3", and the commands |
+//! | `{kind}`, `{a kind}`, `{reply}` | the names of the message and of its answer |
+
+use crate::english;
+use consensus_engine::protocol::NodeSet;
+
+/// The most nodes that a sentence names one by one.
+const NAMED: usize = 5;
+
+/// What the placeholders stand for.
+#[derive(Clone, Default)]
+pub struct Blanks<'a> {
+    pub from: NodeSet,
+    pub to: String,
+    pub epoch: String,
+    pub what: String,
+    pub kind: &'a str,
+    pub reply: &'a str,
+    pub operands: &'a [String],
+}
+
+impl Blanks<'_> {
+    /// Returns the text with its placeholders filled in. What is filled in is not searched for placeholders.
+    pub fn fill(&self, template: &str) -> String {
+        let mut parts = template.split('{');
+        let mut text = parts.next().unwrap_or_default().to_owned();
+        for (name, rest) in parts.filter_map(|part| part.split_once('}')) {
+            text.extend([self.value(name).as_str(), rest]);
+        }
+        text
+    }
+
+    fn value(&self, name: &str) -> String {
+        let form = |one: &str, many: &str| if self.from.len() == 1 { one } else { many }.to_owned();
+        match name {
+            "from" => nodes(self.from),
+            "to" => self.to.clone(),
+            "epoch" => self.epoch.clone(),
+            "what" => self.what.clone(),
+            "kind" => self.kind.to_owned(),
+            "a kind" => format!("{} {}", if self.kind.starts_with('A') { "an" } else { "a" }, self.kind),
+            "reply" => self.reply.to_owned(),
+            "s" | "es" => form(name, ""),
+            "plural" => form("", "s"),
+            "is" => form("is", "are"),
+            "has" => form("has", "have"),
+            "it" => form("it", "they"),
+            "its" => form("its", "their"),
+            "them" => form("it", "them"),
+            _ => name.parse().ok().and_then(|place: usize| self.operands.get(place)).cloned().unwrap_or_default(),
+        }
+    }
+}
+
+/// Returns the names of a few nodes, or the number of many.
+pub fn nodes(nodes: NodeSet) -> String {
+    if nodes.len() > NAMED { english::count(nodes.len(), "node", "nodes") } else { english::nodes(nodes) }
+}

@@ -1,0 +1,221 @@
+//! Moves the run from beat to beat, and plays the events in between.
+
+use super::Player;
+use super::pace::SLOW;
+use crate::beats::{Beat, BeatClaim, Story};
+use consensus_engine::protocol::Problem;
+use consensus_engine::simulation::EventKind;
+
+/// The time in which the events before a beat are played, ms: those of a fold, and others.
+const FOLD_MS: f64 = 1400.0;
+const APPROACH_MS: f64 = 600.0;
+/// The time in which the messages of a beat travel to their places, ms.
+const TRAVEL_MS: f64 = 500.0;
+/// The time for which a beat stays in an election that tells itself: a base, and more for each word, ms.
+const READING_MS: f64 = 1200.0;
+const WORD_MS: f64 = 130.0;
+/// The most beats of such an election.
+const ELECTION_BEATS: usize = 16;
+/// The number of events whose beats are computed at once, when the story goes back before its start.
+const EARLIER_EVENTS: u32 = 2000;
+
+/// A story that is being told.
+pub struct Telling {
+    story: Story,
+    /// The number of beats up to the present one, or up to the one that is being approached.
+    reached: usize,
+    motion: Motion,
+    /// The time since the motion began, ms.
+    passed: f64,
+    /// Whether it goes on by itself while the run plays.
+    automatic: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Motion {
+    /// The events before the beat are being played, from this time on, µs.
+    Approach(f64),
+    /// Its messages travel.
+    Travel,
+    Rest,
+}
+
+impl Telling {
+    fn new(story: Story) -> Telling {
+        Telling { story, reached: 0, motion: Motion::Rest, passed: 0.0, automatic: false }
+    }
+
+    pub fn is_automatic(&self) -> bool {
+        self.automatic
+    }
+
+    fn present(&self) -> Option<&Beat> {
+        self.story.known()[..self.reached].last()
+    }
+
+    fn begin(&mut self, motion: Motion) {
+        (self.motion, self.passed) = (motion, 0.0);
+    }
+}
+
+impl Player {
+    /// Returns the beats that have been told, the present one last. A node's own view has none: they tell what it cannot know.
+    pub fn told(&self) -> &[Beat] {
+        let Some(telling) = self.telling.as_ref().filter(|_| self.options.perspective.is_none()) else { return &[] };
+        &telling.story.known()[..telling.reached - usize::from(matches!(telling.motion, Motion::Approach(_)))]
+    }
+
+    /// Returns the beat that the stage shows; `None` in free play, and while the events before a beat are played.
+    pub fn beat(&self) -> Option<&Beat> {
+        self.telling.as_ref().filter(|telling| !matches!(telling.motion, Motion::Approach(_)))?;
+        self.told().last()
+    }
+
+    /// Returns how far the messages of the present beat have travelled to their places, from 0 to 1.
+    pub fn beat_progress(&self) -> f64 {
+        let travelling = self.telling.as_ref().filter(|telling| telling.motion == Motion::Travel);
+        travelling.map_or(1.0, |telling| (telling.passed / TRAVEL_MS).min(1.0))
+    }
+
+    /// Begins to play up to the next beat; [`Player::pause`] goes there at once. Returns false, and pauses, if there is none.
+    pub fn next_beat(&mut self) -> bool {
+        self.begin_next(|_| true)
+    }
+
+    /// Does the same as [`Player::next_beat`], if that beat is `wanted`.
+    pub(super) fn begin_next(&mut self, wanted: fn(&Beat) -> bool) -> bool {
+        self.pause();
+        let cursor = self.session.world().events();
+        let telling = self.telling.get_or_insert_with(|| Telling::new(Story::new(&self.session, cursor..u32::MAX)));
+        telling.automatic = false;
+        if !telling.story.get(telling.reached).is_some_and(wanted) {
+            return false;
+        }
+        telling.reached += 1;
+        telling.begin(Motion::Approach(self.shown));
+        (self.playing, self.presented, self.last_frame) = (true, true, None);
+        true
+    }
+
+    /// Pauses, and goes to the previous beat or to the [beginning](Player::beginning). Returns false if the cursor is there
+    /// already, or before it.
+    pub fn previous_beat(&mut self) -> bool {
+        self.pause();
+        let (cursor, beginning) = (self.session.world().events(), self.beginning());
+        let mut telling =
+            self.telling.take().unwrap_or_else(|| Telling::new(Story::new(&self.session, cursor..u32::MAX)));
+        // At the start of a story, the previous beat is the last one before the cursor.
+        let mut steps = 1;
+        if telling.reached == 0 {
+            if cursor <= beginning {
+                return false;
+            }
+            steps = 0;
+        }
+        while telling.story.start() > beginning && telling.reached <= 1 {
+            let start = telling.story.start().saturating_sub(EARLIER_EVENTS).max(beginning);
+            telling.reached += telling.story.prepend(&self.session, start);
+        }
+        steps = steps.max(usize::from(telling.present().is_some_and(|beat| beat.events.end >= cursor)));
+        telling.reached = telling.reached.saturating_sub(steps);
+        telling.automatic = false;
+        let event = telling.present().map_or(telling.story.start(), |beat| beat.events.end);
+        self.navigate(|session| session.seek(event));
+        if telling.reached == 0 {
+            self.show_at(self.session.scenario().opens_at_us.unwrap_or(0));
+        }
+        (self.telling, self.presented) = (Some(telling), true);
+        true
+    }
+
+    /// Tells the story of a slide again up to the cursor.
+    pub(super) fn resume_telling(&mut self) {
+        let (cursor, beginning) = (self.session.world().events(), self.beginning());
+        let mut telling = Telling::new(Story::new(&self.session, beginning..u32::MAX));
+        while telling.story.get(telling.reached).is_some_and(|beat| beat.events.end <= cursor && !beat.repeats) {
+            telling.reached += 1;
+        }
+        self.telling = telling.present().is_some_and(|beat| beat.events.end == cursor).then_some(telling);
+    }
+
+    /// Begins to tell the election, if the intervention in `event` has crashed the leader of a log.
+    pub(super) fn tell_election(&mut self, event: u32) {
+        let world = self.session.world();
+        let is_free = self.watch.is_empty() && self.challenge.is_none() && !world.network().manual();
+        let has_fallen = world.leaderships().iter().rev().take(25).any(|it| it.to == Some(world.now()));
+        if !(is_free && has_fallen && self.speed <= SLOW && world.scenario().protocol.problem == Problem::Replication) {
+            return;
+        }
+        let mut story = Story::new(&self.session, event..u32::MAX);
+        let crashes = |beat: &Beat| {
+            let led = matches!(&beat.claim, BeatClaim::Faults(faults) if faults.iter().any(|it| it.led && it.event.kind == EventKind::Crash));
+            led && beat.events.end == world.events()
+        };
+        if story.get(0).is_some_and(crashes) {
+            self.telling = Some(Telling { reached: 1, automatic: true, ..Telling::new(story) });
+        }
+    }
+
+    /// Lets `passed` ms of the present motion pass.
+    pub(super) fn advance_telling(&mut self, passed: f64) {
+        let Some(telling) = &mut self.telling else { return };
+        telling.passed += passed;
+        let Some(beat) = telling.present() else { return self.stop() };
+        match telling.motion {
+            Motion::Approach(from) => {
+                let to = telling.story.time(beat.events.end - 1) as f64;
+                let part =
+                    if to > from { telling.passed / if beat.folded { FOLD_MS } else { APPROACH_MS } } else { 1.0 };
+                self.approach((part < 1.0).then_some(from + (to - from) * part));
+            }
+            Motion::Travel if telling.passed < TRAVEL_MS && !beat.messages.is_empty() => {}
+            Motion::Travel => {
+                telling.begin(Motion::Rest);
+                self.playing = telling.automatic;
+            }
+            Motion::Rest if telling.passed < READING_MS + WORD_MS * beat.sentence.split(' ').count() as f64 => {}
+            Motion::Rest => {
+                let is_over =
+                    beat.folded || matches!(beat.claim, BeatClaim::Leads { .. }) || telling.reached >= ELECTION_BEATS;
+                let goes_on =
+                    |next: &Beat| !next.repeats && !matches!(next.claim, BeatClaim::Violated { .. } | BeatClaim::Ended);
+                if !is_over && telling.story.get(telling.reached).is_some_and(goes_on) {
+                    telling.reached += 1;
+                    telling.begin(Motion::Approach(self.shown));
+                } else {
+                    self.telling = None;
+                }
+            }
+        }
+    }
+
+    /// Goes at once to the beat that is being approached, with its messages in their places.
+    pub(super) fn finish_motion(&mut self) {
+        if self.telling.as_ref().is_some_and(|telling| matches!(telling.motion, Motion::Approach(_))) {
+            self.approach(None);
+        }
+        if let Some(telling) = self.telling.as_mut().filter(|telling| telling.motion == Motion::Travel) {
+            telling.begin(Motion::Rest);
+        }
+    }
+
+    /// Plays the events before the beat up to a time, µs, or all of them.
+    fn approach(&mut self, until: Option<f64>) {
+        let Some(mut telling) = self.telling.take() else { return };
+        let end = telling.present().map_or(0, |beat| beat.events.end);
+        while self.session.world().events() < end {
+            if until.is_some_and(|until| telling.story.time(self.session.world().events()) as f64 > until) {
+                break;
+            }
+            // Time stops where a lesson or a challenge has waited for an event.
+            if !self.session.step() || self.follow() && self.session.world().events() < end {
+                return self.stop();
+            }
+        }
+        self.shown = self.shown.max(until.unwrap_or(self.session.world().now() as f64));
+        if until.is_none() {
+            telling.begin(Motion::Travel);
+        }
+        self.telling = Some(telling);
+    }
+}
