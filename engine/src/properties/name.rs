@@ -7,8 +7,8 @@
 //! | replication | Validity, No duplication, No creation, Agreement, Total order, State Machine Safety, Linearizability |
 //! | where promised | Raft: Election Safety, Leader Append-Only, Log Matching, Leader Completeness · Zab: Leadership, Prefix consistency, Local primary order, Global primary order, Primary integrity · Viewstamped Replication: Acknowledged write not lost, Committed logs agree, One primary per view · Paxos: P2c, One value per ballot, Promises never decrease · Ben-Or: At most one proposed value per round |
 //!
-//! "Cachin et al." is *Introduction to Reliable and Secure Distributed Programming*, 2nd edition, by the codes of its
-//! properties (BEB1, UC4, …).
+//! "Cachin, Guerraoui and Rodrigues" is *Introduction to Reliable and Secure Distributed Programming*, 2nd edition. It numbers
+//! the properties of each abstraction: property 4 of uniform consensus is its UC4.
 
 use crate::protocol::{Problem, ProtocolInfo};
 
@@ -87,40 +87,67 @@ impl Name {
     /// Returns what it says, and where that is written.
     pub fn source(self, problem: Problem) -> &'static str {
         match (self, problem) {
-            (Validity, Problem::Consensus) => "A decided value was proposed by some node. Cachin et al., UC2",
+            (Validity, Problem::Consensus) => {
+                "A decided value was proposed by some node. \
+                 Cachin, Guerraoui and Rodrigues, uniform consensus, property 2"
+            }
             (Validity, Problem::Broadcast) => {
-                "Every correct node eventually delivers what a correct node broadcasts. Cachin et al., BEB1"
+                "Every correct node eventually delivers what a correct node broadcasts. \
+                 Cachin, Guerraoui and Rodrigues, best-effort broadcast, property 1"
             }
             (Validity, Problem::Replication) => {
-                "A request that its client keeps retrying is eventually delivered. Cachin et al., TOB1"
+                "A request that its client keeps retrying is eventually delivered. \
+                 Cachin, Guerraoui and Rodrigues, total order broadcast, property 1"
             }
-            (Integrity, _) => "No node decides twice. Cachin et al., UC3",
+            (Integrity, _) => {
+                "No node decides twice. \
+                 Cachin, Guerraoui and Rodrigues, uniform consensus, property 3"
+            }
             (NoDuplication, Problem::Replication) => {
-                "No command reaches a state machine twice, however often it is retried. Cachin et al., TOB2"
+                "No command reaches a state machine twice, however often it is retried. \
+                 Cachin, Guerraoui and Rodrigues, total order broadcast, property 2"
             }
-            (NoDuplication, _) => "No message is delivered twice by one node. Cachin et al., BEB2",
+            (NoDuplication, _) => {
+                "No message is delivered twice by one node. \
+                 Cachin, Guerraoui and Rodrigues, best-effort broadcast, property 2"
+            }
             (NoCreation, Problem::Replication) => {
-                "Only commands that a client has requested are delivered. Cachin et al., TOB3; Zab, §III, Integrity"
+                "Only commands that a client has requested are delivered. \
+                 Cachin, Guerraoui and Rodrigues, total order broadcast, property 3; Zab, §III, Integrity"
             }
-            (NoCreation, _) => "Only messages that were broadcast are delivered. Cachin et al., BEB3",
+            (NoCreation, _) => {
+                "Only messages that were broadcast are delivered. \
+                 Cachin, Guerraoui and Rodrigues, best-effort broadcast, property 3"
+            }
             (Agreement, Problem::Consensus) => {
-                "No two nodes decide differently, crashed ones included. Cachin et al., UC4"
+                "No two nodes decide differently, crashed ones included. \
+                 Cachin, Guerraoui and Rodrigues, uniform consensus, property 4"
             }
             (Agreement, _) => {
-                "Every correct node eventually delivers what one correct node delivers. Cachin et al., RB4 and TOB4"
+                "Every correct node eventually delivers what one correct node delivers. \
+                 Cachin, Guerraoui and Rodrigues, reliable broadcast, property 4"
             }
-            (Termination, _) => "Every correct node eventually decides. Cachin et al., UC1",
-            (FifoOrder, _) => "Messages of one node are delivered in the order of their broadcast. Cachin et al., FRB5",
+            (Termination, _) => {
+                "Every correct node eventually decides. \
+                 Cachin, Guerraoui and Rodrigues, uniform consensus, property 1"
+            }
+            (FifoOrder, _) => {
+                "Messages of one node are delivered in the order of their broadcast. \
+                 Cachin, Guerraoui and Rodrigues, FIFO broadcast, property 5"
+            }
             (CausalOrder, _) => {
-                "No message is delivered before one that may have caused it. Cachin et al., CRB5; \
+                "No message is delivered before one that may have caused it. \
+                 Cachin, Guerraoui and Rodrigues, causal broadcast, property 5; \
                  Birman, Schiper and Stephenson 1991"
             }
             (TotalOrder, Problem::Replication) => {
-                "Of the delivered sequences of any two nodes, one is a prefix of the other. Cachin et al., TOB5; as prefix: \
+                "Of the delivered sequences of any two nodes, one is a prefix of the other. \
+                 Cachin, Guerraoui and Rodrigues, total order broadcast, property 5; in this form: \
                  Hadzilacos and Toueg 1994; Zab, §III, Total order and Agreement"
             }
             (TotalOrder, _) => {
-                "Two nodes that deliver the same two messages deliver them in the same order. Cachin et al., TOB5"
+                "Two nodes that deliver the same two messages deliver them in the same order. \
+                 Cachin, Guerraoui and Rodrigues, total order broadcast, property 5"
             }
             (StateMachineSafety, _) => {
                 "No two nodes apply different commands at the same position, and no node skips a position. \
@@ -139,26 +166,29 @@ impl Name {
                 "An entry committed in a term is in the log of every later term's leader. Raft, Figure 3 and §5.4"
             }
             (P2c, _) => {
-                "For a proposal n some majority has accepted nothing below n, or its value is that of the highest \
-                 accepted below n. Paxos Made Simple, §2.2"
+                "For each proposal, some majority has accepted nothing in a lower ballot, or the proposal has the value of \
+                 the highest lower ballot that this majority has accepted. Paxos Made Simple, §2.2, condition P2c"
             }
-            (OneValuePerBallot, _) => {
-                "No two values are proposed under one number. Paxos Made Simple, §2.2 and §2.5; Paxos.tla"
-            }
+            (OneValuePerBallot, _) => "No two values are proposed in one ballot. Paxos Made Simple, §2.2 and §2.5",
             (OneProposalPerRound, _) => "No two values are proposed in one round. Ben-Or 1983; Aguilera and Toueg 2012",
             (PromisesNeverDecrease, _) => {
-                "An acceptor never returns to a number below one that it has promised. Paxos Made Simple, §2.2 (P1a), §2.5"
+                "An acceptor never returns to a ballot below one that it has promised. Paxos Made Simple, §2.2 and §2.5"
             }
             (AcknowledgedWriteNotLost, _) => {
-                "Every committed operation survives into all subsequent views in the same position. VR Revisited, §8.1"
+                "Every committed operation survives into all subsequent views in the same position. \
+                 Viewstamped Replication Revisited, §8.1"
             }
             (CommittedLogsAgree, _) => {
-                "No two replicas know different operations to be committed at the same position. VR Revisited, §4.2"
+                "No two replicas know different operations to be committed at the same position. \
+                 Viewstamped Replication Revisited, §4.2"
             }
-            (OnePrimaryPerView, _) => "A view has at most one primary. VR Revisited, §4 and §4.2",
-            (Leadership, _) => "An epoch has at most one established leader. Zab, §IV; Zab.tla, Leadership",
+            (OnePrimaryPerView, _) => {
+                "A view has at most one primary. \
+                 Viewstamped Replication Revisited, §4 and §4.2"
+            }
+            (Leadership, _) => "An epoch has at most one established leader. Zab, §IV, and its TLA+ specification",
             (PrefixConsistency, _) => {
-                "The committed histories of two nodes are equal as far as both go. Zab.tla, PrefixConsistency"
+                "The committed histories of two nodes are equal as far as both go. The TLA+ specification of Zab"
             }
             (LocalPrimaryOrder, _) => {
                 "A node that delivers a transaction has delivered all that its primary broadcast before it, in that \

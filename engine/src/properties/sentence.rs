@@ -74,8 +74,8 @@ impl Sentence {
                 Part::Node(node) => out.push_str(&node.to_string()),
                 Part::Nodes(nodes) => list(&mut out, *nodes),
                 Part::Client(client) => out.push_str(&(words.client)(*client)),
-                Part::Command(command) if command.is_noop() => out.push_str("no-op"),
-                Part::Command(command) => out.push_str(&(words.value)(command.value)),
+                Part::Command(command) if command.is_noop() => out.push_str("a no-op"),
+                Part::Command(command) => quoted(&mut out, &(words.value)(command.value)),
                 Part::Value(None) => out.push_str("nothing"),
                 Part::Value(Some(value)) => out.push_str(&(words.value)(*value)),
                 Part::Epoch(word, epoch) => numbered(&mut out, word, &(words.epoch)(*epoch)),
@@ -85,6 +85,11 @@ impl Sentence {
         }
         out
     }
+}
+
+/// Appends a command. One of several words, such as “write red”, stands in quotation marks, so that it reads as one.
+fn quoted(out: &mut String, command: &str) {
+    out.extend(if command.contains(' ') { ["“", command, "”"] } else { ["", command, ""] });
 }
 
 /// Appends a number after its word.

@@ -197,7 +197,7 @@ fn the_published_protocol_loses_a_write_though_every_assumption_holds() {
     let flaw = session("vr-published-flaw").report();
     assert!(flaw.assumptions.is_empty(), "{:?}", flaw.assumptions);
     let lost = flaw.properties.iter().find(|property| property.name == "Acknowledged write not lost").unwrap();
-    let why = "n1 leads view 1 without red at op-number 1, committed in view 0";
+    let why = "n1 leads view 1, but its log lacks red, which was committed at op-number 1 in view 0";
     assert_eq!((lost.status, lost.why.as_deref()), ("violated", Some(why)));
     assert_eq!(status(&flaw, "Linearizability"), "violated", "the client had its answer");
 

@@ -41,7 +41,7 @@ fn a_proposal_against_a_chosen_value_breaks_p2c() {
     run.violated(
         Name::P2c,
         event,
-        "n2 proposed b under ballot 5, but n0 had accepted a under 3, and no majority of the nodes allows b",
+        "n2 proposed b in ballot 5, but n0 had accepted a in ballot 3, and no majority's promises could justify b",
     );
 }
 
@@ -62,7 +62,7 @@ fn an_acceptance_below_a_proposal_that_was_issued_breaks_p2c() {
     run.fact(2, proposes(5, 'b'));
     run.holds(Name::P2c);
     let event = run.fact(1, accepts(3, 'a'));
-    let why = "n1 accepted a under ballot 3 after n2 had proposed b under 5, for which no majority stands any more";
+    let why = "n1 accepted a in ballot 3 after n2 had proposed b in ballot 5, so no majority's promises justify that proposal";
     run.violated(Name::P2c, event, why);
 }
 
@@ -97,11 +97,11 @@ fn a_ballot_carries_one_value() {
     run.fact(0, proposes(3, 'a'));
     run.holds(Name::OneValuePerBallot);
     let event = run.fact(0, proposes(3, 'b'));
-    run.violated(Name::OneValuePerBallot, event, "n0 proposed b under ballot 3, which carried a at n0");
+    run.violated(Name::OneValuePerBallot, event, "n0 proposed b in ballot 3, although n0 had used it for a");
     let mut run = paxos(3);
     run.fact(1, accepts(4, 'a'));
     let event = run.fact(2, accepts(4, 'b'));
-    run.violated(Name::OneValuePerBallot, event, "n2 accepted b under ballot 4, which carried a at n1");
+    run.violated(Name::OneValuePerBallot, event, "n2 accepted b in ballot 4, although n1 had used it for a");
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn a_promise_survives_a_restart_unless_the_disk_is_lost() {
     run.holds(Name::PromisesNeverDecrease);
     run.restart(1, false);
     let event = run.fact(1, Fact::Epoch { epoch: 3 });
-    run.violated(Name::PromisesNeverDecrease, event, "n1 went back to ballot 3 after it had promised 4");
+    run.violated(Name::PromisesNeverDecrease, event, "n1 went back to ballot 3 after it had promised ballot 4");
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -189,11 +189,10 @@ fn positions_are_judged_one_by_one_and_named() {
     run.fact(2, proposes(9, 5, 'c'));
     run.holds(Name::P2c);
     let event = run.fact(2, proposes(8, 5, 'a'));
-    let why =
-        "n2 proposed a under ballot 5, but n0 had accepted b under 3, and no majority of the nodes allows a, in slot 8";
+    let why = "n2 proposed a in ballot 5, but n0 had accepted b in ballot 3, and no majority's promises could justify a, in slot 8";
     run.violated(Name::P2c, event, why);
     let event = run.fact(2, proposes(9, 5, 'd'));
-    let why = "n2 proposed d under ballot 5, which carried c at n2, in slot 9";
+    let why = "n2 proposed d in ballot 5, although n2 had used it for c, in slot 9";
     run.violated(Name::OneValuePerBallot, event, why);
 }
 
@@ -205,5 +204,5 @@ fn a_round_of_ben_or_carries_one_value() {
     run.fact(1, proposes(2, 'b'));
     run.holds(Name::OneProposalPerRound);
     let event = run.fact(2, proposes(2, 'a'));
-    run.violated(Name::OneProposalPerRound, event, "n2 proposed a in round 2, which carried b at n1");
+    run.violated(Name::OneProposalPerRound, event, "n2 proposed a in round 2, although n1 had used it for b");
 }

@@ -80,7 +80,7 @@ fn a_restarted_node_may_decide_the_same_again_and_nothing_else() {
 fn termination_is_pending_then_violated_past_the_bound() {
     let mut run = paxos(3);
     run.judge(1, good(&[0, 1, 2]));
-    run.pending(Name::Termination, "n0, n1 and n2 have not decided: wait for a proposal");
+    run.pending(Name::Termination, "no decision yet at n0, n1 and n2, for lack of a proposal");
     run.request(0, 'a');
     run.deliver(1, 1, 'a');
     run.judge(50, good(&[0, 1, 2]));

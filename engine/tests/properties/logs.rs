@@ -79,7 +79,7 @@ fn viewstamped_replication_has_its_own_names() {
     other.violated(
         Name::AcknowledgedWriteNotLost,
         event,
-        "n1 leads view 4 without a at op-number 1, committed in view 2",
+        "n1 leads view 4, but its log lacks a, which was committed at op-number 1 in view 2",
     );
     let mut run = vr();
     run.request(0, 'a');
@@ -167,7 +167,11 @@ fn a_leader_without_a_committed_entry() {
     run.commits(0, 2);
     run.holds(Name::LeaderCompleteness);
     let event = run.leads(1, 3);
-    run.violated(Name::LeaderCompleteness, event, "n1 leads term 3 without b at index 2, committed in term 1");
+    run.violated(
+        Name::LeaderCompleteness,
+        event,
+        "n1 leads term 3, but its log lacks b, which was committed at index 2 in term 1",
+    );
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn a_noop_is_a_command_like_any_other_at_its_position() {
     let mut run = ordered(2, "a");
     run.noop(0, 1);
     let event = run.deliver(1, 1, 'a');
-    run.violated(Name::StateMachineSafety, event, "n1 delivered a at position 1 where n0 had delivered no-op");
+    run.violated(Name::StateMachineSafety, event, "n1 delivered a at position 1 where n0 had delivered a no-op");
     run.holds(Name::NoCreation);
 }
 
@@ -62,7 +62,7 @@ fn a_position_left_out_is_a_violation() {
     run.deliver(0, 1, 'a');
     run.deliver(0, 2, 'b');
     let event = run.deliver(1, 2, 'b');
-    run.violated(Name::StateMachineSafety, event, "n1 delivered position 2 right behind position 0");
+    run.violated(Name::StateMachineSafety, event, "n1 delivered position 2 right after position 0");
     run.holds(Name::TotalOrder);
 }
 
@@ -171,7 +171,17 @@ fn a_follower_must_catch_up_after_its_restart() {
     run.holds(Name::Agreement);
     let at = u64::from(run.restart(1, false));
     run.judge(at + 100, good(&[0, 1]));
-    run.pending(Name::Agreement, "n1 has not delivered a, which n0 delivered");
+    run.pending(Name::Agreement, "since its restart, n1 has not delivered a, which n0 delivered");
     run.judge(at + 101, good(&[0, 1]));
     assert!(run.found(Name::Agreement).is_some());
+}
+
+#[test]
+fn a_node_that_was_the_first_to_deliver_must_deliver_again_after_its_restart() {
+    let mut run = ordered(2, "a");
+    run.deliver(0, 1, 'a');
+    run.deliver(1, 1, 'a');
+    let at = u64::from(run.restart(0, false));
+    run.judge(at + 100, good(&[0, 1]));
+    run.pending(Name::Agreement, "since its restart, n0 has not delivered a, which it delivered earlier");
 }

@@ -95,9 +95,9 @@ impl BallotMonitor {
         let (first, other) = self.history.carry(node, position, ballot, command);
         if one_value_per_ballot::violation([first], command).is_some() {
             let ballot = self.ballot(ballot);
-            for (name, under) in [(Name::OneValuePerBallot, " under "), (Name::OneProposalPerRound, " in ")] {
-                let why = say!("{}{}{}{}{}, which carried {} at {}", node, did, command, under, ballot, first, other);
-                findings.report(name, moment, self.at(position, why));
+            let why = say!("{}{}{} in {}, although {} had used it for {}", node, did, command, ballot, other, first);
+            for name in [Name::OneValuePerBallot, Name::OneProposalPerRound] {
+                findings.report(name, moment, self.at(position, why.clone()));
             }
         }
     }
@@ -105,7 +105,7 @@ impl BallotMonitor {
     fn promises(&mut self, findings: &mut Findings, moment: &Moment, node: NodeId, ballot: u64) {
         let promised = self.history.promised[node.index()];
         if promises_never_decrease::is_violated(promised, ballot) {
-            let (ballot, promised) = (self.ballot(ballot), Part::Epoch("", promised));
+            let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
             let why = say!("{} went back to {} after it had promised {}", node, ballot, promised);
             findings.report(Name::PromisesNeverDecrease, moment, why);
         }
@@ -121,9 +121,9 @@ impl BallotMonitor {
     ) {
         let violation = p2c::violation_by_proposal(&self.history, position, ballot, command);
         if let Some((acceptor, number, other)) = violation {
-            let (ballot, number) = (self.ballot(ballot), Part::Epoch("", number));
+            let (ballot, number) = (self.ballot(ballot), self.ballot(number));
             let why = say!(
-                "{} proposed {} under {}, but {} had accepted {} under {}, and no majority of the nodes allows {}",
+                "{} proposed {} in {}, but {} had accepted {} in {}, and no majority's promises could justify {}",
                 node,
                 command,
                 ballot,
@@ -146,9 +146,9 @@ impl BallotMonitor {
         if let Some((number, command)) = p2c::violation_by_acceptance(&self.history, position, ballot)
             && let Some((_, proposer)) = self.history.proposed.get(&(position, number))
         {
-            let (ballot, number) = (self.ballot(ballot), Part::Epoch("", number));
+            let (ballot, number) = (self.ballot(ballot), self.ballot(number));
             let why = say!(
-                "{} accepted {} under {} after {} had proposed {} under {}, for which no majority stands any more",
+                "{} accepted {} in {} after {} had proposed {} in {}, so no majority's promises justify that proposal",
                 node,
                 accepted,
                 ballot,

@@ -80,8 +80,8 @@ impl ConsensusMonitor {
         // No connected node has anything to propose, or all of them have decided: the other nodes need not decide now.
         let others: NodeSet = undecided().filter(|node| conditions.up.contains(*node)).collect();
         let what = match proposed {
-            Some(_) => say!("{} have not decided: cannot take part", others),
-            None => say!("{} have not decided: wait for a proposal", others),
+            Some(_) => say!("no decision yet at {}, which cannot take part", others),
+            None => say!("no decision yet at {}, for lack of a proposal", others),
         };
         let pending = (!others.is_empty()).then_some(Pending { since: moment.at, what });
         liveness::judge(findings, Name::Termination, pending, moment, &Conditions { promised: false, ..*conditions });

@@ -15,7 +15,6 @@ use crate::properties::history::BroadcastMessage;
 use crate::properties::name::Name;
 use crate::properties::observation::{Conditions, Moment};
 use crate::properties::run_history::broadcasts::{BroadcastRecord, Broadcasts};
-use crate::properties::sentence::say;
 use crate::protocol::{NodeId, NodeSet};
 
 /// How many messages after the oldest pending one are examined in one judgement.
@@ -26,6 +25,8 @@ const WINDOW: u32 = 256;
 pub struct EventualDelivery {
     restarts: bool,
     faulty: NodeSet,
+    /// The nodes that have restarted, and have begun a new list of deliveries.
+    restarted: NodeSet,
     /// When each node last started or resumed, in µs.
     active_since: Vec<u64>,
     /// By node: it has delivered all messages before this one that a correct node broadcast.
@@ -42,6 +43,7 @@ impl EventualDelivery {
         EventualDelivery {
             restarts,
             faulty: NodeSet::default(),
+            restarted: NodeSet::default(),
             active_since: vec![0; nodes],
             valid: vec![0; nodes],
             agreed: vec![0; nodes],
@@ -71,6 +73,7 @@ impl EventualDelivery {
         self.resumed(moment, node);
         if self.restarts {
             self.faulty.remove(node);
+            self.restarted.insert(node);
             // Its list of deliveries is empty again, and its own broadcasts count again.
             self.valid.fill(0);
             self.agreed.fill(0);
@@ -100,8 +103,8 @@ impl EventualDelivery {
         if findings.is_open(Name::Validity) {
             let pending = nodes.iter().filter_map(|node| self.validity(history, *node, conditions.must_deliver));
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, message)| {
-                let (command, sender) = (message.command, message.sender);
-                Pending { since, what: say!("{} has not delivered {}, which {} broadcast", node, command, sender) }
+                let what = liveness::lacks(node, self.restarted, message.command, (message.sender, "broadcast"));
+                Pending { since, what }
             });
             liveness::judge(findings, Name::Validity, pending, moment, conditions);
         }
@@ -110,9 +113,8 @@ impl EventualDelivery {
             let pending = nodes.iter().filter_map(|node| self.agreement(history, *node, conditions.must_deliver));
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, message)| {
                 let other = NodeSet(self.correct_deliverers(message).0 & conditions.must_deliver.0);
-                let command = message.command;
                 let other = other.iter().next().unwrap_or(message.sender);
-                Pending { since, what: say!("{} has not delivered {}, which {} delivered", node, command, other) }
+                Pending { since, what: liveness::lacks(node, self.restarted, message.command, (other, "delivered")) }
             });
             liveness::judge(findings, Name::Agreement, pending, moment, conditions);
         }

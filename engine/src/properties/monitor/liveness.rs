@@ -8,6 +8,7 @@ use super::findings::{Findings, Waiting};
 use crate::properties::name::Name;
 use crate::properties::observation::{Conditions, Moment};
 use crate::properties::sentence::{Part, Sentence, say};
+use crate::protocol::{Command, NodeId, NodeSet};
 
 /// Something that must happen and has not happened yet.
 #[derive(Clone, Debug)]
@@ -47,4 +48,15 @@ pub fn judge(
         None => Waiting::Pending(what),
     };
     findings.update(name, Some(waiting));
+}
+
+/// Says that `node` has not delivered a command, and what `other` did with it. A node that is among `restarted` may have
+/// delivered it before its restart.
+pub fn lacks(node: NodeId, restarted: NodeSet, command: Command, (other, did): (NodeId, &'static str)) -> Sentence {
+    match (restarted.contains(node), other == node) {
+        (true, true) => say!("since its restart, {} has not delivered {}, which it {} earlier", node, command, did),
+        (true, false) => say!("since its restart, {} has not delivered {}, which {} {}", node, command, other, did),
+        (false, true) => say!("{} has not delivered {}, which it {} itself", node, command, did),
+        (false, false) => say!("{} has not delivered {}, which {} {}", node, command, other, did),
+    }
 }

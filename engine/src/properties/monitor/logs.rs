@@ -175,8 +175,14 @@ impl LogMonitor {
         {
             let committed_in = self.epoch(self.history.committed_in(position));
             let (epoch, position) = (self.epoch(epoch), self.position(position));
-            let why =
-                say!("{} leads {} without {} at {}, committed in {}", node, epoch, command, position, committed_in);
+            let why = say!(
+                "{} leads {}, but its log lacks {}, which was committed at {} in {}",
+                node,
+                epoch,
+                command,
+                position,
+                committed_in
+            );
             findings.report_all(leader_completeness::NAMES, moment, &why);
         }
     }

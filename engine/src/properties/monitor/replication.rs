@@ -25,6 +25,8 @@ pub struct ReplicationMonitor {
     linearizability: LinearizabilityMonitor,
     /// When each node last started or resumed, in µs.
     active_since: Vec<u64>,
+    /// The nodes that have restarted: they deliver the log again from its beginning or from a snapshot.
+    restarted: NodeSet,
     /// The nodes whose deliveries since they last started are not a prefix of the order.
     diverged: NodeSet,
     /// All operations before this one are delivered or ended.
@@ -39,6 +41,7 @@ impl ReplicationMonitor {
             operations: Operations::default(),
             linearizability: LinearizabilityMonitor::default(),
             active_since: vec![0; nodes],
+            restarted: NodeSet::default(),
             diverged: NodeSet::default(),
             oldest_pending: 0,
         }
@@ -83,7 +86,7 @@ impl ReplicationMonitor {
     ) {
         if let Some(last) = state_machine_safety::gap(&self.history, node, position) {
             self.diverged.insert(node);
-            let why = say!("{} delivered position {} right behind position {}", node, position, last);
+            let why = say!("{} delivered position {} right after position {}", node, position, last);
             findings.report(Name::StateMachineSafety, moment, why);
         }
         self.history.reach(node, position);
@@ -144,6 +147,7 @@ impl ReplicationMonitor {
     /// `node` starts again.
     pub fn restarted(&mut self, moment: &Moment, node: NodeId) {
         self.history.reach(node, 0);
+        self.restarted.insert(node);
         self.diverged.remove(node);
         self.resumed(moment, node);
     }
@@ -169,7 +173,7 @@ impl ReplicationMonitor {
         if findings.is_open(Name::Agreement) {
             let pending = conditions.must_deliver.iter().filter_map(|node| self.behind(node));
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, next)| {
-                let what = say!("{} has not delivered {}, which {} delivered", node, next.command, next.node);
+                let what = liveness::lacks(node, self.restarted, next.command, (next.node, "delivered"));
                 Pending { since, what }
             });
             liveness::judge(findings, Name::Agreement, pending, moment, conditions);
