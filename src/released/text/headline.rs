@@ -177,7 +177,7 @@ pub fn divided(cluster: &Cluster, logs: &Logs) -> (String, String) {
         ([winner, ..], [loser, ..]) => (
             format!("{} and {} both lead. Only {} can confirm.", loser.id, winner.id, winner.id),
             format!(
-                "No split brain: {} reaches {}, and needs {need}. Clients that get no answer from it ask the other side, too.",
+                "This split brain does no harm: {} reaches {}, and needs {need}. Clients that get no answer from it ask the other side, too.",
                 loser.id,
                 reached(loser.id)
             ),
