@@ -1,6 +1,6 @@
 //! The checker.
 
-use crate::english::thousands;
+use crate::english::{thousands, upper};
 
 pub const TITLE: &str = "Check all runs within bounds";
 pub const NOTE: &str = "The model checker tries the orders of messages, timeouts and crashes within these bounds. Some rules \
@@ -24,6 +24,14 @@ pub const USED: &str = "States seen, of those allowed";
 pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
+
+/// The verdict of a search, as its report has it, in a sentence.
+pub fn verdict(verdict: &str) -> String {
+    match verdict.strip_suffix(" is violated") {
+        Some(name) => format!("{} is violated.", crate::details::words::guarantee(name)),
+        None => format!("{}.", upper(verdict)),
+    }
+}
 
 /// The caption of the table of rounds.
 pub fn rounds(seeds: u32) -> String {

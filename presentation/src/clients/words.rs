@@ -208,7 +208,7 @@ fn past(operation: &Operation, form: usize) -> String {
 /// An operation in a few words.
 pub fn operation(operation: &Operation) -> String {
     match &operation.request {
-        Request::Add(name, Some(place)) => format!("{name}: no. {place}"),
+        Request::Add(name, Some(place)) => format!("{name} at position {place}"),
         Request::Add(name, None) => name.clone(),
         request => format!("{}{}", verbs(request)[0], object(operation)),
     }

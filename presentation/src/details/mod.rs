@@ -1,5 +1,6 @@
 //! What opens beside the stage: a node, the messages in flight, the guarantees.
 
+mod fields;
 pub mod message_words;
 pub mod messages;
 pub mod node;

@@ -1,5 +1,6 @@
 //! What opens beside the stage.
 
+use consensus_engine::properties::Name;
 use consensus_engine::protocol::{MessageKind, NodeId};
 
 pub const LABEL: &str = "Details";
@@ -59,6 +60,11 @@ pub const PARTITION_NOTE: &str = "Only nodes of the same group reach each other.
 pub const APPLY: &str = "Partition it";
 pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 pub const ONE_GROUP: &str = "Put at least one node into another group.";
+
+/// Returns the name of a guarantee, in words where its paper has only a code for it.
+pub fn guarantee(name: &str) -> &str {
+    if name == Name::P2c.text() { "Proposals respect earlier ballots (P2c)" } else { name }
+}
 
 pub fn not_up(started: bool) -> &'static str {
     if started { "It has crashed: what was in its memory is gone." } else { "It has not started yet." }
