@@ -1,6 +1,6 @@
 //! The state of one node.
 
-use crate::details::node_words;
+use crate::details::{meanings, node_words};
 use crate::events::detail::command_at;
 use crate::protocols::{self, facts::Subject};
 use crate::{algorithm, colour, details};
@@ -107,6 +107,7 @@ impl NodeDetail {
             let datum = data.iter().find(|(name, _)| *name == field.name).map(|(_, datum)| datum.clone());
             let sentence =
                 datum.as_ref().and_then(|datum| (presenter.variable)(field.name, datum, &Subject { world, id }));
+            let sentence = sentence.or_else(|| meanings::sentence(world.scenario().protocol, field.name, &field.value));
             list.push(Variable { name: field.name, value: field.value, datum, sentence, changed });
         }
         let names = world.scenario().protocol.timers();

@@ -2,7 +2,7 @@
 //! [`Presenter`](crate::protocols::Presenter).
 
 use super::node::PendingTimer;
-use crate::english::{nodes, number};
+use crate::english::{count, nodes};
 use consensus_engine::protocol::{TimerPurpose, Wait};
 
 /// What a crash would do.
@@ -26,9 +26,9 @@ pub fn timer(timer: &PendingTimer, election: &str) -> String {
 /// Says what a node waits for. `position_word` is what its protocol calls a position.
 pub fn wait(wait: &Wait, position_word: &str) -> String {
     match wait {
-        Wait::Quorum { what, have, need, .. } if have.is_empty() => format!("{what}: it needs {}", number(*need)),
         Wait::Quorum { what, have, need, .. } => {
-            format!("{what}: it counts {}, and needs {} in all", nodes(*have), number(*need))
+            let so_far = if have.is_empty() { "none".to_owned() } else { nodes(*have) };
+            format!("{what} from {}; so far it counts {so_far}", count(*need, "node", "nodes"))
         }
         Wait::Node { what, node } => format!("{what} from {node}"),
         Wait::Gap { from, number } => format!("message number {number} from {from}"),

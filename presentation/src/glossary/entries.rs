@@ -75,7 +75,7 @@ pub const ENTRIES: &[Entry] = &[
         "gst",
         "GST (global stabilisation time)",
         "The moment from which every message between correct nodes arrives within Δ. No node can tell whether GST \
-         has come.",
+         has come: if a link is cut or a message is late afterwards, that moment was not GST.",
     )
     .forms(&["GST", "global stabilisation time"]),
     Entry::new(

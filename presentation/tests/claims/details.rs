@@ -64,8 +64,8 @@ pub fn node(moment: &Moment<'_>) -> Checked {
     let Some(summary) = world.cluster().summary(node) else { return Ok(()) };
     let detail = NodeDetail::of(moment.session, node, &mut WorldBefore::default());
     for variable in detail.durable.iter().chain(&detail.volatile) {
-        let Some(sentence) = &variable.sentence else { continue };
-        let mut facts: Vec<String> = figures(&variable.value).collect();
+        let Some(sentence) = &variable.sentence else { return Err(format!("{} has no words", variable.name)) };
+        let mut facts: Vec<String> = figures(&variable.value).chain(figures(variable.name)).collect();
         match sentence {
             _ if sentence.contains("committed") => facts = vec![summary.committed.to_string()],
             _ if sentence.contains("ends at") => facts = vec![summary.last.to_string()],

@@ -8,7 +8,7 @@ use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Message};
 
 pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, name) = (sent.to(), sent.commands());
+    let (to, name) = (sent.to(), quoted(sent));
     Some(Speech::new(match sent.message::<Broadcast<R, RELAYS>>()? {
         Message::Data { .. } => format!("sends its message {name} to {to}"),
         Message::Relay { envelope, .. } => format!("relays {name}, which {} broadcast, to {to}", envelope.origin),
@@ -16,11 +16,16 @@ pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> O
     }))
 }
 
+/// Returns the broadcast message that a message carries. Its text can be any word, so it stands in quotation marks.
+pub(crate) fn quoted(sent: &Sent<'_>) -> String {
+    format!("“{}”", sent.commands())
+}
+
 pub(crate) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some(match name {
         "m" => ("Message", FieldKind::Commands),
         "origin" => ("Broadcast by", FieldKind::Plain),
-        "number" => ("Number at its origin", FieldKind::Plain),
+        "number" => ("Number among that node’s broadcasts", FieldKind::Plain),
         "VT" => ("Vector timestamp", FieldKind::Plain),
         "link" => ("Number on this link", FieldKind::Plain),
         _ => return None,
@@ -58,11 +63,28 @@ pub fn order(orders: &Orders) -> Option<String> {
             first = first.text,
             second = second.text
         )),
-        None if orders.sequences.iter().filter(|sequence| sequence.delivered > 1).count() > 1 => {
-            Some("No two nodes disagree about the order of two messages.".to_owned())
-        }
-        None => None,
+        None => skipped(orders).or_else(|| {
+            let comparable = orders.sequences.iter().filter(|sequence| sequence.delivered > 1).count() > 1;
+            comparable.then(|| "No two nodes disagree about the order of two messages.".to_owned())
+        }),
     }
+}
+
+/// Says that a node has delivered a message without one that another node delivered before it. Their orders will differ if
+/// it delivers that one, too.
+fn skipped(orders: &Orders) -> Option<String> {
+    // A message that a row seems to lack may stand further left.
+    if orders.earlier {
+        return None;
+    }
+    let row = |node: NodeId| orders.sequences[node.index()].messages.iter().flatten().map(|label| &label.text);
+    let has = |node: NodeId, text| row(node).any(|own| own == text);
+    let all = || NodeId::all(orders.sequences.len());
+    all().flat_map(|node| all().map(move |other| (node, other))).find_map(|(node, other)| {
+        let mut rest = row(other).skip_while(|text| has(node, *text));
+        let (first, second) = (rest.next()?, rest.find(|text| has(node, *text))?);
+        Some(format!("{node} has delivered “{second}” without “{first}”, which {other} delivered before it."))
+    })
 }
 
 pub const CROSSED: &str = "Each line joins a message with the same one in the next row.";

@@ -6,7 +6,7 @@ use consensus_engine::protocol::NodeRole;
 use consensus_engine::protocols::sequencer::{Message, Sequencer};
 
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, name) = (sent.to(), sent.commands());
+    let (to, name) = (sent.to(), broadcast::words::quoted(sent));
     Some(match sent.message::<Sequencer>()? {
         Message::Request { .. } => Speech::new(format!("requests a sequence number for {name} from {to}")),
         Message::Order { seqnum, .. } => {

@@ -43,7 +43,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
         "n" | "n′" => ("Op-number", Plain),
         "k" => ("Committed up to", Committed),
         "i" | "j" => ("Sender", Plain),
-        "x" => ("Nonce of the recovery", Plain),
+        "x" => ("Number of the recovery", Plain),
         "v′" => ("Last view with normal status", Plain),
         _ => return None,
     })

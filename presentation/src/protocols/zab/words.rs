@@ -30,12 +30,15 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         Body::AckEpoch { promise: true, .. } => follower(format!("promises {to} the new epoch, and sends its history")),
         Body::AckEpoch { .. } => follower(format!("sends {to} its history, but no promise for the new epoch")),
         Body::NewLeader { epoch, sync, .. } => {
-            let how = match sync {
-                Sync::Diff => "add",
-                Sync::Trunc => "truncate its own and add",
-                Sync::Snap => "replace its own with",
+            let how = match (sync, sent.contents.commands.is_empty()) {
+                (Sync::Diff, true) => "keep its own as it is".to_owned(),
+                (Sync::Trunc, true) => "truncate its own".to_owned(),
+                (Sync::Snap, true) => "empty its own".to_owned(),
+                (Sync::Diff, false) => format!("add {}", sent.commands()),
+                (Sync::Trunc, false) => format!("truncate its own and add {}", sent.commands()),
+                (Sync::Snap, false) => format!("replace its own with {}", sent.commands()),
             };
-            Speech::new(format!("tells {to} to adopt the history of epoch {epoch}: {how} {}", sent.commands()))
+            Speech::new(format!("tells {to} to adopt the history of epoch {epoch}: {how}"))
         }
         Body::AckLeader { .. } => follower(format!("tells {to} that it has adopted the new history")),
         Body::CommitLeader { .. } => Speech::new(format!("tells {to} that the new history is committed")),
@@ -63,9 +66,9 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
         "state" => ("State of the sender", Plain),
         "round" => ("Election round", Plain),
         "lost elections" => ("Elections lost in a row", Plain),
-        "zxid" => ("Transaction id", Plain),
+        "zxid" => ("Transaction id ⟨epoch, counter⟩", Plain),
         "sync" => ("Kind of synchronization", Plain),
-        "after" => ("They follow position", Plain),
+        "after" => ("Position before these transactions", Plain),
         "number" => ("Number on this channel", Plain),
         _ => return None,
     })
