@@ -1,13 +1,19 @@
 //! Several runs with the same faults, on one clock.
 
+mod faults;
+mod stalls;
 pub mod words;
 
+pub use faults::Mark;
+pub use stalls::{Reason, Stall};
+
 use crate::setup::{self, LateMessages};
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Recording, Scenario, Scheduler, Verb, default_clients};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Options, World};
 use consensus_engine::storm;
+use stalls::Observations;
 use std::rc::Rc;
 
 /// What the runs differ in.
@@ -26,7 +32,7 @@ pub enum Kind {
 pub struct Fault {
     /// µs.
     pub from: u64,
-    /// µs; the same as `from` if it does not last.
+    /// µs; the same as `from` if it does not last, and the end of the comparison if it is not mended by then.
     pub to: u64,
     pub verb: Verb,
 }
@@ -98,6 +104,8 @@ pub struct Comparing {
     /// What is still to be computed, the next one last: the number of the bar, and the run.
     waiting: Vec<(usize, Scenario)>,
     running: Option<Running>,
+    /// By bar: its gaps with their reasons.
+    stalls: Vec<Vec<Stall>>,
 }
 
 struct Running {
@@ -108,19 +116,22 @@ struct Running {
     /// When a command was last committed, µs, and how many there were.
     last: (u64, u64),
     gaps: Vec<(u64, u64)>,
+    /// Only for a run that is drawn.
+    observations: Option<Observations>,
 }
 
 impl Comparing {
     /// Prepares the comparison of a run, with everything that was done to it. An error is one sentence.
     pub fn new(recording: Recording, kind: Kind) -> Result<Comparing, String> {
         let mut scenario = storm::with_faults(recording)?;
-        let faults = faults(&scenario);
+        let mut faults = faults::of_script(&scenario);
         let own = if kind == Kind::Networks { &in_network(&scenario, Model::PartiallySynchronous) } else { &scenario };
-        let periods = [&scenario, own].map(|scenario| network_faults(scenario, LONGEST_US)).concat();
+        let periods = [&scenario, own].map(|scenario| faults::of_network(scenario, LONGEST_US)).concat();
         // A period without an end is shown for as long as the recovery from a fault.
         let periods = periods.iter().map(|period| if period.to < LONGEST_US { period.to } else { period.from });
-        let last = faults.iter().map(|fault| fault.to).chain(periods).max();
+        let last = faults.iter().map(|it| if it.to == faults::NEVER { it.from } else { it.to }).chain(periods).max();
         let span = last.map_or(SHORTEST_US, |last| last + AFTER_US).min(LONGEST_US);
+        faults.iter_mut().for_each(|fault| fault.to = fault.to.min(span).max(fault.from));
         (scenario.stop.at_us, scenario.stop.quiescent) = (Some(span), false);
         // It tells what happens in one of the runs only.
         scenario.watch.clear();
@@ -152,7 +163,12 @@ impl Comparing {
         let mut waiting: Vec<_> = runs.collect();
         waiting.reverse();
         let comparison = Comparison { bars: scenarios.iter().map(bar).collect(), faults, span };
-        Ok(Comparing { comparison, waiting, running: None })
+        Ok(Comparing { comparison, waiting, running: None, stalls: vec![Vec::new(); scenarios.len()] })
+    }
+
+    /// Returns the gaps of a bar, by its place in the comparison, with their reasons.
+    pub fn stalls(&self, bar: usize) -> &[Stall] {
+        self.stalls.get(bar).map_or(&[], Vec::as_slice)
     }
 
     /// Computes up to `events` events. Returns whether there is more to do.
@@ -160,11 +176,12 @@ impl Comparing {
         let span = self.comparison.span;
         let Some(running) = &mut self.running else {
             let Some((bar, scenario)) = self.waiting.pop() else { return false };
-            // Only the runs that are drawn are judged.
-            let options = Options { trace: false, properties: self.comparison.bars[bar].still.is_empty() };
+            // Only the runs that are drawn are judged and explained.
+            let drawn = self.comparison.bars[bar].still.is_empty();
+            let options = Options { trace: drawn, properties: drawn };
             if let Ok(session) = Session::with(scenario, Vec::new(), options) {
-                self.running =
-                    Some(Running { bar, world: session.world().clone(), begins: None, last: (0, 0), gaps: Vec::new() });
+                let (world, observations) = (session.world().clone(), drawn.then(Observations::default));
+                self.running = Some(Running { bar, world, begins: None, last: (0, 0), gaps: Vec::new(), observations });
             }
             return true;
         };
@@ -172,12 +189,19 @@ impl Comparing {
             let ended = !running.world.step() || running.world.now() >= span;
             let (now, confirmed) = (if ended { span } else { running.world.now() }, running.world.frontier());
             if confirmed > running.last.1 || ended {
-                // Before the first command, nothing has begun that could stand still.
-                let begun = running.begins.replace(running.begins.unwrap_or(now)).is_some();
+                // Before the first command, nothing has begun that could stand still, unless there never is one.
+                let begun = running.begins.replace(running.begins.unwrap_or(now)).is_some() || confirmed == 0;
                 if begun && now - running.last.0 > STILL_US {
-                    running.gaps.push((running.last.0, now));
+                    let gap = (running.last.0, now);
+                    running.gaps.push(gap);
+                    let recovers = confirmed > running.last.1;
+                    let stall = running.observations.as_ref().map(|it| it.stall(gap, &running.world, recovers));
+                    self.stalls[running.bar].extend(stall);
                 }
                 running.last = (now, confirmed);
+                running.observations.iter_mut().for_each(|it| it.restart(now));
+            } else if let Some(observations) = &mut running.observations {
+                observations.look(&running.world);
             }
             if ended {
                 let Running { bar, world, gaps, begins, .. } = self.running.take().expect("it runs");
@@ -213,55 +237,15 @@ fn in_network(scenario: &Scenario, model: Model) -> Scenario {
 impl Bar {
     /// Returns the times in which its network is unstable or an adversary holds up progress, within `span` µs.
     pub fn network_faults(&self, span: u64) -> Vec<Fault> {
-        network_faults(&self.scenario, span)
+        faults::of_network(&self.scenario, span)
     }
 }
 
-/// Returns the times in which the script makes the network unstable or starts the adversary. They end at `end` µs at the latest.
-fn network_faults(scenario: &Scenario, end: u64) -> Vec<Fault> {
-    let mut faults: Vec<Fault> = Vec::new();
-    let (mut at, mut open) = (0, false);
-    let unstable = scenario.network.model != Model::Asynchronous;
-    for step in &scenario.script {
-        at = step.at_us.unwrap_or(at).min(end);
-        let (begins, ends) = match step.verb {
-            Verb::Destabilize(_) => (unstable, false),
-            Verb::Stabilize => (false, unstable),
-            _ => (step.verb == Verb::StartAdversary, step.verb == Verb::StopAdversary),
-        };
-        match faults.last_mut() {
-            Some(fault) if open && ends => fault.to = at,
-            _ if begins && !open => faults.push(Fault { from: at, to: end, verb: step.verb.clone() }),
-            _ => continue,
-        }
-        open = begins;
+impl Comparison {
+    /// Returns the faults that begin within the time that is shown, placed on an axis of `width` pixels.
+    pub fn marks(&self, width: f64) -> Vec<Mark> {
+        faults::marks(&self.faults, self.span, width)
     }
-    faults
-}
-
-/// Returns what happens to the nodes and the network, with the time until it is mended.
-fn faults(scenario: &Scenario) -> Vec<Fault> {
-    let steps: Vec<_> = scenario.script.iter().filter_map(|step| Some((step.at_us?, &step.verb))).collect();
-    let mended = |place: usize, by: &dyn Fn(&Verb) -> bool| {
-        let after = steps[place..].iter().find(|(_, verb)| by(verb));
-        after.map_or(steps[place].0, |(at, _)| *at)
-    };
-    let fault = |(place, (from, verb)): (usize, &(u64, &Verb))| {
-        let to = match verb {
-            Verb::Partition { .. } | Verb::Cut { .. } => {
-                mended(place, &|verb| matches!(verb, Verb::Heal | Verb::Join { .. }))
-            }
-            Verb::Crash { .. } => mended(place, &|verb| matches!(verb, Verb::Restart { .. })),
-            Verb::Slow { by_us: 0, .. } => return None,
-            Verb::Slow { node, .. } => {
-                let node: NodeId = *node;
-                mended(place, &|verb| matches!(verb, Verb::Slow { node: own, by_us: 0 } if *own == node))
-            }
-            _ => return None,
-        };
-        Some(Fault { from: *from, to, verb: (*verb).clone() })
-    };
-    steps.iter().enumerate().filter_map(fault).collect()
 }
 
 #[cfg(test)]

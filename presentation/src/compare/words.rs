@@ -1,8 +1,11 @@
 //! Several runs with the same faults.
 
-use crate::compare::{Bar, Comparison, Kind};
-use crate::english::{number, upper};
-use consensus_engine::scenario::{LEADER, Verb};
+use crate::compare::{Bar, Comparison, Kind, Reason, Stall};
+use crate::details::words::guarantee;
+use crate::english::{are, count, joined, number, upper};
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::{FOLLOWER, LEADER, Model, Verb};
+use indexmap::IndexMap;
 
 pub const OPEN: &str = "Compare with other protocols";
 pub const BACK: &str = "Back to the run";
@@ -11,6 +14,7 @@ pub const SOLID: (&str, &str) = ("Solid:", "entries are committed.");
 pub const DOTTED: (&str, &str) = ("Dotted:", "none are.");
 pub const STILL: &str = "Time stalled:";
 pub const DOTS: &str = "each dot is a run with different random delays. The ring is the run drawn on the left.";
+pub const FAULTS: &str = "The faults, in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run.";
 
@@ -39,10 +43,14 @@ pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
             };
             (scenario.protocol.title.to_owned(), format!("{who} Each new leader has a new {word}."))
         }
-        Kind::Networks => (
-            upper(crate::setup::words::model(scenario.network.model)),
-            crate::setup::words::promises(scenario.network.model)[0].to_owned(),
-        ),
+        Kind::Networks => {
+            let model = scenario.network.model;
+            let promise = match model == Model::Synchronous && scenario.script.iter().any(|it| holds_up(&it.verb)) {
+                true => "On time, except for the faults above",
+                false => crate::setup::words::promises(model)[0],
+            };
+            (upper(crate::setup::words::model(model)), promise.to_owned())
+        }
         Kind::Rule if scenario.variant == "correct" => ("With the rule".to_owned(), String::new()),
         Kind::Rule => {
             let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
@@ -51,13 +59,23 @@ pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     }
 }
 
+/// Returns whether a step keeps messages from being handled on time.
+fn holds_up(verb: &Verb) -> bool {
+    use Verb::*;
+    matches!(
+        verb,
+        Partition { .. } | Cut { .. } | Pause { .. } | Slow { .. } | SlowLink { .. } | Delay { .. } | Drop { .. }
+    )
+}
+
 /// What the comparison shows, and what it means.
 pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     let bars = &comparison.bars;
     let all = number(bars.len());
     let stood = bars.iter().filter(|bar| !bar.gaps.is_empty()).count();
     let back = bars.iter().filter(|bar| bar.gaps.last().is_none_or(|(_, to)| *to < comparison.span)).count();
-    let violated = bars.iter().find_map(|it| Some(format!("{}: {} is violated.", self::bar(it, kind).0, it.violated?)));
+    let violated =
+        bars.iter().find_map(|it| Some(format!("{}: {} is violated.", self::bar(it, kind).0, guarantee(it.violated?))));
     let title = match (stood, back) {
         _ if violated.is_some() => violated.unwrap_or_default(),
         (0, _) => format!("All {all} go on without a break."),
@@ -70,7 +88,7 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
         _ => {
             let still = |bar: &&Bar| bar.gaps.last().is_some_and(|(_, to)| *to >= comparison.span);
             let names: Vec<_> = bars.iter().filter(still).map(|it| self::bar(it, kind).0).collect();
-            format!("Still stalled at the end: {}.", names.join(" and "))
+            format!("Still stalled at the end: {}.", joined(&names))
         }
     };
     let lead = match kind {
@@ -85,14 +103,86 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
 
 /// A fault, in a few words.
 pub fn fault(verb: &Verb) -> String {
-    match verb {
-        Verb::Partition { .. } | Verb::Cut { .. } => "network cut".to_owned(),
-        Verb::Crash { node: LEADER } => "the leader crashes".to_owned(),
-        Verb::Crash { node } => format!("{node} crashes"),
-        Verb::Slow { node, .. } => format!("{node} is slow"),
+    match *verb {
+        Verb::Partition { ref groups } => partition(groups),
+        Verb::Cut { from, to } => format!("link {} → {} is cut", who(from), who(to)),
+        Verb::SlowLink { from, to, .. } => format!("link {} → {} is slow", who(from), who(to)),
+        Verb::Crash { node } => format!("{} crashes", who(node)),
+        Verb::Restart { node, disk_lost: false } => format!("{} restarts", who(node)),
+        Verb::Restart { node, .. } => format!("{} restarts without its disk", who(node)),
+        Verb::Pause { node } => format!("{} is paused", who(node)),
+        Verb::Slow { node, .. } => format!("{} is slow", who(node)),
+        Verb::Skew { node, .. } => format!("{}’s clock changes", who(node)),
+        Verb::Drop { .. } => "messages are lost".to_owned(),
+        Verb::Duplicate { .. } => "messages are duplicated".to_owned(),
+        Verb::Delay { .. } => "messages are delayed".to_owned(),
         Verb::Destabilize(_) => "unstable".to_owned(),
         Verb::StartAdversary => "adversary".to_owned(),
         _ => String::new(),
+    }
+}
+
+/// A node or a role, as a script names it.
+fn who(node: NodeId) -> String {
+    match node {
+        LEADER => "the leader".to_owned(),
+        FOLLOWER => "a follower".to_owned(),
+        _ => node.to_string(),
+    }
+}
+
+/// Names the smaller side of a partition, if there are two sides and it has few nodes.
+fn partition(groups: &[NodeSet]) -> String {
+    match groups.iter().min_by_key(|group| group.len()) {
+        Some(side) if groups.len() <= 2 && side.len() <= 3 => {
+            format!("{} {} cut off", joined(&side.iter().map(who).collect::<Vec<_>>()), are(*side))
+        }
+        _ => "the network is partitioned".to_owned(),
+    }
+}
+
+/// Says how many faults come too late to be shown, if any does.
+pub fn later_faults(comparison: &Comparison) -> Option<String> {
+    let later = comparison.faults.iter().filter(|fault| fault.from >= comparison.span).count();
+    let faults = upper(&count(later, "later fault is", "later faults are"));
+    (later > 0).then(|| format!("{faults} left out: the comparison ends at {}.", seconds(comparison.span)))
+}
+
+/// The faults for those who cannot see the picture.
+pub fn faults_described(comparison: &Comparison) -> String {
+    let shown = comparison.faults.iter().filter(|it| it.from < comparison.span);
+    let lines = shown.map(|it| format!("{}: {}.", upper(&stretch(it.from, it.to, comparison.span)), fault(&it.verb)));
+    lines.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns each reason of a run's stalls once: when it stalled for that reason, and the reason.
+pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
+    let mut times: IndexMap<String, Vec<String>> = IndexMap::new();
+    for stall in stalls {
+        times.entry(reason(&stall.reason)).or_default().push(stretch(stall.from, stall.to, span));
+    }
+    times.into_iter().map(|(reason, times)| (format!("{}:", upper(&joined(&times))), reason)).collect()
+}
+
+fn reason(reason: &Reason) -> String {
+    match reason {
+        Reason::Stuck(why) => why.clone(),
+        Reason::Adversary => "The adversary holds messages back.".to_owned(),
+        Reason::Unstable => "The network is unstable, so messages are late.".to_owned(),
+        Reason::NoLeader => "No running node leads.".to_owned(),
+        Reason::NoQuorum(leader) => format!("{leader} still leads, but reaches no quorum."),
+        Reason::Uncommitted(leader) => format!("{leader} leads, and waits for a quorum to acknowledge its entries."),
+        Reason::NoRequest(leader) => format!("{leader} leads, and waits for a client’s next request to reach it."),
+    }
+}
+
+/// A moment or a stretch of time, as in "2.2 to 3.3 s".
+fn stretch(from: u64, to: u64, span: u64) -> String {
+    let tenths = |us: u64| format!("{:.1}", us as f64 / 1e6);
+    match to {
+        _ if to >= span => format!("from {} s on", tenths(from)),
+        _ if tenths(from) == tenths(to) => format!("at {} s", tenths(from)),
+        _ => format!("{} to {} s", tenths(from), tenths(to)),
     }
 }
 

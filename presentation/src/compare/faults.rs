@@ -1,0 +1,120 @@
+//! The faults of a comparison: when they begin and end, and where they stand in its picture.
+
+use super::{Fault, words};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::{Model, Scenario, Verb};
+
+/// The end of a fault that is never mended.
+pub(super) const NEVER: u64 = u64::MAX;
+
+/// Returns the steps of a script with their times, µs. A step without a time follows the one before it.
+fn timed(scenario: &Scenario) -> Vec<(u64, &Verb)> {
+    let mut at = 0;
+    let steps = scenario.script.iter().map(|step| {
+        at = step.at_us.unwrap_or(at);
+        (at, &step.verb)
+    });
+    steps.collect()
+}
+
+/// Returns the times in which the script makes the network unstable or starts the adversary. They end at `end` µs at the latest.
+pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
+    let mut faults: Vec<Fault> = Vec::new();
+    let mut open = false;
+    let unstable = scenario.network.model != Model::Asynchronous;
+    for (at, verb) in timed(scenario) {
+        let (begins, ends) = match verb {
+            Verb::Destabilize(_) => (unstable, false),
+            Verb::Stabilize => (false, unstable),
+            _ => (*verb == Verb::StartAdversary, *verb == Verb::StopAdversary),
+        };
+        match faults.last_mut() {
+            Some(fault) if open && ends => fault.to = at.min(end),
+            _ if begins && !open => faults.push(Fault { from: at.min(end), to: end, verb: verb.clone() }),
+            _ => continue,
+        }
+        open = begins;
+    }
+    faults
+}
+
+/// Returns what the script does to nodes, links and messages, with the time until it is mended.
+pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
+    let steps = timed(scenario);
+    let fault = |(place, &(from, verb)): (usize, &(u64, &Verb))| {
+        let to = match verb {
+            Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => return None,
+            Verb::Crash { .. }
+            | Verb::Pause { .. }
+            | Verb::Partition { .. }
+            | Verb::Cut { .. }
+            | Verb::Slow { .. }
+            | Verb::SlowLink { .. } => {
+                let mut later = steps[place + 1..].iter();
+                later.find(|(_, later)| ends(later, verb, scenario.nodes)).map_or(NEVER, |(at, _)| *at)
+            }
+            // A restart is no mere repair: the node has lost its memory.
+            Verb::Restart { .. }
+            | Verb::Skew { .. }
+            | Verb::Drop { .. }
+            | Verb::Duplicate { .. }
+            | Verb::Delay { .. } => from,
+            _ => return None,
+        };
+        Some(Fault { from, to, verb: verb.clone() })
+    };
+    steps.iter().enumerate().filter_map(fault).collect()
+}
+
+/// Returns whether a later step ends a fault, or takes its place.
+fn ends(later: &Verb, fault: &Verb, nodes: u8) -> bool {
+    // A role, such as "leader", can stand for any node.
+    let same = |one: &NodeId, other: &NodeId| one == other || one.0 >= nodes || other.0 >= nodes;
+    match (fault, later) {
+        (Verb::Crash { node }, Verb::Restart { node: other, .. })
+        | (Verb::Pause { node }, Verb::Resume { node: other })
+        | (Verb::Slow { node, .. }, Verb::Slow { node: other, .. }) => same(node, other),
+        (Verb::Pause { node }, Verb::Crash { node: other }) => node == other,
+        (Verb::Partition { .. }, Verb::Heal | Verb::Partition { .. }) | (Verb::Cut { .. }, Verb::Heal) => true,
+        (Verb::Cut { from, to }, Verb::Join { from: sender, to: receiver })
+        | (Verb::SlowLink { from, to, .. }, Verb::SlowLink { from: sender, to: receiver, .. }) => {
+            same(from, sender) && same(to, receiver)
+        }
+        _ => false,
+    }
+}
+
+/// A fault in the picture. Lengths are in pixels from the start of the time axis.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Mark {
+    /// The row, from 0 at the top.
+    pub row: usize,
+    /// The left and right ends of the line that shows how long it lasts.
+    pub line: (f64, f64),
+    pub label: String,
+    /// The left and right ends of the label above that line.
+    pub text: (f64, f64),
+}
+
+/// The width of a letter, the shortest line, and the least space between two marks of a row.
+const LETTER: f64 = 8.4;
+const SHORTEST: f64 = 4.0;
+const SPACE: f64 = 10.0;
+
+/// Places the faults that begin within `span` µs on an axis of `width` pixels. Each takes the first row that has room for it.
+pub(super) fn marks(faults: &[Fault], span: u64, width: f64) -> Vec<Mark> {
+    let x = |at: u64| at as f64 / span as f64 * width;
+    let mut row_ends: Vec<f64> = Vec::new();
+    let mark = |fault: &Fault| {
+        let label = words::fault(&fault.verb);
+        let line = (x(fault.from), x(fault.to).max(x(fault.from) + SHORTEST));
+        let length = label.chars().count() as f64 * LETTER;
+        let left = line.0.min(width - length).max(0.0);
+        let row = row_ends.iter().position(|end| end + SPACE <= left).unwrap_or(row_ends.len());
+        row_ends.resize(row_ends.len().max(row + 1), 0.0);
+        row_ends[row] = line.1.max(left + length);
+        Mark { row, line, label, text: (left, left + length) }
+    };
+    faults.iter().filter(|fault| fault.from < span).map(mark).collect()
+}

@@ -1,0 +1,129 @@
+//! Checks a comparison against its runs, played again one by one.
+
+use crate::known_cases::open;
+use crate::witness::{self, Witness};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::{Recording, Scenario, Step, Verb, library};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::EventKind;
+use consensus_presentation::compare::{Comparing, Kind, Reason, words};
+use consensus_presentation::setup;
+
+/// Computes the runs that are drawn, and none of the other seeds.
+fn compared(recording: Recording, kind: Kind) -> Comparing {
+    let mut comparing = Comparing::new(recording, kind).unwrap();
+    while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
+    comparing
+}
+
+/// Returns the opening run with faults of every kind, several of them at one instant.
+fn disturbed() -> Recording {
+    let mut scenario = setup::opening();
+    let [n0, n1, n2, n3, n4] = [0, 1, 2, 3, 4].map(NodeId);
+    let steps = [
+        vec![Verb::Crash { node: n0 }, Verb::Pause { node: n2 }, Verb::Crash { node: n1 }],
+        vec![Verb::Restart { node: n1, disk_lost: false }, Verb::Resume { node: n2 }],
+        vec![Verb::Cut { from: n3, to: n4 }, Verb::Skew { node: n4, by_us: 200_000, ppm: 0 }],
+        vec![Verb::Heal, Verb::SlowLink { from: n2, to: n3, by_us: 200_000 }, Verb::Slow { node: n4, by_us: 200_000 }],
+    ];
+    for (second, verbs) in (2..).zip(steps) {
+        let mut at_us = Some(second * 1_000_000);
+        scenario.script.extend(verbs.into_iter().map(|verb| Step { at_us: at_us.take(), verb, optional: false }));
+    }
+    Recording::new(scenario)
+}
+
+fn comparisons() -> [Comparing; 4] {
+    let storm = Recording::new(library::find("storm-raft").unwrap().scenario().unwrap());
+    [
+        compared(open("C1").recording(), Kind::Protocols),
+        compared(disturbed(), Kind::Protocols),
+        compared(storm, Kind::Protocols),
+        compared(Recording::new(setup::opening()), Kind::Networks),
+    ]
+}
+
+fn played(scenario: &Scenario, events: u32) -> (Session, Witness) {
+    let (mut session, mut witness) = (Session::new(scenario.clone()).unwrap(), Witness::new(scenario.nodes));
+    while session.world().events() < events && session.step() {
+        witness.observe(session.world());
+    }
+    (session, witness)
+}
+
+#[test]
+fn every_fault_of_a_run_is_drawn_for_as_long_as_it_lasts() {
+    use EventKind::*;
+    for Comparing { comparison, .. } in comparisons() {
+        let (session, _) = played(&comparison.bars[0].scenario, u32::MAX);
+        let events = &session.world().trace().events;
+        let faults = events.iter().filter(|it| {
+            matches!((it.kind, it.aux), (Crash | Pause | Partition | Cut | Skew, _) | (Start, 1))
+                || it.kind == Slow && it.data > 0
+        });
+        let faults: Vec<_> = faults.collect();
+        let drawn = comparison.faults.iter().map(|it| it.from);
+        assert_eq!(drawn.collect::<Vec<_>>(), faults.iter().map(|it| it.at).collect::<Vec<_>>());
+        for (drawn, crash) in comparison.faults.iter().zip(faults).filter(|(_, event)| event.kind == Crash) {
+            let restart = events.iter().find(|it| (it.kind, it.node) == (Start, crash.node) && it.at >= crash.at);
+            assert_eq!(drawn.to, restart.map_or(comparison.span, |it| it.at), "{drawn:?}");
+        }
+    }
+}
+
+#[test]
+fn no_label_of_a_fault_covers_another_one_or_leaves_the_picture() {
+    for Comparing { comparison, .. } in comparisons() {
+        for width in [310.0, 620.0] {
+            let marks = comparison.marks(width);
+            assert_eq!(marks.len(), comparison.faults.len());
+            for (place, mark) in marks.iter().enumerate() {
+                assert!(!mark.label.is_empty() && mark.text.0 >= 0.0 && mark.text.1 <= width + 0.01, "{mark:?}");
+                let mut before = marks[..place].iter().filter(|other| other.row == mark.row);
+                assert!(before.all(|other| other.text.1.max(other.line.1) < mark.text.0), "{marks:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_stall_has_a_reason_that_was_true_during_it() {
+    for comparing in comparisons() {
+        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
+            let stalls = comparing.stalls(place);
+            assert_eq!(stalls.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(), bar.gaps);
+            for stall in stalls {
+                let (session, witness) = played(&bar.scenario, stall.event);
+                let world = session.world();
+                let leading = |node| world.cluster().summary(node).filter(|it| it.leads);
+                let has_quorum = |node| witness.reached(world, node).len() >= witness::quorum(world);
+                let last = |kind| witness::times(world, &[kind]).pop();
+                let before_gst = world.now() < bar.scenario.network.gst_us;
+                let right = match stall.reason {
+                    Reason::Stuck(_) => !witness.running().iter().any(has_quorum),
+                    Reason::Adversary => last(EventKind::StartAdversary) > last(EventKind::StopAdversary),
+                    Reason::Unstable => before_gst || last(EventKind::Destabilize) > last(EventKind::Stabilize),
+                    Reason::NoLeader => witness.running().iter().all(|node| leading(node).is_none()),
+                    Reason::NoQuorum(node) => leading(node).is_some() && !has_quorum(node),
+                    Reason::Uncommitted(node) => leading(node).is_some_and(|it| it.committed < it.last),
+                    Reason::NoRequest(node) => leading(node).is_some_and(|it| it.committed >= it.last),
+                    _ => false,
+                };
+                assert!(
+                    right && (stall.from..=stall.to).contains(&world.now()),
+                    "{}: {stall:?}",
+                    bar.scenario.protocol.id
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_replica_that_cannot_recover_is_the_reason_of_its_stall() {
+    let comparing = compared(open("C1").recording(), Kind::Protocols);
+    let labels: Vec<_> = comparing.comparison.marks(620.0).into_iter().map(|mark| mark.label).collect();
+    assert_eq!(labels, ["n2 crashes", "n2 restarts", "n1 and n3 are cut off"]);
+    let (when, reason) = words::stalls(comparing.stalls(3), comparing.comparison.span).pop().unwrap();
+    assert!(when.ends_with("s on:") && reason.contains("n2 has lost the log"), "{when} {reason}");
+}
