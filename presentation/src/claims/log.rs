@@ -54,11 +54,11 @@ pub enum LogClaim {
     ElectionRule(Election, QuorumSize),
     /// Only a side with a quorum can elect a leader.
     SideRule(QuorumSize),
-    /// This many leaders were elected since the last cut.
+    /// This many leaders were elected since the last cut; in a run without a cut, after the first leader.
     Elections(usize),
     /// The rule that starts an election.
     TimeoutRule,
-    /// This node is in an election for a higher epoch than the leader's.
+    /// This node is in an election for a higher epoch than that of a leader, or of the last one to be elected.
     Challenger { node: NodeId, epoch: u64 },
     /// This node stopped leading when a message arrived, and `by` is in an election for a higher epoch.
     SteppedDown { leader: NodeId, by: NodeId },
@@ -116,7 +116,9 @@ impl LogClaim {
             }
             LogClaim::ElectionRule(election, quorum) => election_rule(election, &quorum.words()),
             LogClaim::SideRule(quorum) => format!("Only a side with {} can elect a {leader_word}.", quorum.words()),
-            LogClaim::Elections(times) => format!("{} since the cut.", upper(&count(times, "election", "elections"))),
+            LogClaim::Elections(times) => {
+                format!("{} followed.", upper(&count(times, "re-election has", "re-elections have")))
+            }
             LogClaim::TimeoutRule => {
                 format!("A node that does not hear from the {leader_word} takes it for dead, and starts an election.")
             }

@@ -62,7 +62,11 @@ impl NodeClaim {
             NodeClaim::Crashed(set) => format!("{} {} crashed.", nodes(set), have(set)),
             NodeClaim::Paused(set) => format!("{} {} paused.", nodes(set), are(set)),
             NodeClaim::Recovering(set) => {
-                format!("{} {} restarted and must first recover the log from the others.", nodes(set), have(set))
+                let (they, names) = (if set.len() == 1 { "it" } else { "they" }, nodes(set));
+                format!(
+                    "{names} {} restarted and cannot take part yet: {they} must first recover the log from a quorum of the others.",
+                    have(set)
+                )
             }
             NodeClaim::CutOff(node) => format!("{node} is cut off."),
             NodeClaim::Partitioned => "The network is partitioned.".to_owned(),
@@ -75,7 +79,7 @@ impl NodeClaim {
                 let lack = match taking_part {
                     0 => "none can take part".to_owned(),
                     few if few < quorum.need => format!("only {} can take part", number(few)),
-                    _ => "no running node reaches that many".to_owned(),
+                    _ => format!("no node reaches {} that can take part", number(quorum.need)),
                 };
                 format!("A quorum is {}, and {lack}.", quorum.words())
             }

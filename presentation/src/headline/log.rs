@@ -1,5 +1,7 @@
 //! The account of a replicated log that has a quorum.
 
+mod elections;
+
 use super::account::{Account, Situation};
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try, restarts};
@@ -36,11 +38,13 @@ pub(super) fn account(situation: Situation<'_>, logs: &Logs) -> Account {
         ([], [], _) => leaderless(situation, &faults).suggesting(repair),
         ([], [loser, ..], _) => Account::titled(LogClaim::CannotCommit(loser.id))
             .saying([reaches(situation, loser.id)])
+            .saying(recovering(situation))
             .saying(waiting(world, loser.id))
             .suggesting(repair),
         ([winner], [loser, ..], _) => Account::titled(LogClaim::SeveralLead(leaders.iter().map(|it| it.id).collect()))
             .and(LogClaim::OnlyQuorum(winner.id))
             .saying([reaches(situation, loser.id)])
+            .saying(recovering(situation))
             .saying(earlier_epoch(logs, winner.id))
             .suggesting(repair),
         ([winner, ..], ..) if cluster.divided() => {
@@ -65,6 +69,11 @@ fn reaches(situation: Situation<'_>, leader: NodeId) -> LogClaim {
     LogClaim::Reaches { leader, reached: reached(situation, leader), quorum: situation.quorum() }
 }
 
+/// Returns the running nodes that count for no quorum yet, if there are any.
+fn recovering(situation: Situation<'_>) -> Option<NodeClaim> {
+    situation.absences().into_iter().find(|claim| matches!(claim, NodeClaim::Recovering(_)))
+}
+
 /// Returns how many commands wait in the log of a leader, if any does.
 pub(super) fn waiting(world: &World, leader: NodeId) -> Option<LogClaim> {
     let commands = waiting::uncommitted(world, NodeSet::from_iter([leader])).len();
@@ -84,7 +93,7 @@ fn troubled(situation: Situation<'_>, faults: &Faults, trouble: NetworkClaim) ->
         NetworkClaim::Adversary { .. } => Some(NetworkClaim::Strategy),
         _ => network::late(world),
     };
-    let account = Account::titled(trouble).stressing(network::suspicion(situation, faults)).saying(cause);
+    let account = Account::titled(trouble).stressing(elections::reason(situation, faults, None)).saying(cause);
     account.saying(faults.harmless(world).then_some(NetworkClaim::Faultless)).saying(situation.absences())
 }
 
@@ -94,14 +103,15 @@ fn leaderless(situation: Situation<'_>, faults: &Faults) -> Account {
     let last = world.leaderships().last().map(|leadership| leadership.node);
     let question = LogClaim::NoLeader { first: last.is_none() };
     if let Some(cut) = situation.cut().filter(|_| cluster.divided()) {
-        return Account::titled(cut).and(question).saying([LogClaim::SideRule(quorum)]);
+        return Account::titled(cut).and(question).saying([LogClaim::SideRule(quorum)]).saying(recovering(situation));
     }
     let gone = last.map(|node| match cluster.nodes[node.index()].status {
         Status::Crashed => Claim::from(NodeClaim::Crashed(NodeSet::from_iter([node]))),
         Status::Paused => NodeClaim::Paused(NodeSet::from_iter([node])).into(),
         _ => LogClaim::NoLongerLeads(node).into(),
     });
-    let why = lateness(situation, faults).or_else(|| stepped_down(situation).map(Claim::from));
+    let late = elections::explain(situation, faults, None).into_iter().next();
+    let why = late.or_else(|| stepped_down(situation).map(Claim::from));
     let rule = (protocols::find(world.scenario().protocol).election_rule)(world.scenario())
         .map(|election| LogClaim::ElectionRule(election, quorum));
     // With a bound on delays, the nodes that notice a crash are right.
@@ -113,11 +123,6 @@ fn leaderless(situation: Situation<'_>, faults: &Faults) -> Account {
     });
     let why = bound.map(Claim::from).or(why);
     Account { title: gone.into_iter().collect(), ..Account::default() }.and(question).stressing(why).saying(rule)
-}
-
-/// Returns what late messages have done to the leaders.
-fn lateness(situation: Situation<'_>, faults: &Faults) -> Option<Claim> {
-    network::suspicion(situation, faults).or_else(|| network::late_elections(situation, faults)).map(Claim::from)
 }
 
 /// Says why the last leader stepped down, if it heard of a newer epoch.
@@ -134,7 +139,8 @@ fn stepped_down(situation: Situation<'_>) -> Option<LogClaim> {
 /// The network is not divided, and `leader` reaches a quorum.
 fn led(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) -> Account {
     let Situation { world, cluster } = situation;
-    let (model, late) = (network::model(world), lateness(situation, faults));
+    let mut explanation = elections::explain(situation, faults, Some(leader.id)).into_iter();
+    let (model, late) = (network::model(world), explanation.next());
     let safe = nothing_lost(situation, leader.id).then_some(LogClaim::NothingLost);
     let Some((_, fault)) = faults.last() else {
         return match (model, late) {
@@ -143,11 +149,10 @@ fn led(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) ->
                 .saying(network::since(world, at))
                 .saying(safe),
             (model, Some(late)) => {
-                let elections = network::late_elections(situation, faults).map(Claim::from).filter(|it| *it != late);
                 let first = world.leaderships().len() == 1;
                 Account::titled(if first { LogClaim::Leads(leader.id) } else { LogClaim::LeadsNow(leader.id) })
                     .stressing(Some(late))
-                    .saying(elections)
+                    .saying(explanation)
                     .saying(model)
             }
             (model, None) => Account::titled(LogClaim::Opening(situation.quorum().members))
@@ -160,7 +165,9 @@ fn led(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) ->
         let elections = world.leaderships().iter().rev().take_while(|leadership| leadership.from > cut_at).count();
         let restless = leader.reaches.is_some() || cluster.nodes.iter().any(|node| node.status == Status::Asks);
         if elections > 0 && restless {
-            return Account::titled(LogClaim::Elections(elections)).saying([LogClaim::TimeoutRule]);
+            return Account::titled(NodeClaim::SomeCuts)
+                .and(LogClaim::Elections(elections))
+                .saying([LogClaim::TimeoutRule]);
         }
     }
     let since = world.leadership(leader.id).map_or(0, |leadership| leadership.from);
@@ -180,7 +187,7 @@ fn led(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) ->
         return account.stressing(unlogged).saying([earlier]);
     }
     let replaces = logs.lists.iter().flat_map(|list| list.cells.iter().flatten()).any(|it| it.look == Look::Replaced);
-    let news = outdated(situation, leader).or(unlogged).or_else(|| challenger(situation, leader));
+    let news = outdated(situation, leader).or(unlogged).or_else(|| elections::challenger(situation, leader.epoch));
     let news = news.or(replaces.then_some(LogClaim::Overwrites)).map(Claim::from).or(late);
     let account = account.stressing(safe.filter(|_| world.frontier() > 0));
     match (news, situation.cut()) {
@@ -210,11 +217,6 @@ fn outdated(situation: Situation<'_>, leader: &Node) -> Option<LogClaim> {
     let leads = |node: &&Node| situation.world.leadership(node.id).is_some() && node.epoch < leader.epoch;
     let old = situation.cluster.nodes.iter().find(leads)?;
     Some(LogClaim::Outdated { leader: old.id, epoch: old.epoch, newer: leader.epoch })
-}
-
-fn challenger(situation: Situation<'_>, leader: &Node) -> Option<LogClaim> {
-    let node = situation.cluster.nodes.iter().find(|node| node.status == Status::Asks && node.epoch > leader.epoch)?;
-    Some(LogClaim::Challenger { node: node.id, epoch: node.epoch })
 }
 
 /// Says why the next command is not committed, however many nodes have it: see [`Quorum::suffices`].
@@ -252,6 +254,11 @@ fn next(situation: Situation<'_>, faults: &Faults, leader: NodeId) -> Vec<Sugges
             let label = interventions::crash_the(world.scenario().protocol.leader_word());
             vec![Suggestion::act(label, [Verb::Crash { node: leader }])]
         }
+        // The cut leaves one side with a bare quorum, so each node must take part by then.
+        (Some(_), None) if crashed.iter().any(|node| world.cluster().would_recover(node)) => {
+            Vec::from_iter(Suggestion::restart(crashed))
+        }
+        (Some(_), None) if situation.taking_part().0 != world.up().0 & world.members().0 => Vec::new(),
         (Some(_), None) if n >= 3 => {
             // The leader and as many others as still make no majority. Clients that get no answer ask the next node, which is
             // on the other side.

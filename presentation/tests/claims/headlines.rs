@@ -6,7 +6,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind};
-use consensus_presentation::headline::Try;
+use consensus_presentation::headline::{Suggestion, Try};
 use consensus_presentation::setup;
 
 /// Returns a shipped run without the title that its author has put over it.
@@ -29,10 +29,10 @@ fn suggestion(session: &mut Session) -> Try {
 #[test]
 fn elections_behind_a_partial_cut_are_the_headline() {
     let mut session = untitled("outages/cloudflare-2020");
-    while !view(&mut session).headline.title.ends_with("since the cut.") {
+    while !view(&mut session).headline.title.starts_with("Some links are cut.") {
         assert!(session.step() && session.world().now() < 20_000_000);
     }
-    let view = assert_says(&mut session, &["takes it for dead"], &[]);
+    let view = assert_says(&mut session, &["re-election", "takes it for dead"], &[]);
     assert_eq!(view.headline.suggestion.as_ref().unwrap().label, "Heal the network");
 }
 
@@ -83,6 +83,24 @@ fn a_node_without_its_log_takes_no_part() {
 }
 
 #[test]
+fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
+    let (mut session, _) = led(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
+    let mut labels = Vec::new();
+    while labels.last().is_none_or(|label: &String| !label.to_lowercase().contains("cut the network")) {
+        let first = view(&mut session).headline.suggestion.clone();
+        if let Some(Suggestion { label, what: Try::Act(actions) }) = first {
+            assert!(actions.into_iter().all(|action| session.act(action)));
+            labels.push(label);
+        }
+        assert!(session.step() && session.world().now() < 10_000_000, "{labels:?}");
+    }
+    assert_eq!(labels, ["Crash the primary", "Restart n0", "Cut the network"]);
+    let before = session.world().frontier();
+    session.advance(session.world().now() + 3_000_000);
+    assert!(session.world().frontier() > before + 2, "the larger side goes on");
+}
+
+#[test]
 fn a_quorum_counts_members_only() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 4, "settings": {"initial_members": 3},
         "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 20000}}"#;
@@ -126,8 +144,8 @@ fn each_network_is_named_as_a_cause() {
                 }
             };
             follow(&mut session, Some(start));
-            until(&mut session, stalls);
             until(&mut session, "was alive, but was taken for dead");
+            until(&mut session, stalls);
             follow(&mut session, None);
             until(&mut session, recovers);
         }

@@ -5,9 +5,9 @@ use consensus_engine::scenario::{Scenario, link};
 use consensus_engine::session::Session;
 use consensus_presentation::details::Details;
 use consensus_presentation::player::status::PlaybackStatus;
-use consensus_presentation::setup;
 use consensus_presentation::stage::sides::SideNote;
 use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use consensus_presentation::{english, setup};
 
 pub fn open(name: &str) -> Session {
     let mut lines = include_str!("links.tsv").lines().filter_map(|line| line.split_once('\t'));
@@ -41,7 +41,21 @@ fn notes(session: &Session, view: &View) -> Vec<String> {
 
 #[test]
 fn late_messages_are_named_as_the_cause_of_elections() {
-    assert_says(&mut open("L1"), &["late", "term 12"], &["Try to break it"]);
+    assert_says(&mut open("L1"), &["late"], &["Try to break it", "this is term"]);
+}
+
+#[test]
+fn a_leader_is_not_said_to_be_taken_for_dead_and_elections_are_counted() {
+    let mut session = open("P11");
+    let again = english::number(session.world().leaderships().len() - 1);
+    let count = format!("{} re-election", english::upper(&again));
+    assert_says(&mut session, &["n3 leads now.", &count], &["n3 was alive", "ballot 15"]);
+}
+
+#[test]
+fn a_recovering_node_is_named_as_the_one_that_a_quorum_lacks() {
+    let said = ["no node reaches three that can take part", "n0 has restarted and cannot take part yet"];
+    assert_says(&mut open("P12"), &said, &[]);
 }
 
 #[test]

@@ -77,13 +77,15 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
             ensure!(election == expected);
         }
         LogClaim::Elections(count) => {
-            let cut = times(world, &[EventKind::Partition, EventKind::Cut]).pop().unwrap();
-            ensure!(count == world.leaderships().iter().filter(|it| it.from > cut).count());
+            let cut = times(world, &[EventKind::Partition, EventKind::Cut]).pop();
+            let since = cut.unwrap_or(world.leaderships()[0].from);
+            ensure!(count > 0 && count == world.leaderships().iter().filter(|it| it.from > since).count());
         }
         LogClaim::TimeoutRule => ensure!(scenario.protocol.leader_word.is_some()),
         LogClaim::Challenger { node, epoch } => {
             ensure!(!leads(node) && summary(node).epoch == epoch);
-            ensure!(witness.up.iter().any(|other| leads(other) && summary(other).epoch < epoch));
+            let above_last = world.leaderships().last().is_some_and(|it| it.epoch < epoch);
+            ensure!(above_last || witness.up.iter().any(|other| leads(other) && summary(other).epoch < epoch));
         }
         LogClaim::SteppedDown { leader, by } => {
             let led = world.leaderships().last().unwrap();

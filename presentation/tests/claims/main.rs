@@ -4,6 +4,7 @@
 //! `MOMENTS=100000 cargo test -p consensus-presentation --test claims` checks more moments, and `FIRST_VISITOR` chooses others.
 
 mod broadcast;
+mod compare;
 mod decision;
 mod details;
 mod future;
@@ -19,6 +20,7 @@ mod remedies;
 mod stage;
 mod visitor;
 mod witness;
+mod wording;
 
 use consensus_presentation::claims::Claim;
 use std::collections::BTreeMap;
@@ -49,6 +51,10 @@ const CHECKS: &[(&str, Check)] = &[
     ("guarantees", stage::guarantees),
     ("suggestions", remedies::check),
     ("pictures", pictures::check),
+    ("one moment", wording::one_moment),
+    ("a missing quorum", wording::missing_quorum),
+    ("the words of guarantees", wording::guarantees),
+    ("the caption of a broadcast", wording::orders),
     ("a message", details::message),
     ("a node", details::node),
     ("events", details::events),
@@ -136,6 +142,16 @@ fn what_visitors_with_rare_runs_are_told_is_true() {
         visitor::visit(seed, |moment| findings.examine(moment));
     }
     findings.assert_none();
+}
+
+#[test]
+fn what_is_said_while_an_adversary_deposes_leaders_is_true() {
+    let mut findings = Findings::default();
+    for protocol in ["raft", "multi-paxos", "zab", "vr"] {
+        visitor::watch_adversary(protocol, |moment| findings.examine(moment));
+    }
+    findings.assert_none();
+    assert!(findings.checked.contains_key("Network::TakenForDead"));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::future::Future;
 use crate::visitor::Moment;
-use crate::{Checked, ensure};
+use crate::{Checked, ensure, witness};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Action, Verb};
 use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim};
@@ -30,6 +30,11 @@ pub fn check(moment: &Moment<'_>) -> Checked {
         let Try::Act(actions) = &suggestion.what else { continue };
         let mut future = Future::of(moment);
         ensure!(actions.iter().all(|action| future.act(action.clone())), "“{}” has no effect", suggestion.label);
+        if actions.iter().any(|action| matches!(action, Action::Step(Verb::Partition { .. }))) {
+            let (world, witness) = (future.session.world(), &future.witness);
+            let has_quorum = |node| witness.reached(world, node).len() >= witness::quorum(world);
+            ensure!(witness.taking_part(world).iter().any(has_quorum), "“{}” leaves no quorum", suggestion.label);
+        }
         if !remedied && actions.iter().any(is_delay) == about_delays {
             remedied = true;
             let mut future = if about_delays { future } else { future.calm() };

@@ -126,6 +126,18 @@ pub fn watch(scenario: Scenario, mut examine: impl FnMut(&Moment<'_>)) {
     }
 }
 
+/// Starts the adversary in an asynchronous run with a leader, and looks at many elections.
+pub fn watch_adversary(protocol: &str, mut examine: impl FnMut(&Moment<'_>)) {
+    let scenario = setup::with_protocol(&setup::opening(), registry::find(protocol).unwrap());
+    let mut visit = Visit::new(0, setup::with_model(&scenario, Model::Asynchronous));
+    visit.play(500);
+    assert!(visit.session.perform(Verb::StartAdversary));
+    for _ in 0..30 {
+        visit.play(25);
+        visit.look(OPTIONS, &mut examine);
+    }
+}
+
 fn whim(random: &mut Random, world: &World) -> Option<Verb> {
     let nodes = u64::from(world.scenario().nodes);
     let mut any = || NodeId(random.below(nodes) as u8);

@@ -1,0 +1,100 @@
+//! Checks what true sentences can still get wrong: they speak of different moments, leave out the cause, or cannot be read.
+
+use crate::visitor::Moment;
+use crate::witness::is_named;
+use crate::{Checked, ensure};
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_presentation::claims::{Claim, LogClaim, NetworkClaim, NodeClaim};
+use consensus_presentation::protocols::broadcast::words;
+use consensus_presentation::protocols::picture::Picture;
+
+/// The reason why a leader was deposed belongs to the election that is going on, or that the leader in the title has won.
+pub fn one_moment(moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, view, .. } = *moment;
+    let (account, protocol) = (&view.headline.account, world.scenario().protocol);
+    let titled = account.title.iter().find_map(|claim| match *claim {
+        Claim::Log(LogClaim::Leads(node) | LogClaim::LeadsNow(node) | LogClaim::StillLeads(node)) => Some(node),
+        _ => None,
+    });
+    // Each round of ballots has one for each node.
+    let stride = if protocol.id == "multi-paxos" { witness.all.len() as u64 } else { 1 };
+    let epochs = || witness.up.iter().filter_map(|node| world.cluster().summary(node)).map(|it| it.epoch);
+    for claim in account.claims() {
+        let sentence = claim.sentence(protocol);
+        match *claim {
+            Claim::Network(NetworkClaim::TakenForDead { leader, .. } | NetworkClaim::GaveUp { leader }) => {
+                let led = world.leaderships().iter().filter(|it| it.node == leader).last().unwrap();
+                let successor = world.leaderships().iter().find(|it| it.from > led.from && it.to.is_none());
+                let challenged = successor.is_some_and(|it| epochs().any(|epoch| epoch > it.epoch));
+                ensure!(titled != Some(leader), "“{sentence}”, but it leads");
+                ensure!(titled.is_some() || successor.is_none() || challenged, "“{sentence}”, but it has a successor");
+                ensure!(epochs().all(|it| it / stride <= led.epoch / stride + 1), "“{sentence}” was elections ago");
+            }
+            Claim::Network(NetworkClaim::LateElections { .. }) => {
+                ensure!(!sentence.contains(|it: char| it.is_ascii_digit()), "“{sentence}” reads as a count");
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Where the headline counts too few nodes for a quorum, it says which running nodes do not count.
+pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, view, .. } = *moment;
+    let recovering: NodeSet = witness.running().iter().filter(|node| world.cluster().recovering(*node)).collect();
+    let counts = view.headline.account.claims().any(|claim| match *claim {
+        Claim::Log(LogClaim::Reaches { reached, quorum, .. }) => reached < quorum.need,
+        Claim::Nodes(NodeClaim::TooFew { .. }) | Claim::Log(LogClaim::SideRule(_)) => true,
+        _ => false,
+    });
+    let named = view.headline.account.claims().any(|claim| *claim == Claim::Nodes(NodeClaim::Recovering(recovering)));
+    ensure!(!counts || recovering.is_empty() || named, "{recovering:?} recover: {:?}", view.headline.lead);
+    Ok(())
+}
+
+/// The list of guarantees has no codes, and does not compare a node with itself as if it were another one.
+pub fn guarantees(moment: &Moment<'_>) -> Checked {
+    let is_code = |word: &str| {
+        let letters = word.trim_end_matches(|it: char| it.is_ascii_digit());
+        letters.len() >= 2 && letters.len() < word.len() && letters.bytes().all(|it| it.is_ascii_uppercase())
+    };
+    for line in &moment.view.properties.lines {
+        ensure!(!line.source.split(|it: char| !it.is_alphanumeric()).any(is_code), "“{}”", line.source);
+        let Some(why) = &line.why else { continue };
+        for node in moment.witness.all.iter().filter(|node| why.contains(&format!("{node} has not delivered"))) {
+            ensure!(!why.contains(&format!("which {node} ")), "“{why}”");
+            ensure!(why.contains("its restart") == moment.witness.crashed.contains(node), "“{why}”");
+        }
+    }
+    Ok(())
+}
+
+/// The caption of a broadcast does not say that all is well while a node has left out a message.
+pub fn orders(moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, view, .. } = *moment;
+    let Picture::Orders(orders) = &*view.picture else { return Ok(()) };
+    if view.cluster.perspective.is_some() || orders.earlier || orders.inversion.is_some() {
+        return Ok(());
+    }
+    let order = |node: NodeId| world.application(node).delivered.iter().map(|it| it.command).collect::<Vec<_>>();
+    let mut skips = Vec::new();
+    for (node, other) in witness.all.iter().flat_map(|node| witness.all.iter().map(move |other| (node, other))) {
+        let (own, theirs) = (order(node), order(other));
+        let has = |place: usize| own.iter().any(|it| it.value == theirs[place].value);
+        let pairs = (0..theirs.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
+        let skipped = pairs.filter(|(earlier, later)| !has(*earlier) && has(*later));
+        skips.extend(skipped.map(|(earlier, later)| (node, theirs[later], theirs[earlier], other)));
+    }
+    let caption = words::order(orders).unwrap_or_default();
+    let [start, delivered, _, lacked, end] = caption.split(['“', '”']).collect::<Vec<_>>()[..] else {
+        ensure!(skips.is_empty(), "“{caption}”, but {:?}", skips[0]);
+        return Ok(());
+    };
+    let is_told = skips.iter().any(|(node, later, earlier, other)| {
+        let nodes = start.starts_with(&format!("{node} ")) && end.contains(&format!(" {other} "));
+        nodes && is_named(world, *later, delivered) && is_named(world, *earlier, lacked)
+    });
+    ensure!(is_told, "“{caption}”");
+    Ok(())
+}
