@@ -1,9 +1,9 @@
 //! The three choices of the page: protocol, network and number of nodes. Each keeps the other two.
 
 use super::calm;
-use super::networks::{LateMessages, faults, opens_at, set_late_messages};
+use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, set_late_messages};
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Problem;
+use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::scenario::{Model, Scenario, Scheduler, Step, Verb, default_scenario};
 
 /// The time from the opening of a run with faults until the first one, µs.
@@ -11,12 +11,12 @@ const BEFORE_FAULT_US: u64 = 100_000;
 
 /// Returns the page's run of a protocol in one of its three networks.
 pub fn run_of(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    with_usual_delays(calm(default_scenario(info, model, nodes, seed)))
+    with_usual_delays(plain_run(info, model, nodes, seed))
 }
 
 /// Returns the run of [`run_of`] without the moment at which it opens, which can take a run to find.
 pub(crate) fn in_network(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    let mut scenario = calm(default_scenario(info, model, nodes, seed));
+    let mut scenario = plain_run(info, model, nodes, seed);
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
     scenario
@@ -24,7 +24,7 @@ pub(crate) fn in_network(info: &'static AnyProtocol, model: Model, nodes: u8, se
 
 /// Returns a run of another protocol, in the same network.
 pub fn with_protocol(scenario: &Scenario, info: &'static AnyProtocol) -> Scenario {
-    let mut next = calm(default_scenario(info, scenario.network.model, scenario.nodes, scenario.seed));
+    let mut next = plain_run(info, scenario.network.model, scenario.nodes, scenario.seed);
     // Another scheduler belongs to the script that it was chosen for.
     if scenario.network.scheduler == Scheduler::Random {
         next.network = scenario.network;
@@ -38,7 +38,7 @@ pub fn with_protocol(scenario: &Scenario, info: &'static AnyProtocol) -> Scenari
 
 /// Returns a run of the same protocol, with its variant and settings, in another one of the page's networks.
 pub fn with_model(scenario: &Scenario, model: Model) -> Scenario {
-    let mut next = calm(default_scenario(scenario.protocol, model, scenario.nodes, scenario.seed));
+    let mut next = plain_run(scenario.protocol, model, scenario.nodes, scenario.seed);
     (next.variant, next.settings) = (scenario.variant, scenario.settings.clone());
     // Clients that finish early would leave the network nothing to do.
     next.clients =
@@ -48,7 +48,7 @@ pub fn with_model(scenario: &Scenario, model: Model) -> Scenario {
 
 /// Returns the scenario with another number of nodes.
 pub fn resized(scenario: &Scenario, nodes: u8) -> Scenario {
-    let mut next = calm(default_scenario(scenario.protocol, scenario.network.model, nodes, scenario.seed));
+    let mut next = plain_run(scenario.protocol, scenario.network.model, nodes, scenario.seed);
     (next.network, next.variant, next.settings) = (scenario.network, scenario.variant, scenario.settings.clone());
     next.clients = scenario.clients.or(next.clients);
     let next = with_faults(&next, scenario).unwrap_or(next);
@@ -60,6 +60,20 @@ pub fn has_faults(scenario: &Scenario) -> bool {
     scenario.protocol.problem == Problem::Replication && !faults(&scenario.script).is_empty()
 }
 
+/// Returns the page's run of a protocol before any message is late.
+fn plain_run(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
+    let mut scenario = calm(default_scenario(info, model, nodes, seed));
+    // In the textbook, every node of a synchronous protocol has an input. Only n0 has the least one, so a fault can hide it.
+    if let (TimingModel::Synchronous, [_, last]) = (info.timing, &scenario.script[..])
+        && let Verb::Propose { value, .. } = &last.verb
+    {
+        let input = |node| Step { verb: Verb::Propose { node: NodeId(node), value: value.clone() }, ..last.clone() };
+        let inputs: Vec<Step> = (1..nodes).map(input).collect();
+        scenario.script.splice(1.., inputs);
+    }
+    scenario
+}
+
 /// Adds the steps of the scenario's network, and the moment at which it opens.
 fn with_usual_delays(mut scenario: Scenario) -> Scenario {
     // A network with a GST of its own is unstable until then.
@@ -68,6 +82,7 @@ fn with_usual_delays(mut scenario: Scenario) -> Scenario {
     }
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
+    provoke_disagreement(&mut scenario);
     scenario.opens_at_us = match (scenario.opens_at_us, scenario.network.model) {
         (Some(before_fault), Model::Synchronous | Model::Asynchronous) => Some(before_fault),
         (before_fault, _) => before_fault.into_iter().chain(opens_at(&scenario)).min(),
@@ -100,9 +115,9 @@ fn with_faults(next: &Scenario, scenario: &Scenario) -> Option<Scenario> {
 mod tests {
     use super::*;
     use crate::setup::{MODELS, opening};
-    use consensus_engine::protocol::NodeId;
     use consensus_engine::protocols::registry;
     use consensus_engine::scenario::{LEADER, library};
+    use consensus_engine::session::Session;
 
     #[test]
     fn each_choice_keeps_the_other_two_and_their_order_does_not_matter() {
@@ -148,6 +163,33 @@ mod tests {
     fn values_keep_their_colours_in_a_smaller_cluster() {
         let paxos = resized(&with_protocol(&opening(), registry::find("paxos").unwrap()), 2);
         assert!(paxos.script.iter().any(|step| step.verb == Verb::Propose { node: NodeId(1), value: "blue".into() }));
+    }
+
+    #[test]
+    fn floodset_decides_whichever_f_nodes_crash() {
+        let floodset = with_model(&with_protocol(&opening(), registry::find("floodset").unwrap()), Model::Synchronous);
+        for crashed in [[0, 4], [0, 1], [3, 4]] {
+            let mut session = Session::new(floodset.clone()).unwrap();
+            session.advance(25_000);
+            assert!(crashed.into_iter().all(|node| session.perform(Verb::Crash { node: NodeId(node) })));
+            session.run();
+            let world = session.world();
+            assert!(world.up().iter().all(|node| world.application(node).position == 1), "{crashed:?}");
+            assert!(world.monitor().violated().is_none());
+        }
+    }
+
+    #[test]
+    fn floodset_without_synchrony_opens_on_a_disagreement() {
+        let floodset = registry::find("floodset").unwrap();
+        for (nodes, seed) in [2, 3, 4, 5, 9].into_iter().flat_map(|nodes| (100..120).map(move |seed| (nodes, seed))) {
+            for model in [Model::PartiallySynchronous, Model::Asynchronous] {
+                let mut session = Session::new(run_of(floodset, model, nodes, seed)).unwrap();
+                session.run();
+                let violated = session.world().monitor().violated().map(|violation| violation.name);
+                assert_eq!(violated, Some("Agreement"), "{model:?}, {nodes} nodes, seed {seed}");
+            }
+        }
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! The three networks of the page. Each is a model and the script steps that make its character show: the partially
 //! synchronous one is unstable for a while, and in the asynchronous one some messages outlast every timeout.
 
+use super::{Promise, Safety};
 use consensus_engine::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
 use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Scheduler, Step, Verb, bounds};
 use consensus_engine::session::Session;
@@ -24,6 +25,8 @@ const OTHER_TIMEOUT_MS: u64 = 200;
 /// An asynchronous run opens this long before a follower gives up its live leader, if that happens by the second time, µs.
 const BEFORE_SUSPICION_US: u64 = 150_000;
 const LATEST_SUSPICION_US: u64 = 8_000_000;
+/// The time for which a run is searched for a disagreement, µs.
+const LATEST_DISAGREEMENT_US: u64 = 8_000_000;
 
 /// When messages are late, and how late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,6 +136,25 @@ fn asynchronous_share(scenario: &Scenario) -> u32 {
         (_, Problem::Broadcast) => 20_000,
         // One late message of the leader is enough for an election, however many followers there are.
         (_, Problem::Replication) => 20_000 / others,
+    }
+}
+
+/// Makes more messages late until the nodes disagree, if the network takes agreement from the protocol. The seed stays, so
+/// that the next choice of the visitor leads to the same run as ever.
+pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
+    if Promise::of(scenario.protocol, scenario.network.model).safety != Safety::NoAgreement || scenario.nodes == 1 {
+        return;
+    }
+    let agrees = |scenario: &Scenario| {
+        let Ok(mut world) = Session::start(Recording::new(scenario.clone())) else { return false };
+        while world.now() < LATEST_DISAGREEMENT_US && world.monitor().violated().is_none() && world.step() {}
+        world.monitor().violated().is_none()
+    };
+    while let Some(mut late) = LateMessages::of(scenario).filter(|late| late.lateness.share_ppm < bounds::MILLION)
+        && agrees(scenario)
+    {
+        late.lateness.share_ppm = (late.lateness.share_ppm + bounds::MILLION / 10).min(bounds::MILLION);
+        set_late_messages(scenario, Some(late));
     }
 }
 
