@@ -6,7 +6,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
-use consensus_presentation::map::{Cell, Map, Point, SEEDS};
+use consensus_presentation::map::{Cell, Map, Point, SEEDS, words};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup::{self, MODELS, Needs, Progress, Safety};
 use consensus_presentation::view::ViewOptions;
@@ -139,12 +139,14 @@ fn one_click_holds_up_a_log_and_another_ends_it() {
 
 #[test]
 fn the_run_of_each_cell_shows_its_point() {
-    for cell in Cell::all(false).chain(Cell::all(true)) {
-        let scenario = cell.example();
-        let name = format!("{} {:?} {}: {:?}", cell.protocol.id, cell.model, cell.crash, cell.point());
+    let cells = || Cell::all(false).chain(Cell::all(true));
+    let against_adversary = cells().filter(|cell| cell.model == Model::Asynchronous).map(|cell| cell.trial(true));
+    for trial in cells().map(|cell| cell.trial(false)).chain(against_adversary) {
+        let (cell, scenario) = (trial.cell(), trial.example());
+        let name = format!("{} {:?} {}: {:?}", cell.protocol.id, cell.model, cell.crash, trial.point());
         assert_eq!((scenario.protocol, scenario.network.model), (cell.protocol, cell.model));
         let mut session = Session::new(scenario.checked().expect(&name)).unwrap();
-        session.advance(8_000_000);
+        session.advance(trial.span().max(8_000_000));
         let world = session.world();
         let (progress, crashes) = (progress(world), events(world, EventKind::Crash));
         let goes_on_after = |time: u64| progress.iter().any(|at| *at > time);
@@ -152,9 +154,9 @@ fn the_run_of_each_cell_shows_its_point() {
         assert_eq!(crashes.len(), usize::from(cell.crash), "{name}");
         assert!(cell.crash || lost(world) == 0, "{name}");
         let violated = session.properties().into_iter().find(|it| matches!(it.status, Status::Violated { .. }));
-        assert_eq!(violated.is_some(), cell.point() == Point::Disagreement, "{name}");
+        assert_eq!(violated.is_some(), trial.point() == Point::Disagreement, "{name}");
         let opens_at = scenario.opens_at_us.unwrap_or(0);
-        let shown = match cell.point() {
+        let shown = match trial.point() {
             Point::OnTime => longest <= DELTA_US && goes_on_after(opens_at),
             Point::SurvivesCrash => goes_on_after(crashes[0].at),
             Point::StallsWithoutSequencer => !progress.is_empty() && !goes_on_after(crashes[0].at),
@@ -168,7 +170,7 @@ fn the_run_of_each_cell_shows_its_point() {
             Point::LiveLeaderSuspected => {
                 suspects_live_leader(&scenario, opens_at + 200_000) && goes_on_after(opens_at + 200_000)
             }
-            Point::HeldUp => progress.is_empty() && world.leaderships().len() > 3,
+            Point::HeldUp => !goes_on_after(trial.adversary_from().unwrap_or(0)) && world.leaderships().len() > 3,
             Point::Disagreement => {
                 let decided = |node| world.application(node).delivered.get(0).map(|it| it.command.value);
                 let decisions: Vec<_> = NodeId::all(5).filter_map(decided).collect();
@@ -200,4 +202,29 @@ fn no_run_of_the_map_contradicts_its_promise() {
             assert!(complete || crash || cell.protocol.problem == Problem::Consensus, "{name}");
         }
     }
+}
+
+#[test]
+fn the_adversary_stalls_the_map_exactly_where_progress_is_not_promised() {
+    for crash in [false, true] {
+        let mut map = Map::with_adversary(crash);
+        map.cells.retain(|(cell, _)| cell.model == Model::Asynchronous);
+        while map.advance() {}
+        for (cell, results) in &map.cells {
+            let (results, promise) = (results.as_ref().unwrap(), cell.promise());
+            let name = format!("{} {crash}", cell.protocol.id);
+            let stalls = promise.safety == Safety::Always && promise.progress == Progress::NotPromised
+                || crash && promise.needs == Needs::Sequencer;
+            assert_eq!(results.stalled() as u64, if stalls { SEEDS } else { 0 }, "{name}");
+            assert_eq!(results.violated() > 0, promise.safety == Safety::NoAgreement, "{name}");
+        }
+    }
+}
+
+#[test]
+fn each_broadcast_has_a_promise_of_its_own() {
+    let broadcasts = Cell::all(false).filter(|cell| cell.protocol.problem == Problem::Broadcast);
+    let promises: std::collections::BTreeSet<_> =
+        broadcasts.map(|cell| words::promise(cell.protocol, cell.promise())).collect();
+    assert_eq!(promises.len(), 5 * MODELS.len(), "{promises:#?}");
 }

@@ -5,9 +5,10 @@ use crate::dom;
 use crate::state::Screen;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
+use consensus_engine::scenario::Model;
 use consensus_presentation::english::upper;
 use consensus_presentation::geometry::px;
-use consensus_presentation::map::{self, Cell, PROBLEMS, Results, Run, SAMPLES, words};
+use consensus_presentation::map::{self, PROBLEMS, Results, Run, SAMPLES, Trial, words};
 use consensus_presentation::setup::{self, MODELS};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,11 +19,23 @@ const SLICE_MS: f64 = 24.0;
 const WIDTH: f64 = 96.0;
 const HEIGHT: f64 = 46.0;
 
+/// What the visitor has added to the runs.
+#[derive(Clone, Copy, Default, PartialEq, Properties)]
+struct Switches {
+    crash: bool,
+    adversary: bool,
+}
+
+thread_local! {
+    /// The switches as the visitor has left them. The screen is gone while the run of a cell plays.
+    static LAST_SWITCHES: std::cell::Cell<Switches> = std::cell::Cell::default();
+}
+
 /// The screen.
 #[component]
 pub fn Map() -> Html {
     let actions = use_actions();
-    let crash = use_state(|| false);
+    let switches = use_state(|| LAST_SWITCHES.get());
     use_effect_with((), {
         let playback = actions.playback.clone();
         move |()| {
@@ -30,10 +43,20 @@ pub fn Map() -> Html {
             dom::scroll_to_top();
         }
     });
-    let onchange = {
-        let crash = crash.clone();
-        move |_| crash.set(!*crash)
+    let switch = |id: &'static str, [name, note]: [&'static str; 2], checked: bool, flipped: Switches| {
+        let switches = switches.clone();
+        let onchange = move |_| {
+            LAST_SWITCHES.set(flipped);
+            switches.set(flipped);
+        };
+        html! {
+            <p class="switch">
+                <label><input type="checkbox" {id} {checked} {onchange} />{ name }</label>
+                <span class="soft">{ note }</span>
+            </p>
+        }
     };
+    let Switches { crash, adversary } = *switches;
     html! {
         <section class="pairs" aria-labelledby="map-title">
             <div class="head">
@@ -41,25 +64,20 @@ pub fn Map() -> Html {
                 <button type="button" class="link" onclick={actions.on(|actions| actions.show(Screen::Stage))}>{ words::BACK }</button>
             </div>
             <p class="lead">{ words::lead() }</p>
-            <p class="switch">
-                <label><input type="checkbox" id="map-crash" checked={*crash} {onchange} />{ words::CRASH }</label>
-                <span class="soft">{ words::CRASH_NOTE }</span>
-            </p>
+            <div class="switches">
+                { switch("map-crash", [words::CRASH, words::CRASH_NOTE], crash, Switches { crash: !crash, adversary }) }
+                { switch("map-adversary", [words::ADVERSARY, words::ADVERSARY_NOTE], adversary, Switches { crash, adversary: !adversary }) }
+            </div>
             // Its key makes the table start again.
-            <div>{ for [html! { <Table key={crash.to_string()} crash={*crash} /> }] }</div>
+            <div>{ for [html! { <Table key={format!("{crash} {adversary}")} {crash} {adversary} /> }] }</div>
             <ul class="plain">{ for words::notes().map(|note| html! { <li>{ note }</li> }) }</ul>
         </section>
     }
 }
 
-#[derive(Clone, PartialEq, Properties)]
-struct TableProps {
-    crash: bool,
-}
-
 #[component]
-fn Table(&TableProps { crash }: &TableProps) -> Html {
-    let computed = use_mut_ref(|| map::Map::new(crash));
+fn Table(&Switches { crash, adversary }: &Switches) -> Html {
+    let computed = use_mut_ref(|| if adversary { map::Map::with_adversary(crash) } else { map::Map::new(crash) });
     let update = use_force_update();
     dom::use_slices(
         SLICE_MS,
@@ -75,16 +93,27 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
         html! {
             <tr class="row">
                 <th scope="row" translate="no">{ protocol.title }</th>
-                { for own.map(|(cell, results)| html! { <td><Pair cell={*cell} results={results.clone()} /></td> }) }
+                { for own.map(|(cell, results)| html! { <td><Pair trial={cell.trial(adversary)} results={results.clone()} /></td> }) }
             </tr>
         }
     };
     let group = |(problem, name): (Problem, &'static str)| {
+        let curves = if adversary { words::curves_with_adversary(problem) } else { words::curves(problem) };
         html! {
             <tbody>
-                <tr class="group"><th scope="rowgroup" colspan="4">{ name }{ " " }<span>{ words::curves(problem) }</span></th></tr>
+                <tr class="group"><th scope="rowgroup" colspan="4">{ name }{ " " }<span>{ curves }</span></th></tr>
                 { for map::protocols(problem).map(row) }
             </tbody>
+        }
+    };
+    let column = |model: Model| {
+        html! {
+            <th scope="col">
+                { upper(setup::words::model(model)) }
+                if adversary && model == Model::Asynchronous {
+                    { " " }<small>{ words::WITH_ADVERSARY }</small>
+                }
+            </th>
         }
     };
     html! {
@@ -92,7 +121,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
             <thead>
                 <tr>
                     <th scope="col">{ words::PROTOCOL }</th>
-                    { for MODELS.map(|model| html! { <th scope="col">{ upper(setup::words::model(model)) }</th> }) }
+                    { for MODELS.map(column) }
                 </tr>
             </thead>
             { for PROBLEMS.into_iter().zip(setup::words::GROUPS).map(group) }
@@ -102,24 +131,24 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PairProps {
-    cell: Cell,
+    trial: Trial,
     results: Option<Rc<Results>>,
 }
 
 /// A cell.
 #[component]
-fn Pair(PairProps { cell, results }: &PairProps) -> Html {
-    let (actions, cell) = (use_actions(), *cell);
+fn Pair(PairProps { trial, results }: &PairProps) -> Html {
+    let (actions, trial, cell) = (use_actions(), *trial, trial.cell());
     let count = |(text, wrong): (String, bool)| {
         html! { <span class={wrong.then_some("alarm")}><span aria-hidden="true">{ if wrong { "✗ " } else { "✓ " } }</span>{ text }{ " " }</span> }
     };
     html! {
         <button type="button" class="pair" id={format!("pair-{}-{}", cell.protocol.id, cell.model as u8)}
-            title={words::point(cell.point())} onclick={move |_| actions.try_start(cell.example())}>
+            title={words::point(trial.point())} onclick={move |_| actions.try_start(trial.example())}>
             <span class="hidden">{ words::name(cell) }</span>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
                 <path class="ground" d={format!("M0 {HEIGHT}H{WIDTH}")} />
-                { for results.as_ref().map(|results| curves(cell, results)) }
+                { for results.as_ref().map(|results| curves(trial, results)) }
             </svg>
             <span>{ words::promise(cell.protocol, cell.promise()) }{ " " }</span>
             <span class="results">
@@ -129,14 +158,17 @@ fn Pair(PairProps { cell, results }: &PairProps) -> Html {
                     <span class="soft">{ words::RUNNING }</span>
                 }
             </span>
-            <span class="plays">{ words::point(cell.point()) }</span>
+            <span class="plays">{ words::point(trial.point()) }</span>
         </button>
     }
 }
 
 /// Returns the curves of all runs. That of the first one is strong.
-fn curves(cell: Cell, results: &Results) -> Html {
-    let x = |at: u64| WIDTH * at.min(cell.span()) as f64 / cell.span() as f64;
+fn curves(trial: Trial, results: &Results) -> Html {
+    let (cell, span) = (trial.cell(), trial.span());
+    let x = |at: u64| WIDTH * at.min(span) as f64 / span as f64;
+    let shaded =
+        results.unstable.and_then(|it| Some((it.from, it.to?))).or(trial.adversary_from().map(|from| (from, span)));
     let most = cell.most() as f64;
     let curve = |run: &Run| {
         let mut path = format!("M0 {HEIGHT}");
@@ -148,7 +180,7 @@ fn curves(cell: Cell, results: &Results) -> Html {
     };
     html! {
         <>
-            if let Some((from, to)) = results.unstable.and_then(|it| Some((x(it.from), x(it.to?)))) {
+            if let Some((from, to)) = shaded.map(|(from, to)| (x(from), x(to))) {
                 <rect class="stretch" x={px(from)} y="0" width={px(to - from)} height={px(HEIGHT)} />
             }
             <path class="seeds" d={results.runs.iter().skip(1).map(curve).collect::<String>()} />

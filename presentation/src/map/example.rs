@@ -1,9 +1,9 @@
 //! The run that a click on a cell plays.
 
-use super::{Cell, SEEDS, advance, height, start};
+use super::{Cell, SEEDS, Trial, advance, height, start};
 use crate::setup::{self, Needs, Progress, Safety};
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Model, Scenario, Verb};
+use consensus_engine::scenario::{Model, Scenario};
 
 /// What the run of a cell shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,21 +20,35 @@ pub enum Point {
     GoesOnDespiteDelays,
     /// A follower gives up a leader that is up, and the log grows nevertheless.
     LiveLeaderSuspected,
-    /// An adversary prevents a decision, and loses no message.
+    /// An adversary prevents a decision or stops a log, and loses no message.
     HeldUp,
     /// Two nodes decide differently.
     Disagreement,
 }
 
 impl Cell {
+    /// Returns what its run shows without the adversary.
+    pub fn point(self) -> Point {
+        self.trial(false).point()
+    }
+
+    /// Returns the run that shows this point.
+    pub fn example(self) -> Scenario {
+        self.trial(false).example()
+    }
+}
+
+impl Trial {
     /// Returns what its run shows.
     pub fn point(self) -> Point {
-        let promise = self.promise();
-        match (self.model, self.protocol.problem) {
+        let (Cell { protocol, model, crash }, promise) = (self.cell, self.cell.promise());
+        match (model, protocol.problem) {
             _ if promise.safety == Safety::NoAgreement => Point::Disagreement,
-            _ if self.crash && promise.needs == Needs::Sequencer => Point::StallsWithoutSequencer,
+            _ if crash && promise.needs == Needs::Sequencer => Point::StallsWithoutSequencer,
+            _ if self.adversary && promise.progress == Progress::NotPromised => Point::HeldUp,
+            _ if self.adversary => Point::GoesOnDespiteDelays,
             (Model::PartiallySynchronous, _) => Point::ResumesAfterGst,
-            _ if self.crash => Point::SurvivesCrash,
+            _ if crash => Point::SurvivesCrash,
             (Model::Synchronous, _) => Point::OnTime,
             _ if promise.progress != Progress::NotPromised => Point::GoesOnDespiteDelays,
             (_, Problem::Consensus) => Point::HeldUp,
@@ -49,14 +63,13 @@ impl Cell {
     }
 
     fn example_of(self, seed: u64) -> Scenario {
-        let mut scenario = self.scenario(seed);
-        if self.point() == Point::HeldUp {
-            setup::insert(&mut scenario, 0, Verb::StartAdversary);
-        }
-        scenario.opens_at_us = match self.crash && self.protocol.problem != Problem::Consensus {
-            true => Some(setup::OPENING_US),
-            false => setup::opens_at(&scenario),
-        };
+        let trial = self.cell.trial(self.adversary || self.point() == Point::HeldUp);
+        let mut scenario = trial.scenario(seed);
+        scenario.opens_at_us =
+            match (self.cell.crash || self.adversary) && self.cell.protocol.problem != Problem::Consensus {
+                true => Some(setup::OPENING_US),
+                false => setup::opens_at(&scenario),
+            };
         scenario
     }
 
@@ -68,7 +81,7 @@ impl Cell {
         advance(&mut world, self.span());
         match self.point() {
             Point::Disagreement => world.monitor().violated().is_some(),
-            Point::HeldUp => height(&world) == 0,
+            Point::HeldUp => height(&world) == before,
             Point::LiveLeaderSuspected => height(&world) > before && setup::first_suspicion(scenario).is_some(),
             Point::StallsWithoutSequencer => true,
             Point::OnTime | Point::SurvivesCrash | Point::ResumesAfterGst | Point::GoesOnDespiteDelays => {

@@ -31,6 +31,12 @@ pub const SAMPLES: u64 = 40;
 const CRASH_OF_PROPOSER_US: u64 = 110_000;
 const CRASH_US: u64 = setup::OPENING_US + 30_000;
 
+/// The time that a single decision and a broadcast get against the adversary, µs. It delays each message of Ben-Or and of the
+/// broadcasts by a second, and a slow run must not count as stalled.
+const ADVERSARY_LIMIT_US: u64 = 30_000_000;
+/// The time at which the adversary comes to a run with clients, µs. A single decision has it from the start.
+const ADVERSARY_US: u64 = setup::OPENING_US + 50_000;
+
 /// The groups of rows, in their order.
 pub const PROBLEMS: [Problem; 3] = [Problem::Replication, Problem::Consensus, Problem::Broadcast];
 
@@ -41,6 +47,13 @@ pub struct Cell {
     pub model: Model,
     /// Whether one node crashes: the leader or the sequencer, if there is one.
     pub crash: bool,
+}
+
+/// The runs of a cell: with random delays, or against the adversary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Trial {
+    cell: Cell,
+    adversary: bool,
 }
 
 /// What the runs of a cell did.
@@ -90,12 +103,39 @@ impl Cell {
         self.crash.then_some(if self.protocol.problem == Problem::Consensus { CRASH_OF_PROPOSER_US } else { CRASH_US })
     }
 
+    /// Returns its runs. Only the asynchronous model allows the `adversary`.
+    pub fn trial(self, adversary: bool) -> Trial {
+        Trial { cell: self, adversary: adversary && self.model == Model::Asynchronous }
+    }
+}
+
+impl Trial {
+    /// Returns the protocol and the network.
+    pub fn cell(self) -> Cell {
+        self.cell
+    }
+
+    /// Returns the time from which the adversary chooses the delays, µs, if there is one.
+    pub fn adversary_from(self) -> Option<u64> {
+        self.adversary.then_some(if self.cell.protocol.problem == Problem::Consensus { 0 } else { ADVERSARY_US })
+    }
+
+    /// Returns the time that its curves show, µs.
+    pub fn span(self) -> u64 {
+        if self.adversary { adversary_span(self.cell.protocol.problem) } else { self.cell.span() }
+    }
+
     /// Returns the run of one seed, with clients that never stop.
     fn scenario(self, seed: u64) -> Scenario {
-        let mut scenario = setup::in_network(self.protocol, self.model, NODES, seed);
-        if let Some(at) = self.crash_at() {
-            let node = victim(&scenario, at);
+        let mut scenario = setup::in_network(self.cell.protocol, self.cell.model, NODES, seed);
+        if let Some(at) = self.cell.crash_at() {
+            // A lone proposer has no rival whose ballots the adversary could play off against its own.
+            let duels = self.adversary && self.cell.protocol.problem == Problem::Consensus;
+            let node = if duels { NodeId(1) } else { victim(&scenario, at) };
             setup::insert(&mut scenario, at, Verb::Crash { node });
+        }
+        if let Some(at) = self.adversary_from() {
+            setup::insert(&mut scenario, at, Verb::StartAdversary);
         }
         scenario
     }
@@ -112,12 +152,12 @@ impl Cell {
             height(&world)
         };
         let curve = (0..=SAMPLES).map(sample).collect();
-        advance(&mut world, LIMIT_US);
+        advance(&mut world, self.span().max(LIMIT_US));
         let properties = world.properties(None);
         let violated = properties.iter().find(|it| !it.liveness && matches!(it.status, Status::Violated { .. }));
         let owes = |status: &Status| !matches!(status, Status::Holds | Status::NotPromised { .. });
-        let finished = match self.protocol.problem {
-            Problem::Replication => height(&world) == self.most(),
+        let finished = match self.cell.protocol.problem {
+            Problem::Replication => height(&world) == self.cell.most(),
             // Some messages of a crashed node are not owed to the others.
             Problem::Consensus | Problem::Broadcast => !properties.iter().any(|it| it.liveness && owes(&it.status)),
         };
@@ -147,6 +187,11 @@ pub fn span(problem: Problem) -> u64 {
     if problem == Problem::Consensus { DECISION_US } else { LIMIT_US }
 }
 
+/// Returns the time that the curves of a group show against the adversary, µs.
+fn adversary_span(problem: Problem) -> u64 {
+    if problem == Problem::Replication { LIMIT_US } else { ADVERSARY_LIMIT_US }
+}
+
 /// Returns the node that crashes at the time `at`, µs.
 fn victim(scenario: &Scenario, at: u64) -> NodeId {
     let leader = || {
@@ -154,7 +199,7 @@ fn victim(scenario: &Scenario, at: u64) -> NodeId {
         advance(&mut world, at - 1);
         world.node_named(LEADER, NodeState::Up).ok()
     };
-    // Without both proposers, a protocol that rests on Δ could not show what it loses with it.
+    // Without n0, which alone has the least value, a protocol that rests on Δ could not show what it loses with it.
     let other = NodeId((scenario.protocol.timing == TimingModel::Synchronous).into());
     scenario.protocol.needed_node(&scenario.settings).or_else(leader).unwrap_or(other)
 }
@@ -187,19 +232,26 @@ pub struct Map {
     /// The cell that is being computed, its next seed, and its runs so far.
     next: (usize, u64),
     runs: Vec<Run>,
+    adversary: bool,
 }
 
 impl Map {
     /// Returns a map without results.
     pub fn new(crash: bool) -> Map {
-        Map { cells: Cell::all(crash).map(|cell| (cell, None)).collect(), next: (0, 1), runs: Vec::new() }
+        let cells = Cell::all(crash).map(|cell| (cell, None)).collect();
+        Map { cells, next: (0, 1), runs: Vec::new(), adversary: false }
+    }
+
+    /// Returns a map without results, in whose asynchronous column an adversary chooses the delays.
+    pub fn with_adversary(crash: bool) -> Map {
+        Map { adversary: true, ..Map::new(crash) }
     }
 
     /// Computes one run. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
         let (place, seed) = self.next;
         let Some((cell, results)) = self.cells.get_mut(place) else { return false };
-        let (run, world) = cell.run(seed).unzip();
+        let (run, world) = cell.trial(self.adversary).run(seed).unzip();
         self.runs.extend(run);
         self.next = if seed < SEEDS { (place, seed + 1) } else { (place + 1, 1) };
         if seed == SEEDS {

@@ -1,14 +1,18 @@
 //! The map of protocols and networks.
 
-use super::{Cell, LIMIT_US, NODES, Point, Results, SEEDS, span};
+use super::{ADVERSARY_LIMIT_US, Cell, LIMIT_US, NODES, Point, Results, SEEDS, adversary_span, span};
 use crate::english::number;
 use crate::setup::{Needs, Progress, Promise, Safety};
+use consensus_engine::properties::Name;
 use consensus_engine::protocol::{Problem, ProtocolInfo};
 
 pub const OPEN: &str = "Map of all protocols and networks";
 pub const TITLE: &str = "Every protocol in every network";
 pub const CRASH: &str = "Add one crash";
 pub const CRASH_NOTE: &str = "The leader or the sequencer crashes, or another node if there is none.";
+pub const ADVERSARY: &str = "Add an adversary";
+pub const ADVERSARY_NOTE: &str = "It chooses the delays of the asynchronous network, and loses no message.";
+pub const WITH_ADVERSARY: &str = "with an adversary";
 pub const BACK: &str = "Back to the run";
 pub const PROTOCOL: &str = "Protocol";
 pub const RUNNING: &str = "Running …";
@@ -34,15 +38,17 @@ pub fn notes() -> [String; 4] {
          total order."
             .to_owned(),
         format!(
-            "Stalled: after {} s, a running node still lacks a command, a decision or a message. A shaded stretch is unstable and ends at \
-             GST. A cross marks the crash.",
-            LIMIT_US / 1_000_000
+            "Stalled: after {} s, a running node still lacks a command, a decision or a message; against the adversary, \
+             single decisions and broadcasts get {} s. A shaded stretch is unstable and ends at GST, or belongs to the adversary. A cross marks the crash.",
+            LIMIT_US / 1_000_000,
+            ADVERSARY_LIMIT_US / 1_000_000
         ),
         "Theory assumes that nodes fail only by crashing, and that no link between correct nodes stays cut. Paxos and the \
          replicated logs also need timeouts that are long enough for Δ. Paxos, Multi-Paxos and Raft rely on random \
-         timeouts to end a contest for the lead. Paxos and FloodSet need a proposer that stays up."
+         timeouts to end a contest for the lead. Paxos and Ben-Or need a proposer that stays up."
             .to_owned(),
-        "In the asynchronous network, random delays usually let Paxos and the logs go on. An adversary can hold them up."
+        "In the asynchronous network, random delays usually let Paxos and the logs go on. That is luck: an adversary holds them \
+         up without losing a message. It only slows Ben-Or and the broadcasts down."
             .to_owned(),
     ]
 }
@@ -57,6 +63,14 @@ pub fn curves(problem: Problem) -> String {
     format!("Curves: {what}, over {} s", span(problem) / 1_000_000)
 }
 
+/// Returns what the curves of a group show while the asynchronous column has the adversary.
+pub fn curves_with_adversary(problem: Problem) -> String {
+    match adversary_span(problem) {
+        same if same == span(problem) => curves(problem),
+        longer => format!("{}, or {} s with the adversary", curves(problem), longer / 1_000_000),
+    }
+}
+
 /// What theory promises, in two sentences.
 pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
     let does = match info.problem {
@@ -65,11 +79,10 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Problem::Broadcast => "Delivers",
     };
     let safety = match promise.safety {
+        Safety::Always if info.problem == Problem::Broadcast => broadcast_guarantee(info),
         Safety::Always => "Always safe.",
         Safety::WithinBounds => return format!("Safe, and decides after f + 1 rounds, {}.", needs(promise.needs)),
-        Safety::NoAgreement => {
-            return "Agreement is not promised. A node that misses every value never decides.".to_owned();
-        }
+        Safety::NoAgreement => return "Not safe: nodes can decide different values.".to_owned(),
     };
     let when = match promise.progress {
         Progress::NotPromised => return format!("{safety} Progress is not promised."),
@@ -82,6 +95,18 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Progress::ProbabilityOne => return format!("{safety} {does} with probability 1 if fewer than half crash."),
     };
     format!("{safety} {does}{when} {}.", needs(promise.needs))
+}
+
+/// Returns the strongest guarantee of a broadcast.
+fn broadcast_guarantee(info: &ProtocolInfo) -> &'static str {
+    let strongest_first = [
+        (Name::TotalOrder, "One order for all nodes."),
+        (Name::CausalOrder, "Reliable, in causal order."),
+        (Name::FifoOrder, "Reliable, in each sender’s order."),
+        (Name::Agreement, "All correct nodes get a message, or none."),
+    ];
+    let promised = strongest_first.into_iter().find(|(name, _)| info.promises.contains(&name.text()));
+    promised.map_or("A crashing sender may reach only some.", |(_, guarantee)| guarantee)
 }
 
 fn needs(needs: Needs) -> &'static str {
