@@ -17,13 +17,14 @@ use crate::playback::Playback;
 use crate::state::{Action, Notice, Overlay, Screen, State, Tool};
 use crate::{address, dom};
 use consensus_engine::learning::lesson::Answer;
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_engine::protocol::{NodeId, SettingValue};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Verb, library, link};
 use consensus_engine::storm;
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
+use consensus_presentation::network::cuts;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::{site, spacetime};
@@ -207,13 +208,7 @@ impl Actions {
                 let slow_ms = self.playback.view().cluster.nodes[node.index()].slow_ms;
                 Verb::Slow { node, by_us: slow_ms * 1000 + SLOW_US }
             }
-            Tool::Isolate => {
-                // Nodes that were cut off before stay cut off.
-                let sides = self.playback.view().cluster.sides.clone();
-                let others = sides.iter().map(|side| side.nodes.iter().filter(|other| *other != node).collect());
-                let others = others.filter(|side: &NodeSet| !side.is_empty());
-                Verb::Partition { groups: std::iter::once(NodeSet::from_iter([node])).chain(others).collect() }
-            }
+            Tool::Isolate => self.playback.read(|session, _| cuts::cut_off(session.world(), node)),
             Tool::Write => Verb::Propose { node, value: self.unused_value() },
         };
         self.perform(verb);

@@ -119,7 +119,9 @@ fn marks(story: &Story, width: f64, letter: f64, x: impl Fn(u64) -> f64) -> Html
     // Capitals are wide.
     let gst = |at| (x(at) - length(words::GST) / 2.0).min(width - length(words::GST) - letter).max(0.0);
     shown.extend(story.gst.and_then(|at| label(gst(at), &format!("{} ", words::GST), Some("strong"))));
-    for stretch in story.stretches.iter().rev() {
+    // The mark of a cut says more than the name of its stretch.
+    let is_cut = |at: u64| story.marks.iter().any(|mark| (mark.at, mark.kind) == (at, MarkKind::Cut));
+    for stretch in story.stretches.iter().rev().filter(|stretch| !is_cut(stretch.from)) {
         let text = words::stretch(stretch.kind);
         // It ends before the label of GST, even if the stretch is short.
         let latest = story.gst.map_or(width, gst) - length(text) - 4.0;

@@ -4,12 +4,12 @@ use super::glossary::Explained;
 use super::picture::value;
 use crate::actions::{Actions, use_actions};
 use crate::address;
-use crate::state::{Action, Notice, Tool};
+use crate::state::{Action, Notice, Overlay, Tool};
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion};
 use consensus_presentation::site::{act as words, dialog};
-use consensus_presentation::{english, learning};
+use consensus_presentation::{english, learning, network};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -81,8 +81,11 @@ pub fn deliveries(actions: &Actions, by_hand: bool) -> Html {
 #[component]
 pub fn Headline(HeadlineProps { headline, notice, tool, changed, embed, rests_at, by_hand }: &HeadlineProps) -> Html {
     let actions = use_actions();
+    // The line that names the network has a button of its own for this step.
+    let offers_network = *embed || super::run::is_calm(&actions);
     let suggestion = |(id, class, suggestion): (&'static str, &'static str, &Option<Suggestion>)| {
-        let suggestion = suggestion.clone()?;
+        let suggestion = suggestion.clone().filter(|it| offers_network || !it.disturbs_network())?;
+        let class = classes!(class, suggestion.calms_network().then_some("calms-network"));
         let (actions, what) = (actions.clone(), suggestion.what);
         Some(html! {
             // A new suggestion is a new button: the focus must not stay on one that now does something else.
@@ -135,7 +138,7 @@ pub fn Headline(HeadlineProps { headline, notice, tool, changed, embed, rests_at
     }
 }
 
-/// What can be done to a node, before it is clicked. A challenge allows some of it only.
+/// What can be done to a node, before it is clicked, and to the network. A challenge allows some of it only.
 pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
     let choice = |(own, name): (Tool, &'static str)| {
         let (actions, selected) = (actions.clone(), selected == Some(own));
@@ -158,7 +161,17 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
     if choices.is_empty() {
         return html! {};
     }
-    html! { <p class="tools">{ choices }<span>{ words::A_NODE }</span></p> }
+    // Of two nodes, one can be cut off, and no other partition exists.
+    let divisible = actions.playback.read(|session, _| session.scenario().nodes > 2);
+    html! {
+        <p class="tools">
+            { choices }<span>{ words::A_NODE }</span>
+            if divisible && allows(&(Tool::Isolate, words::ISOLATE)) {
+                <button type="button" class="choice" id="partition-tool" aria-haspopup="dialog" title={network::words::PARTITION_HINT}
+                    onclick={actions.on(|actions| actions.open(Overlay::Partition))}>{ network::words::PARTITION }</button>
+            }
+        </p>
+    }
 }
 
 /// A large number, or some values, with a few words below.

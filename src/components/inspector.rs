@@ -3,19 +3,20 @@
 use crate::actions::{Actions, SLOW_US};
 use crate::dom;
 use crate::state::{Action, Overlay};
-use consensus_engine::protocol::{Datum, NodeId, NodeSet};
+use consensus_engine::protocol::Datum;
 use consensus_engine::scenario::{Action as Intervention, Verb};
 use consensus_presentation::details::node::{NodeDetail, PendingTimer, Variable};
 use consensus_presentation::details::{node_words, words};
+use consensus_presentation::network::{self, cuts};
 use consensus_presentation::stage::cluster::{Cluster, Node, Status};
 use yew::prelude::*;
 
 /// Returns what can be done to a node, and what it knows.
 pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, detail: Option<&NodeDetail>) -> Html {
-    let perform = |(label, verb): (String, Verb)| {
+    let perform = |(label, verbs): (String, Vec<Verb>)| {
         let actions = actions.clone();
         let onclick = move |_| {
-            actions.perform(verb.clone());
+            verbs.iter().for_each(|verb| actions.perform(verb.clone()));
             // On a phone, the details hide what comes of it.
             if dom::media_matches("(max-width: 640px)") {
                 actions.details(None);
@@ -50,10 +51,10 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, detail: Opti
 }
 
 /// Returns what can be done to a node, with labels.
-fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Verb)> {
+fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<Verb>)> {
     let id = node.id;
     let mut verbs = Vec::new();
-    let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), verb));
+    let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), vec![verb]));
     match node.status {
         Status::Crashed => {
             add(words::RESTART, Verb::Restart { node: id, disk_lost: false });
@@ -70,10 +71,14 @@ fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Verb
             add(words::SKEW, Verb::Skew { node: id, by_us: SLOW_US as i64, ppm: 0 });
         }
     }
-    if cluster.nodes.len() > 1 && cluster.side(id).nodes.len() > 1 {
-        let others = NodeId::all(cluster.nodes.len()).filter(|other| *other != id).collect();
-        add(words::ISOLATE, Verb::Partition { groups: vec![NodeSet::from_iter([id]), others] });
+    if cluster.side(id).nodes.len() > 1 {
+        add(words::ISOLATE, actions.playback.read(|session, _| cuts::cut_off(session.world(), id)));
+    } else if cluster.sides.len() > 2 || !cluster.cuts.is_empty() {
+        // Otherwise, healing the network does the same.
+        let steps = actions.playback.read(|session, _| cuts::reconnect(session.world(), id));
+        verbs.push((network::words::RECONNECT.to_owned(), steps));
     }
+    let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), vec![verb]));
     if cluster.divided() || !cluster.cuts.is_empty() {
         add(consensus_presentation::interventions::HEAL, Verb::Heal);
     }
@@ -90,7 +95,8 @@ fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Verb
             }
         });
     }
-    verbs.retain(|(_, verb)| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone()))));
+    let allowed = |verb: &Verb| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone())));
+    verbs.retain(|(_, steps)| !steps.is_empty() && steps.iter().all(allowed));
     verbs
 }
 

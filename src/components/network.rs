@@ -3,6 +3,7 @@
 use crate::actions::Actions;
 use crate::dom;
 use consensus_engine::scenario::{Model, Verb};
+use consensus_engine::simulation::LapseCause;
 use consensus_presentation::geometry::px;
 use consensus_presentation::network::{Bound, NetworkStatus, NodeClock, RECENT, words};
 use consensus_presentation::setup::delays::{Delays, ON_TIME_FROM_US, RUN_US};
@@ -16,12 +17,12 @@ const GAUGE: (f64, f64) = (144.0, 26.0);
 const FACE: f64 = 19.0;
 const FACES: usize = 5;
 
-/// Returns the state of the network, for the line that names it.
-pub fn status(actions: &Actions, status: &NetworkStatus) -> Html {
+/// Returns the state of the network, for the line that names it. The cause of a `lapse` stands in place of the bound.
+pub fn status(actions: &Actions, status: &NetworkStatus, lapse: Option<LapseCause>) -> Html {
     html! {
         <div class="network-status" id="network-status">
             <span title={words::delays(status)}>
-                <b>{ words::bound(status.bound) }</b>
+                <b>{ lapse.map_or_else(|| words::bound(status.bound), words::lapse_label) }</b>
                 { gauge(status) }
             </span>
             <span class="node-clocks">{ words::clocks(status) }{ faces(&status.clocks) }</span>

@@ -1,10 +1,12 @@
-//! The partition of the network: each node belongs to one of three groups.
+//! The partition of the network: each node belongs to one group.
 
 use super::dialog::Dialog;
 use crate::actions::use_actions;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
+use consensus_engine::simulation::letters;
 use consensus_presentation::details::words;
+use consensus_presentation::network::cuts;
 use consensus_presentation::stage::cluster::{Cluster, Node};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -18,10 +20,15 @@ pub struct PartitionProps {
 #[component]
 pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
     let actions = use_actions();
-    let groups = use_state(|| proposal(cluster));
+    let groups = use_state(|| match actions.playback.read(|session, _| cuts::groups(session.world())) {
+        present if present.len() > 1 => numbered(&present, cluster),
+        _ => proposal(cluster),
+    });
+    // Nodes that were cut off one by one can need more groups than the dialog usually offers.
+    let offered = *use_state(|| groups.iter().map(|group| group + 1).fold(words::GROUPS.len(), usize::max));
     let row = |node: &Node| {
         let id = node.id;
-        let option = |(group, name): (usize, &&'static str)| {
+        let option = |group: usize| {
             let groups = groups.clone();
             let checked = groups[id.index()] == group;
             let onchange = move |_| {
@@ -32,14 +39,14 @@ pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
             html! {
                 <label>
                     <input type="radio" name={format!("group-{}", id.0)} {checked} {onchange} />
-                    <span>{ *name }</span>
+                    <span>{ letters(group as u32).to_uppercase() }</span>
                 </label>
             }
         };
         html! {
             <fieldset class="choice">
                 <legend>{ words::group_of(id) }</legend>
-                { for words::GROUPS.iter().enumerate().map(option) }
+                { for (0..offered).map(option) }
             </fieldset>
         }
     };
@@ -65,6 +72,11 @@ pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
     }
 }
 
+/// Returns the place of each node's group among `groups`.
+fn numbered(groups: &[NodeSet], cluster: &Cluster) -> Vec<usize> {
+    cluster.nodes.iter().map(|node| groups.iter().position(|group| group.contains(node.id)).unwrap_or(0)).collect()
+}
+
 /// Returns the group of each node: the leader is in the largest minority, which shows most.
 fn proposal(cluster: &Cluster) -> Vec<usize> {
     let n = cluster.nodes.len();
@@ -76,5 +88,5 @@ fn proposal(cluster: &Cluster) -> Vec<usize> {
 /// Returns the groups that are not empty.
 fn sets(groups: &[usize]) -> Vec<NodeSet> {
     let members = |group| NodeId::all(groups.len()).filter(|node| groups[node.index()] == group).collect();
-    (0..words::GROUPS.len()).map(members).filter(|set: &NodeSet| !set.is_empty()).collect()
+    (0..groups.len().max(words::GROUPS.len())).map(members).filter(|set: &NodeSet| !set.is_empty()).collect()
 }

@@ -3,6 +3,7 @@
 use crate::playback::Playback;
 use consensus_presentation::details::properties::{BrokenAssumption, Properties as Model, PropertyLine};
 use consensus_presentation::details::words;
+use consensus_presentation::network::{self, Timing};
 use consensus_presentation::{english, workbench};
 use yew::prelude::*;
 
@@ -29,7 +30,7 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
         html! {
             <li {class}>
                 <span class="mark" aria-hidden="true">{ mark }</span>
-                <span>{ line.name }</span>
+                <span>{ words::guarantee(line.name) }</span>
                 <em>{ line.status }</em>
                 if let Some(event) = line.event {
                     { jump(line.name, event) }
@@ -51,6 +52,7 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             </li>
         }
     };
+    let timing = playback.read(|session, shown| Timing::of(session.world(), shown));
     let (note, none_broken) = match playback.read(|session, _| workbench::is_script(session.scenario().protocol)) {
         true => (workbench::words::PROPERTIES_NOTE, workbench::words::NONE_BROKEN),
         false => (words::PROPERTIES_NOTE, words::NONE_BROKEN),
@@ -63,7 +65,10 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             }
             <ul class="properties">{ for properties.lines.iter().map(line) }</ul>
             <h3>{ words::ASSUMPTIONS }</h3>
-            if properties.broken.is_empty() {
+            if let Some(sentence) = network::words::timing(timing) {
+                <p id="timing">{ sentence }</p>
+            }
+            if properties.broken.is_empty() && !matches!(timing, Timing::Ended { .. }) {
                 <p class="soft">{ none_broken }</p>
             }
             <ul class="ledger">{ for properties.broken.iter().map(broken) }</ul>

@@ -9,7 +9,7 @@ use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario};
-use consensus_presentation::network::NetworkStatus;
+use consensus_presentation::network::{NetworkStatus, Outlook, Timing, words as network_words};
 use consensus_presentation::setup::{self, words};
 use consensus_presentation::site::dialog;
 use consensus_presentation::timeline::clock::Clock;
@@ -32,6 +32,13 @@ pub struct RunSentenceProps {
     pub everything: bool,
 }
 
+/// Returns whether the page shows the opening run, untouched. That screen leaves out the state of the network.
+pub(super) fn is_calm(actions: &Actions) -> bool {
+    actions.playback.read(|session, _| {
+        session.interventions().is_empty() && *session.world().scenario().as_ref() == setup::opening()
+    })
+}
+
 /// The sentence, and below it the choice that is open.
 #[component]
 pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &RunSentenceProps) -> Html {
@@ -51,30 +58,39 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &R
     let title = scenario.protocol.title;
     let title = if scenario.variant == "correct" { title.to_owned() } else { words::without_rule(title) };
     let model = scenario.network.model;
-    let opening = use_memo(scenario.clone(), |scenario| **scenario == setup::opening());
     let status = clock
         .as_ref()
         .filter(|_| *everything)
         .and_then(|_| actions.playback.read(|session, shown| NetworkStatus::of(session.world(), shown)));
-    // The opening screen stays calm.
-    let calm = *opening && clock.as_ref().is_none_or(|clock| clock.changes == 0);
+    let (timing, outlook, lapse) = actions.playback.read(|session, shown| {
+        let (world, timing) = (session.world(), Timing::of(session.world(), shown));
+        (timing, Outlook::of(world, timing), world.lapse_cause(shown))
+    });
+    let [article, adjective, ending] = network_words::name(model, timing);
+    let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { words::promises(model)[1] };
+    let calm = is_calm(&actions);
     html! {
         <>
             <div class="run-line">
                 <p class="run" aria-label={words::LABEL}>
                     { choice("protocol", title, words::PROTOCOLS, Overlay::Protocols) }{ words::ON }
-                    { choice("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }{ words::OVER }{ words::article(model) }
-                    { choice("network", words::model(model).to_owned(), words::promises(model)[1], Overlay::Models) }{ words::NETWORK }{ "." }
+                    { choice("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }{ words::OVER }{ article }
+                    { choice("network", adjective.to_owned(), hint, Overlay::Models) }{ words::NETWORK }{ ending }
                     if !scenario.watch.is_empty() {
                         { " " }{ choice("story", words::about(&scenario.title), words::STORY, Overlay::Story) }
                     }
                 </p>
                 if let Some(status) = status.as_ref().filter(|_| !calm) {
-                    { network::status(&actions, status) }
+                    { network::status(&actions, status, lapse) }
                 }
             </div>
-            if let Some(sentence) = words::outside_model(scenario) {
-                <p class="outside" id="outside">{ sentence }</p>
+            if let Some((warning, note)) = network_words::note(scenario.protocol, timing, outlook) {
+                <p class={classes!("outside", warning.map(|_| "unsafe"))} id="outside">
+                    if let Some(warning) = warning {
+                        <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
+                    }
+                    { note }
+                </p>
             }
             {
                 match overlay {

@@ -7,7 +7,8 @@ use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
 /// A claim about the network. Times are in µs.
 #[derive(Clone, Debug, PartialEq)]
 pub enum NetworkClaim {
-    /// The model is synchronous, no link was cut, no node paused, and no message late or lost between running nodes.
+    /// The model is synchronous, no link was cut, no node paused, no clock changed, and no message late or lost between running
+    /// nodes. No message in flight is due late, and no link is slowed down.
     Bounded { delta: u64 },
     /// The model is asynchronous, and delays are random.
     Unbounded,
@@ -22,7 +23,8 @@ pub enum NetworkClaim {
     Late(usize),
     /// No node has ever crashed, and no message was lost.
     Faultless,
-    /// The last unstable period has ended at `at`, and no message that was sent since then was late.
+    /// The last unstable period, cut, pause or other lapse has ended at `at`. As far as the run is computed, no further one follows,
+    /// and every message arrives within Δ of `at` or of the time at which it was sent.
     Stabilized { at: u64, delta: u64 },
     /// This many commands were first delivered after `at`.
     Since { at: u64, commands: usize },
@@ -84,8 +86,8 @@ impl NetworkClaim {
                 )
             }
             NetworkClaim::GaveUp { leader } => format!("{leader} heard from no quorum in time, and stepped down."),
-            NetworkClaim::LateElections { epoch } => {
-                format!("No node has crashed, yet late messages have caused elections: this is {epoch_word} {epoch}.")
+            NetworkClaim::LateElections { .. } => {
+                "No node has crashed, yet late messages have made nodes time out.".to_owned()
             }
         }
     }

@@ -63,11 +63,12 @@ impl Verdict {
     }
 }
 
-fn at_stake(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
+/// Returns the promise that a protocol loses with an assumption.
+pub(crate) fn at_stake(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
     match (assumption, protocol.problem) {
         (Assumption::LeaseClocks, _) => "Linearizable reads are no longer promised.",
         (_, Problem::Consensus) => "Agreement is no longer promised.",
-        _ => "Its safety is no longer promised.",
+        _ => "Safety is no longer promised.",
     }
 }
 
@@ -81,8 +82,8 @@ pub fn breach(assumption: Assumption) -> &'static str {
         Assumption::ReliableLinks => "a link was cut, or can lose messages",
         Assumption::NoDuplicates => "links can duplicate messages",
         Assumption::FifoLinks => "a message has overtaken another one on its link",
-        Assumption::DelayWithinDelta => "a message was delayed beyond Δ",
-        Assumption::DelayWithinDeltaAfterGst => "a message was delayed beyond Δ after GST",
+        Assumption::DelayWithinDelta => "messages were delayed beyond Δ",
+        Assumption::DelayWithinDeltaAfterGst => "a message took longer than Δ, so GST had not come yet",
         Assumption::PerfectClocks => "a clock was changed",
         Assumption::DriftWithinRho => "a clock has jumped or drifted beyond its bound",
         Assumption::LeaseClocks => "the clocks are less exact than leases need",

@@ -2,11 +2,13 @@
 
 use crate::claims::verdict::breach;
 use crate::claims::{Claim, Verdict};
+use crate::network;
 use crate::stage::violation;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
 
 /// A property.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,12 +74,33 @@ impl Properties {
             by: broken.by.clone(),
             safety: broken.assumption.safety(),
         });
-        let outside = violation::outside_model(world).map(|assumption| Claim::from(Verdict::OutsideModel(assumption)));
-        Properties {
-            lines,
-            broken: broken.collect(),
-            outside: outside.map(|it| it.sentence(world.scenario().protocol)),
+        let mut broken: Vec<BrokenAssumption> = broken.collect();
+        if let Some(lapse) =
+            BrokenAssumption::of_lapse(world).filter(|it| broken.iter().all(|old| old.event != it.event))
+        {
+            // The ledger learns of it later, if at all: when a message arrives late.
+            broken.retain(|old| old.sentence != lapse.sentence || old.event < lapse.event);
+            if broken.iter().all(|old| old.sentence != lapse.sentence) {
+                broken.insert(broken.partition_point(|old| old.event < lapse.event), lapse);
+            }
         }
+        let outside = violation::outside_model(world).map(|assumption| Claim::from(Verdict::OutsideModel(assumption)));
+        Properties { lines, broken, outside: outside.map(|it| it.sentence(world.scenario().protocol)) }
+    }
+}
+
+impl BrokenAssumption {
+    /// Returns the first fault that has suspended the bounds of the model.
+    fn of_lapse(world: &World) -> Option<BrokenAssumption> {
+        let (lapse, assumption) = network::first_breach(world)?;
+        Some(BrokenAssumption {
+            sentence: assumption.sentence(),
+            breach: network::words::impersonal_lapse(lapse.cause),
+            at: lapse.from,
+            event: lapse.event,
+            by: network::words::lapse_label(lapse.cause),
+            safety: assumption.safety(),
+        })
     }
 }
 

@@ -36,19 +36,6 @@ impl Faults {
         self.0.iter().rfind(cuts).map(|(_, event)| event.at)
     }
 
-    /// Returns whether a message may have waited at a cut or at a paused node since the time `at`, µs.
-    pub fn held_messages_since(&self, world: &World, at: u64) -> bool {
-        let releases = |kind| {
-            matches!(
-                kind,
-                EventKind::Resume | EventKind::Heal | EventKind::Join | EventKind::Partition | EventKind::Crash
-            )
-        };
-        let holds = self.last_cut().is_some() || self.0.iter().any(|(_, event)| event.kind == EventKind::Pause);
-        let holds_now = !world.network().whole() || world.up().iter().any(|node| world.paused(node));
-        holds_now || holds && self.0.iter().any(|(_, event)| event.at >= at && releases(event.kind))
-    }
-
     /// Returns whether no node has crashed and no message was lost.
     pub fn harmless(&self, world: &World) -> bool {
         self.last_crash().is_none() && world.message_counts().iter().all(|counts| counts.dropped == 0)

@@ -74,7 +74,10 @@ impl Headline {
                 Account::titled(Verdict::Unmet).saying([Verdict::Because(goal.unwrap_or_else(|| why.clone()))])
             }
             _ if workbench::is_script(world.scenario().protocol) => workbench::headline::account(situation, picture),
-            _ => network::offer(world, running(situation, logs, picture, diagnosis)),
+            _ => {
+                let account = network::offer(world, running(situation, logs, picture, diagnosis));
+                network::with_hindsight(session.head(), account)
+            }
         };
         let say = |claims: &[Claim]| claims::sentences(claims, world.scenario().protocol);
         let restless = |claim: &Claim| {

@@ -6,7 +6,6 @@ use super::suggestion::Suggestion;
 use crate::claims::{Claim, DecisionClaim, NetworkClaim, NodeClaim};
 use crate::setup;
 use crate::stage::cluster::Status;
-use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
@@ -43,22 +42,37 @@ fn stalls(world: &World) -> bool {
 /// Returns what the model promises about delays, while that is the whole truth.
 pub(super) fn model(world: &World) -> Option<NetworkClaim> {
     let config = world.network().config();
-    let broken = |assumption| world.ledger().is_broken(assumption);
+    let nodes = NodeId::all(world.scenario().nodes.into());
+    // Delays reach up to Δ, so any slowdown can make the next message late.
+    let slowed = nodes.clone().any(|from| nodes.clone().any(|to| from != to && world.network().slowness(from, to) > 0));
     match config.model {
         _ if config.scheduler != Scheduler::Random || trouble(world).is_some() => None,
+        Model::Synchronous | Model::PartiallySynchronous if slowed => None,
         Model::Synchronous => {
-            let timely = [Assumption::ReliableLinks, Assumption::DelayWithinDelta, Assumption::StepsWithinDelta];
-            let kept = !timely.into_iter().any(broken) && Faults::of(world).last_cut().is_none();
-            kept.then_some(NetworkClaim::Bounded { delta: config.delta_us })
+            world.lapses(world.now()).is_empty().then_some(NetworkClaim::Bounded { delta: config.delta_us })
         }
         Model::PartiallySynchronous => {
-            let at = world.stabilized_at()?;
-            let kept =
-                !broken(Assumption::DelayWithinDeltaAfterGst) && !Faults::of(world).held_messages_since(world, at);
-            kept.then_some(NetworkClaim::Stabilized { at, delta: config.delta_us })
+            world.gst(world.now()).map(|at| NetworkClaim::Stabilized { at, delta: config.delta_us })
         }
         Model::Asynchronous => Some(NetworkClaim::Unbounded),
     }
+}
+
+/// Removes the news of GST from an account of the past, if the run has shown by its newest event, `head`, that GST came later.
+pub(super) fn with_hindsight(head: &World, mut account: Account) -> Account {
+    let is_withdrawn = |claim: &Claim| match claim {
+        Claim::Network(NetworkClaim::Stabilized { at, .. } | NetworkClaim::Since { at, .. }) => {
+            head.gst(head.now()) != Some(*at)
+        }
+        _ => false,
+    };
+    account.title.retain(|claim| !is_withdrawn(claim));
+    account.stress.take_if(|claim| is_withdrawn(claim));
+    account.body.retain(|claim| !is_withdrawn(claim));
+    if account.title.is_empty() {
+        account.title.extend(account.stress.take());
+    }
+    account
 }
 
 /// Returns how many messages are late, if any is.
@@ -161,10 +175,14 @@ pub(super) fn offer(world: &World, mut account: Account) -> Account {
     match trouble(world) {
         Some(_) if !decided && !is_stuck => account.suggestions.insert(0, step),
         Some(_) => account.suggestions.push(step),
-        None if !decided && !is_stuck && world.network().whole() && world.up().len() > 1 => {
-            account.suggestions.push(step)
-        }
+        None if !decided && !is_stuck && is_quiet(world, &account) => account.suggestions.push(step),
         None => {}
     }
     account
+}
+
+/// Returns whether a run has nothing else to show: it has had no fault, and a log is not electing its leader.
+fn is_quiet(world: &World, account: &Account) -> bool {
+    let elects = world.scenario().protocol.problem == Problem::Replication && account.suggestions.is_empty();
+    !elects && Faults::of(world).last().is_none() && world.lapse_cause(world.now()).is_none()
 }

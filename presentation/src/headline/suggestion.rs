@@ -90,6 +90,16 @@ impl Suggestion {
         Some(Suggestion::new(interventions::change(diagnosis), what))
     }
 
+    /// Returns whether it makes the network unstable or adds an adversary.
+    pub fn disturbs_network(&self) -> bool {
+        matches!(&self.what, Try::Act(all) if matches!(all[..], [Action::Step(Verb::Destabilize(_) | Verb::StartAdversary)]))
+    }
+
+    /// Returns whether it lets the network stabilise or stops the adversary.
+    pub fn calms_network(&self) -> bool {
+        matches!(&self.what, Try::Act(all) if matches!(all[..], [Action::Step(Verb::Stabilize | Verb::StopAdversary)]))
+    }
+
     /// Returns whether it crashes a node.
     pub fn crashes(&self) -> bool {
         let crash = |action: &Action| matches!(action, Action::Step(Verb::Crash { .. }));

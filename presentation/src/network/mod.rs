@@ -1,6 +1,11 @@
 //! What the network of a run is doing: the delays of its last messages, its clocks, and how late messages move.
 
+pub mod cuts;
+mod timing;
 pub mod words;
+
+pub(crate) use timing::first_breach;
+pub use timing::{Outlook, Timing};
 
 use crate::setup;
 use crate::stage::flights::{News, flights};
@@ -19,7 +24,7 @@ pub struct NetworkStatus {
     pub bound: Bound,
     /// The last messages between nodes, the oldest first.
     pub delays: Vec<Delay>,
-    /// The clock of each node. The asynchronous model has none.
+    /// The clock of each node. Empty in the asynchronous model, where no node can rely on its clock.
     pub clocks: Vec<NodeClock>,
     /// The step with which a visitor can change the network.
     pub step: Option<Verb>,
@@ -30,7 +35,7 @@ pub struct NetworkStatus {
 pub enum Bound {
     /// Messages are to arrive within Δ, µs.
     Holds(u64),
-    /// The network is unstable, so this Δ does not hold, µs.
+    /// The network is unstable, or a fault makes messages late, so this Δ does not hold, µs.
     Suspended(u64),
     /// The model has none.
     None,
@@ -65,7 +70,7 @@ impl NetworkStatus {
             _ if world.network().manual() => return None,
             Model::Asynchronous if world.is_held_up() => Bound::Adversary,
             Model::Asynchronous => Bound::None,
-            _ if world.is_unstable() => Bound::Suspended(config.delta_us),
+            _ if world.is_unstable() || world.lapse_cause(shown).is_some() => Bound::Suspended(config.delta_us),
             _ => Bound::Holds(config.delta_us),
         };
         let clock = |node| {

@@ -1,13 +1,111 @@
 //! The state of the network, beside the sentence that names it.
 
-use super::{Bound, NetworkStatus, NodeClock};
-use crate::english::short_seconds;
-use consensus_engine::scenario::Verb;
+use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
+use crate::claims::verdict::{at_stake, breach};
+use crate::english::{short_seconds, upper};
+use crate::setup;
+use consensus_engine::protocol::ProtocolInfo;
+use consensus_engine::scenario::{Model, Verb};
+use consensus_engine::simulation::LapseCause;
 
 pub const CLOCKS: &str = "The clocks of this run";
 pub const CLOCK_COLUMNS: [&str; 4] = ["Node", "Clock shows", "Ahead of true time", "Drift"];
 pub const CLOCKS_NOTE: &str =
     "A node measures its timeouts on its own clock. A drift of 100 ppm gains 0.1 ms in each second.";
+
+pub const RECONNECT: &str = "Connect it again";
+pub const PARTITION: &str = "Partition";
+pub const PARTITION_HINT: &str = "Divide the nodes into groups";
+
+/// Returns the name of a run's network: its article, its adjective, and the words after "network".
+pub fn name(model: Model, timing: Timing) -> [&'static str; 3] {
+    let (article, adjective) = (setup::words::article(model), setup::words::model(model));
+    match timing {
+        Timing::Ended { .. } => [article, "no longer synchronous", "."],
+        Timing::BeforeGst { .. } => [article, adjective, ", before GST."],
+        Timing::Kept | Timing::Unenforced | Timing::AfterGst(_) => [article, adjective, "."],
+    }
+}
+
+/// Returns what has become of the bounds, if anything has.
+pub fn timing(timing: Timing) -> Option<String> {
+    Some(match timing {
+        Timing::Kept => return None,
+        Timing::Unenforced => "Messages are delivered by hand, so nothing enforces Δ.".to_owned(),
+        Timing::Ended { cause, at } => format!("Synchrony ended at {}: {}.", short_seconds(at), lapse(cause)),
+        Timing::BeforeGst { cause: None, .. } => "The network is unstable, so GST has not come yet.".to_owned(),
+        Timing::BeforeGst { cause: Some(cause), withdrawn: None } => {
+            format!("{}, so GST has not come yet.", upper(&lapse(cause)))
+        }
+        Timing::BeforeGst { cause: Some(cause), withdrawn: Some(gst) } => {
+            format!("{}, so {} was not GST. GST has not come yet.", upper(&lapse(cause)), short_seconds(gst))
+        }
+        Timing::AfterGst(gst) => {
+            format!("The bounds have held since {}. That is GST, unless they fail again.", short_seconds(gst))
+        }
+    })
+}
+
+/// Returns the cause of a lapse as a clause.
+pub(crate) fn lapse(cause: LapseCause) -> String {
+    match cause {
+        LapseCause::Pause(node) => format!("{node} was paused"),
+        LapseCause::Clock(node) => format!("the clock of {node} was changed"),
+        LapseCause::SlowDisk(node) => format!("the disk of {node} was slower than Δ"),
+        _ => impersonal_lapse(cause).to_owned(),
+    }
+}
+
+/// Returns the cause of a lapse as a clause that names no node.
+pub(crate) fn impersonal_lapse(cause: LapseCause) -> &'static str {
+    match cause {
+        LapseCause::Cut => "a link was cut",
+        LapseCause::Pause(_) => "a node was paused",
+        LapseCause::Slowdown => "messages were slowed down beyond Δ",
+        LapseCause::LostMessage => "a message was lost",
+        LapseCause::Clock(_) => "a clock was changed",
+        LapseCause::SlowDisk(_) => "a disk was slower than Δ",
+        _ => "a message was delayed beyond Δ",
+    }
+}
+
+/// Returns the cause of a lapse in a word or two, as it stands in place of the bound.
+pub fn lapse_label(cause: LapseCause) -> String {
+    match cause {
+        LapseCause::Cut => "link cut".to_owned(),
+        LapseCause::Pause(node) => format!("{node} paused"),
+        LapseCause::Slowdown => "slowdown".to_owned(),
+        LapseCause::LostMessage => "lost message".to_owned(),
+        LapseCause::Clock(_) => "clock change".to_owned(),
+        LapseCause::SlowDisk(_) => "slow disk".to_owned(),
+        _ => "late message".to_owned(),
+    }
+}
+
+/// Returns the note below the name of the network: a warning if safety is at stake, and plain words. Before and after GST
+/// there is none, since a partially synchronous run is within its model at both times.
+pub fn note(
+    protocol: &ProtocolInfo,
+    timing: Timing,
+    outlook: Option<Outlook>,
+) -> Option<(Option<&'static str>, String)> {
+    let event = self::timing(timing).filter(|_| matches!(timing, Timing::Ended { .. } | Timing::Unenforced));
+    let title = protocol.title;
+    let promise = match outlook {
+        Some(Outlook::Unsafe(assumption)) => {
+            let outside = format!("{title} is outside its model: {}.", breach(assumption));
+            let why =
+                event.filter(|_| crate::stage::violation::rests_on_bounds(protocol) && timing != Timing::Unenforced);
+            return Some((Some(at_stake(assumption, protocol)), why.unwrap_or(outside)));
+        }
+        Some(Outlook::Safe) => Some(format!("{title} is still safe.")),
+        Some(Outlook::SafeWithoutProgress) => Some("Still safe; progress is not promised.".to_owned()),
+        Some(Outlook::WithoutProgress) => Some("Progress is not promised in this network.".to_owned()),
+        None => None,
+    };
+    let sentences: Vec<String> = event.into_iter().chain(promise).collect();
+    (!sentences.is_empty()).then(|| (None, sentences.join(" ")))
+}
 
 /// The bound, as it stands beside the delays.
 pub fn bound(bound: Bound) -> String {
@@ -23,7 +121,7 @@ pub fn bound(bound: Bound) -> String {
 pub fn delays(status: &NetworkStatus) -> String {
     let promise = match status.bound {
         Bound::Holds(us) => format!("The bound on delays, Δ, is {}.", short_seconds(us)),
-        Bound::Suspended(us) => format!("The network is unstable: delays can exceed Δ, {}.", short_seconds(us)),
+        Bound::Suspended(us) => format!("At present, delays can exceed Δ, {}.", short_seconds(us)),
         Bound::None => "Delays have no bound.".to_owned(),
         Bound::Adversary => "An adversary chooses the delays.".to_owned(),
     };
@@ -37,7 +135,7 @@ pub fn delays(status: &NetworkStatus) -> String {
 /// The clocks, as it stands beside their faces.
 pub fn clocks(status: &NetworkStatus) -> &'static str {
     match () {
-        () if status.clocks.is_empty() => "no clocks",
+        () if status.clocks.is_empty() => "no node can rely on its clock",
         () if status.clocks_are_perfect() => "perfect clocks",
         () if status.clocks_drift() => "clocks drift",
         () => "clocks differ",

@@ -1,6 +1,6 @@
 //! The run as a sentence with choices in it.
 
-use super::{Lost, Promise};
+use crate::network::{self, Outlook, Timing};
 use consensus_engine::scenario::{Model, Scenario};
 
 pub const LABEL: &str = "The run";
@@ -53,14 +53,13 @@ pub fn promises(model: Model) -> [&'static str; 4] {
     }
 }
 
-/// What is no longer promised, if the protocol of a run is outside its model. A single node sends no message to another.
+/// Returns what the model of a scenario does not promise to its protocol. The page asks [`Outlook`](crate::network::Outlook),
+/// which also knows what has happened in the run.
+#[doc(hidden)]
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
-    let has_model = scenario.nodes > 1 && !crate::workbench::is_script(scenario.protocol);
-    let lost = match Promise::of(scenario.protocol, scenario.network.model).lost().filter(|_| has_model)? {
-        Lost::Progress => "progress is no longer promised",
-        Lost::AgreementAndTermination => "agreement and termination are no longer promised",
-    };
-    Some(format!("{} is outside its model: {lost}.", scenario.protocol.title))
+    let world = consensus_engine::session::Session::new(scenario.clone()).ok()?.world().clone();
+    let (warning, note) = network::words::note(scenario.protocol, Timing::Kept, Outlook::of(&world, Timing::Kept))?;
+    Some(warning.map_or_else(|| note.clone(), |warning| format!("{note} {warning}")))
 }
 
 /// The choice that tells what a scenario is about.

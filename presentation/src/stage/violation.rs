@@ -3,7 +3,7 @@
 use crate::colour;
 use crate::events::detail::delivery;
 use consensus_engine::properties::{Assumption, Status};
-use consensus_engine::protocol::{LivenessCondition, NodeId, Problem, TimingModel};
+use consensus_engine::protocol::{LivenessCondition, NodeId, Problem, ProtocolInfo, TimingModel};
 use consensus_engine::simulation::{Delivery, World};
 
 /// A broken guarantee.
@@ -79,9 +79,16 @@ pub fn outside_model(world: &World) -> Option<Assumption> {
         Assumption::LeaseClocks => true,
         Assumption::FifoLinks => protocol.fifo_channels,
         Assumption::CrashStop | Assumption::NoDuplicates => false,
-        other => other.safety() && protocol.timing == TimingModel::Synchronous,
+        other => other.safety() && rests_on_bounds(protocol),
     };
-    world.ledger().broken().iter().map(|broken| broken.assumption).find(matters)
+    // The ledger learns of a delay only when the message arrives.
+    let lapse = || crate::network::first_breach(world).map(|(_, assumption)| assumption).filter(matters);
+    world.ledger().broken().iter().map(|broken| broken.assumption).find(matters).or_else(lapse)
+}
+
+/// Returns whether the safety of a protocol rests on the bounds of the synchronous model.
+pub(crate) fn rests_on_bounds(protocol: &ProtocolInfo) -> bool {
+    protocol.timing == TimingModel::Synchronous
 }
 
 /// Returns the nodes that disagree since `event`.

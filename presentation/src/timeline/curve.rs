@@ -3,7 +3,7 @@
 use crate::player::status::PlaybackStatus;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Model, Scheduler};
+use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
 
@@ -49,6 +49,7 @@ pub struct Stretch {
 /// What the network does in a stretch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StretchKind {
+    /// Δ does not hold: the network is unstable, or a fault such as a cut suspends the bound.
     Unstable,
     Adversary,
 }
@@ -128,7 +129,7 @@ impl Story {
             steps,
             marks,
             stretches: stretches(head, end),
-            gst: head.stabilized_at().filter(|_| scenario.network.model == Model::PartiallySynchronous),
+            gst: head.gst(end),
             still_since: diagnosis.filter(|diagnosis| diagnosis.stuck).map(|_| world.progress_at()),
             count,
             problem: world.scenario().protocol.problem,
@@ -160,7 +161,18 @@ impl StoryCache {
 fn stretches(head: &World, end: u64) -> Vec<Stretch> {
     let stretch = |kind| move |period: Period| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
     let adversary = head.adversary_periods().iter().copied().map(stretch(StretchKind::Adversary));
-    head.unstable_periods().map(stretch(StretchKind::Unstable)).chain(adversary).collect()
+    let lapses = head.lapses(end).into_iter().rev().take(MARKS).map(|lapse| Period { from: lapse.from, to: lapse.to });
+    let mut unstable: Vec<Stretch> =
+        head.unstable_periods().chain(lapses).map(stretch(StretchKind::Unstable)).collect();
+    unstable.sort_by_key(|stretch| stretch.from);
+    unstable.dedup_by(|next, last| {
+        let overlaps = next.from <= last.to;
+        if overlaps {
+            last.to = last.to.max(next.to);
+        }
+        overlaps
+    });
+    unstable.into_iter().chain(adversary).collect()
 }
 
 /// Returns whether the command at a position has no effect, or had it before. Nodes that have restarted may not know it.
@@ -194,7 +206,7 @@ fn mark(world: &World, milestone: &Milestone) -> Option<Mark> {
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::scenario::{Scenario, Verb, library};
+    use consensus_engine::scenario::{Model, Scenario, Verb, library};
 
     fn story(session: &Session, shown: u64, cache: &mut StoryCache) -> Story {
         let status = PlaybackStatus::paused(shown);

@@ -1,10 +1,13 @@
 //! Checks the claims about delays.
 
+mod name;
+
 use crate::visitor::Moment;
 use crate::witness::{self, Journey, journeys, times};
 use crate::{Checked, ensure};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Model;
-use consensus_engine::simulation::{EventKind, MessageStatus};
+use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use consensus_presentation::claims::NetworkClaim;
 
 pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
@@ -12,11 +15,7 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     let (config, limit) = (world.scenario().network, world.network().late_after());
     let lost = |it: &Journey| matches!(it.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
     let late = |it: &Journey| !lost(it) && it.delay > limit;
-    let last = |kind| (0..world.events() as usize).rfind(|number| world.trace().events[*number].kind == kind);
-    let unstable = match (last(EventKind::Destabilize), last(EventKind::Stabilize)) {
-        (None, None) => world.now() < config.gst_us,
-        (began, ended) => began > ended && config.model != Model::Asynchronous,
-    };
+    let last = |kind| last_event(world, kind);
     let stalls = || {
         let recent = |at: u64| at + 3 * limit >= world.now();
         let first = |index: usize| {
@@ -27,14 +26,15 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     };
     match *claim {
         NetworkClaim::Bounded { delta } => {
-            ensure!(config.model == Model::Synchronous && delta == config.delta_us);
+            ensure!(config.model == Model::Synchronous && delta == config.delta_us && !is_slowed(world, 0));
+            keeps_bounds_since(moment, None)?;
             ensure!(
                 journeys(world).all(|it| !late(&it)
                     && (!lost(&it) || witness.crashed.contains(it.to) || witness.crashed.contains(it.from)))
             );
         }
         NetworkClaim::Unbounded => ensure!(config.model == Model::Asynchronous && !world.network().manual()),
-        NetworkClaim::Unstable { stalled } => ensure!(unstable && (!stalled || stalls())),
+        NetworkClaim::Unstable { stalled } => ensure!(is_unstable(world) && (!stalled || stalls())),
         NetworkClaim::Adversary { stalled } => {
             ensure!(last(EventKind::StartAdversary) > last(EventKind::StopAdversary) && (!stalled || stalls()));
         }
@@ -44,9 +44,8 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
         }
         NetworkClaim::Faultless => ensure!(witness.crashed.is_empty() && !journeys(world).any(|it| lost(&it))),
         NetworkClaim::Stabilized { at, delta } => {
-            ensure!(!unstable && delta == config.delta_us);
-            ensure!(at == times(world, &[EventKind::Stabilize]).pop().unwrap_or(config.gst_us));
-            ensure!(journeys(world).all(|it| it.sent_at <= at || !late(&it)));
+            ensure!(delta == config.delta_us && !is_slowed(world, 0));
+            is_gst(moment, at)?;
         }
         NetworkClaim::Since { at, commands } => {
             let until =
@@ -80,5 +79,56 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
             ensure!(epochs.max() == Some(epoch) && epoch > 0);
         }
     }
+    Ok(())
+}
+
+fn last_event(world: &World, kind: EventKind) -> Option<usize> {
+    (0..world.events() as usize).rfind(|number| world.trace().events[*number].kind == kind)
+}
+
+fn is_unstable(world: &World) -> bool {
+    let config = world.scenario().network;
+    match (last_event(world, EventKind::Destabilize), last_event(world, EventKind::Stabilize)) {
+        (None, None) => world.now() < config.gst_us,
+        (began, ended) => began > ended && config.model != Model::Asynchronous,
+    }
+}
+
+/// Returns whether some link is slowed down by more than `us`.
+fn is_slowed(world: &World, us: u64) -> bool {
+    let all = NodeId::all(world.scenario().nodes.into());
+    all.clone().any(|from| all.clone().any(|to| from != to && world.network().slowness(from, to) > us))
+}
+
+/// Checks that the bounds of Dwork, Lynch and Stockmeyer have held since a time, or always, and that no fault suspends them now.
+pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
+    use EventKind::*;
+    let Moment { world, witness, .. } = *moment;
+    let config = world.scenario().network;
+    ensure!(!is_unstable(world) && world.network().whole() && witness.paused.is_empty());
+    ensure!(!is_slowed(world, config.delta_us - config.min_us));
+    let faults = times(world, &[Partition, Cut, Pause, Skew, Destabilize]);
+    ensure!(faults.iter().all(|at| Some(*at) <= since), "a fault has come later");
+    let deadline = |sent_at: u64| sent_at.max(since.unwrap_or(0)) + config.delta_us;
+    let owed = |from, to| !witness.crashed.contains(from) && !witness.crashed.contains(to);
+    for journey in journeys(world).filter(|it| owed(it.from, it.to)) {
+        let (sent_at, ended_at) = (journey.sent_at, journey.sent_at + journey.delay);
+        let lost = matches!(journey.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+        ensure!(ended_at <= deadline(sent_at), "the message of {sent_at} µs is late");
+        ensure!(!lost || Some(sent_at) <= since, "the message of {sent_at} µs is lost");
+    }
+    let mut due = world.in_flight().map(|(_, it)| it).filter(|it| !it.held && owed(it.from, it.to));
+    ensure!(due.all(|it| it.arrives_at <= deadline(it.sent_at)), "a message is due too late");
+    Ok(())
+}
+
+/// Checks that the bounds have held since `at`, and that some trouble has ended just then.
+pub fn is_gst(moment: &Moment<'_>, at: u64) -> Checked {
+    use EventKind::*;
+    let (world, config) = (moment.world, moment.world.scenario().network);
+    keeps_bounds_since(moment, Some(at))?;
+    let repaired = times(world, &[Stabilize, Heal, Join, Partition, Resume, Crash, Slow, Skew, Drop]).contains(&at);
+    let arrived = journeys(world).any(|it| it.sent_at + it.delay == at && it.delay > config.delta_us);
+    ensure!(at == config.gst_us || repaired || arrived, "no trouble has ended at {at} µs");
     Ok(())
 }

@@ -1,0 +1,105 @@
+//! Cuts single nodes off and connects them again. Every other partition stays as it is.
+
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::{Action, Verb};
+use consensus_engine::simulation::World;
+use std::iter::once;
+
+/// Returns the groups of the present partition; a single one if there is none. The nodes that were never cut off come last.
+pub fn groups(world: &World) -> Vec<NodeSet> {
+    let all = NodeId::all(world.scenario().nodes.into());
+    let group = |node| all.clone().filter(|other| !world.network().is_parted(node, *other)).collect::<NodeSet>();
+    let mut groups: Vec<NodeSet> =
+        all.clone().filter(|node| group(*node).iter().next() == Some(*node)).map(group).collect();
+    // The network forgets the order in which the visitor's last partition has listed them.
+    let listed = world.interventions().iter().rev().find_map(|done| match &done.action {
+        Action::Step(Verb::Partition { groups }) => Some(groups),
+        _ => None,
+    });
+    groups
+        .sort_by_key(|group| listed.and_then(|listed| listed.iter().position(|it| it == group)).unwrap_or(usize::MAX));
+    groups
+}
+
+/// Returns the step that cuts `node` off from all other nodes.
+pub fn cut_off(world: &World, node: NodeId) -> Verb {
+    Verb::Partition { groups: once(NodeSet::from_iter([node])).chain(without(groups(world), node)).collect() }
+}
+
+/// Returns the steps that connect `node` to the largest group of other nodes; none if it is connected to that group.
+pub fn reconnect(world: &World, node: NodeId) -> Vec<Verb> {
+    let (network, all) = (world.network(), NodeId::all(world.scenario().nodes.into()));
+    let mut groups = without(groups(world), node);
+    let Some(joined) = groups.iter_mut().max_by_key(|group| group.len()) else { return Vec::new() };
+    let links = joined.iter().flat_map(|other| [(node, other), (other, node)]);
+    let joins: Vec<Verb> =
+        links.filter(|(from, to)| network.is_cut(*from, *to)).map(|(from, to)| Verb::Join { from, to }).collect();
+    if !joined.iter().any(|other| network.is_parted(node, other)) {
+        return joins;
+    }
+    joined.insert(node);
+    let cuts = all.clone().flat_map(|from| all.clone().filter(move |to| network.is_cut(from, *to))).count();
+    if groups.len() == 1 && cuts == joins.len() {
+        return vec![Verb::Heal];
+    }
+    once(Verb::Partition { groups }).chain(joins).collect()
+}
+
+/// Returns the groups that are left without `node`.
+fn without(mut groups: Vec<NodeSet>, node: NodeId) -> Vec<NodeSet> {
+    groups.iter_mut().for_each(|group| group.remove(node));
+    groups.retain(|group| !group.is_empty());
+    groups
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::setup;
+    use consensus_engine::session::Session;
+
+    fn session(nodes: u8) -> Session {
+        let mut session = Session::new(setup::resized(&setup::opening(), nodes)).unwrap();
+        session.advance(1_000_000);
+        session
+    }
+
+    fn connect(session: &mut Session, node: u8) {
+        let steps = reconnect(session.world(), NodeId(node));
+        assert!(!steps.is_empty() && steps.into_iter().all(|verb| session.perform(verb)));
+    }
+
+    /// Returns the nodes that reach no other node.
+    fn alone(session: &Session) -> Vec<u8> {
+        let (network, up) = (session.world().network(), session.world().up());
+        up.iter().filter(|node| network.neighbors(*node, up).len() == 1).map(|node| node.0).collect()
+    }
+
+    #[test]
+    fn cut_offs_add_up_and_end_one_by_one() {
+        for (nodes, first, second) in [(5, 0, 1), (3, 0, 1), (3, 2, 1), (3, 1, 2), (25, 24, 0)] {
+            let mut session = session(nodes);
+            for node in [first, second] {
+                assert!(session.perform(cut_off(session.world(), NodeId(node))));
+            }
+            assert!(alone(&session).contains(&first) && alone(&session).contains(&second));
+            connect(&mut session, first);
+            assert_eq!(alone(&session), [second]);
+            connect(&mut session, second);
+            assert!(session.world().network().whole());
+            assert_eq!(reconnect(session.world(), NodeId(first)), []);
+        }
+    }
+
+    #[test]
+    fn a_cut_link_between_other_nodes_stays_cut() {
+        let mut session = session(5);
+        session.perform(Verb::Cut { from: NodeId(3), to: NodeId(4) });
+        session.perform(Verb::Cut { from: NodeId(0), to: NodeId(2) });
+        session.perform(cut_off(session.world(), NodeId(0)));
+        connect(&mut session, 0);
+        let (network, up) = (session.world().network(), session.world().up());
+        assert_eq!(network.neighbors(NodeId(0), up), up);
+        assert!(network.blocked(NodeId(3), NodeId(4)));
+    }
+}
