@@ -1,7 +1,7 @@
 // Any protocol in any network: the two choosers, what the networks do to a replicated log, and the map.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, drawn, eventually, goesOn, moment, open, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, details, drawn, eventually, node, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -74,6 +74,8 @@ test("each of the 36 pairs is the same run, whichever is chosen first", async ()
       hashes.add(link);
       const outside = protocol === "floodset" ? network > 0 : [...LOGS, "paxos"].includes(protocol) && network === 2;
       assert.equal(await page.locator("#outside").count(), Number(outside), `${protocol}, ${model}`);
+      const warns = outside && protocol === "floodset";
+      assert.equal(await page.locator("#outside b").count(), Number(warns), `${protocol}, ${model}`);
     }
   }
   assert.equal(hashes.size, 36);
@@ -99,7 +101,7 @@ for (const protocol of LOGS) {
     const start = await clock(page);
     await button(page, "Add an adversary").click();
     const held = await playUntil(page, ({ ms }) => ms > start.ms + 1800);
-    await button(page, "Remove the adversary").click();
+    await button(page, /^(Remove|Stop) the adversary$/).click();
     const resumed = await playUntil(page, ({ committed }) => committed > start.committed + 4);
     assert(resumed.ms > held.ms);
     assert.equal(await committedAt(page, held.ms - 50), await committedAt(page, start.ms + 600), "the adversary holds it up");
@@ -117,7 +119,7 @@ test("what a visitor does to the network travels in the link", async () => {
   await says(page.locator("#network-status"), /^unstable/);
   await eventually(() => assert.match(page.url(), /#v2\./));
   await page.reload();
-  await button(page, "Let it stabilise").click();
+  await button(page, /stabilise$/).click();
   await says(page.locator("#network-status"), /^Δ = 36 ms/);
   await says(page.locator(".story"), /GST/);
   assertQuiet(page);
@@ -139,12 +141,79 @@ test("the map fills in on a phone, takes a crash, and plays the run of a cell", 
   await assertAccessible(page);
   await page.getByLabel("Add one crash").check();
   await says(page.locator("#pair-sequencer-0"), /20 stalled/);
+  await page.getByLabel("Add an adversary").check();
+  await says(page.locator("#pair-raft-2"), /20 safe.*20 stalled/s);
   await button(page, "Back to the run").click();
   await toMap("#network");
+  assert.equal(await page.locator(".switch input:checked").count(), 2);
   await page.locator("#pair-floodset-1").click();
-  await says(page.locator("#outside"), /^FloodSet is outside its model: agreement/);
-  await goesOn(page, (await moment(page)).event);
+  await says(page.locator("#outside"), /Agreement is no longer promised. FloodSet is outside its model/);
   await says(page.locator(".headline"), /A guarantee is broken: Agreement/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+/** Clicks a node, and then one of the buttons in its details. */
+async function actOn(page, number, name) {
+  await node(page, number).click();
+  await button(details(page), name).click();
+  await button(details(page), "Close").click();
+}
+
+test("a cut ends synchrony in the header and in the guarantees, and takes GST back", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  await pick(page, "network", 0);
+  await actOn(page, 4, "Cut it off");
+  await says(page.locator(".run"), /no longer synchronous/);
+  await says(page.locator("#outside"), /a link was cut. Raft is still safe/);
+  await choose(page, "Guarantees");
+  await says(page.locator(".ledger"), /A link was cut/);
+  await assertAccessible(page);
+  await button(details(page), "Close").click();
+  await choose(page, "Undo");
+  await says(page.locator(".run"), /over a synchronous network/);
+
+  await pick(page, "network", 1);
+  await speed(page, "Real time");
+  await playUntil(page, ({ ms }) => ms > 3300);
+  await says(page.locator(".story"), /GST/);
+  await actOn(page, 4, "Cut it off");
+  await says(page.locator(".run"), /network, before GST/);
+  assert.doesNotMatch(await page.locator(".story").innerText(), /GST/);
+  await button(page, "Heal the network").click();
+  await says(page.locator(".story"), /GST/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("cut-offs add up, end one by one, and are where the toolbar's partition starts from", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  const groups = async () => {
+    await button(page, "Partition").click();
+    const checked = page.getByRole("dialog").locator("label:has(:checked)");
+    await checked.first().waitFor();
+    const letters = await checked.allInnerTexts();
+    await page.keyboard.press("Escape");
+    return letters.join("");
+  };
+  await actOn(page, 0, "Cut it off");
+  await actOn(page, 1, "Cut it off");
+  assert.equal(await groups(), "BACCC");
+  await actOn(page, 0, "Connect it again");
+  assert.equal(await groups(), "BABBB");
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("one button changes the network, before and after a crash", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  assert.equal(await button(page, /unstable$/).count(), 1);
+  await button(page, "Crash the leader").click();
+  await page.locator("#network-status").waitFor();
+  assert.deepEqual(await button(page, /unstable$/).allInnerTexts(), ["Make it unstable"]);
+  await button(page, "Make it unstable").click();
+  await says(page.locator("#network-status"), /^unstable/);
+  assert.equal(await button(page, /stabilise$/).count(), 1);
   assertQuiet(page);
   await page.context().close();
 });
