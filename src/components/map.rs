@@ -139,8 +139,9 @@ struct PairProps {
 #[component]
 fn Pair(PairProps { trial, results }: &PairProps) -> Html {
     let (actions, trial, cell) = (use_actions(), *trial, trial.cell());
-    let count = |(text, wrong): (String, bool)| {
-        html! { <span class={wrong.then_some("alarm")}><span aria-hidden="true">{ if wrong { "✗ " } else { "✓ " } }</span>{ text }{ " " }</span> }
+    // A stall must not look like a violation.
+    let count = |((text, wrong), (class, sign)): ((String, bool), (&'static str, &'static str))| {
+        html! { <span class={wrong.then_some(class)}><span aria-hidden="true">{ if wrong { sign } else { "✓ " } }</span>{ text }{ " " }</span> }
     };
     html! {
         <button type="button" class="pair" id={format!("pair-{}-{}", cell.protocol.id, cell.model as u8)}
@@ -153,7 +154,7 @@ fn Pair(PairProps { trial, results }: &PairProps) -> Html {
             <span>{ words::promise(cell.protocol, cell.promise()) }{ " " }</span>
             <span class="results">
                 if let Some(results) = results {
-                    { for words::results(results).map(count) }
+                    { for words::results(results).into_iter().zip([("alarm", "✗ "), ("stall", "… ")]).map(count) }
                 } else {
                     <span class="soft">{ words::RUNNING }</span>
                 }

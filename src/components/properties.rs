@@ -60,14 +60,14 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
     html! {
         <>
             <p class="soft">{ note }</p>
+            if let Some(sentence) = network::words::timing(timing) {
+                <p id="timing">{ sentence }</p>
+            }
             if let Some(outside) = &properties.outside {
                 <p><b>{ outside }</b></p>
             }
             <ul class="properties">{ for properties.lines.iter().map(line) }</ul>
             <h3>{ words::ASSUMPTIONS }</h3>
-            if let Some(sentence) = network::words::timing(timing) {
-                <p id="timing">{ sentence }</p>
-            }
             if properties.broken.is_empty() && !matches!(timing, Timing::Ended { .. }) {
                 <p class="soft">{ none_broken }</p>
             }

@@ -152,7 +152,8 @@ impl Trial {
             height(&world)
         };
         let curve = (0..=SAMPLES).map(sample).collect();
-        advance(&mut world, self.span().max(LIMIT_US));
+        let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
+        advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
         let properties = world.properties(None);
         let violated = properties.iter().find(|it| !it.liveness && matches!(it.status, Status::Violated { .. }));
         let owes = |status: &Status| !matches!(status, Status::Holds | Status::NotPromised { .. });
@@ -189,7 +190,7 @@ pub fn span(problem: Problem) -> u64 {
 
 /// Returns the time that the curves of a group show against the adversary, µs.
 fn adversary_span(problem: Problem) -> u64 {
-    if problem == Problem::Replication { LIMIT_US } else { ADVERSARY_LIMIT_US }
+    if problem == Problem::Consensus { ADVERSARY_LIMIT_US } else { LIMIT_US }
 }
 
 /// Returns the node that crashes at the time `at`, µs.

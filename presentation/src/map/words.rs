@@ -106,7 +106,7 @@ fn broadcast_guarantee(info: &ProtocolInfo) -> &'static str {
         (Name::Agreement, "All correct nodes get a message, or none."),
     ];
     let promised = strongest_first.into_iter().find(|(name, _)| info.promises.contains(&name.text()));
-    promised.map_or("A crashing sender may reach only some.", |(_, guarantee)| guarantee)
+    promised.map_or("A crashing sender may reach only some nodes.", |(_, guarantee)| guarantee)
 }
 
 fn needs(needs: Needs) -> &'static str {
