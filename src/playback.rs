@@ -1,12 +1,13 @@
 //! Owns the player outside the virtual DOM. One loop of animation frames plays the run, lets the canvases paint, and
 //! publishes a view a few times per second. The loop stops while nothing changes.
 
-use crate::canvas::{DETAILED, Paint, Palette, Scene};
+use crate::canvas::{Paint, Palette, Scene};
 use crate::{dom, panic_panel};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::pace::SLOW;
+use consensus_presentation::stage::traffic::DETAILED;
 use consensus_presentation::view::{View, ViewOptions};
 use gloo::utils::window;
 use std::cell::RefCell;
@@ -139,7 +140,7 @@ impl Playback {
         let id = inner.next_painter;
         inner.painters.push((id, painter));
         drop(inner);
-        self.repaint();
+        self.invalidate();
         id
     }
 
@@ -187,11 +188,11 @@ impl Playback {
         inner.requested = false;
         let played = inner.player.playing();
         inner.player.advance(now);
-        inner.paint();
         let (player, playing) = (&inner.player, inner.player.playing());
         let follows_each = player.speed() <= SLOW && player.session().world().in_flight().nth(DETAILED).is_none();
         let interval = if follows_each { PUBLISH_SLOW_MS } else { PUBLISH_MS };
         let publish = inner.stale || played != playing || playing && now - inner.published_at >= interval;
+        inner.paint(publish);
         let view = publish.then(|| {
             inner.stale = false;
             inner.published_at = now;
@@ -212,12 +213,13 @@ impl Playback {
 }
 
 impl Inner {
-    fn paint(&mut self) {
+    fn paint(&mut self, publishes: bool) {
         if self.painters.is_empty() {
             return;
         }
         self.palette.load();
-        let scene = Scene { run: self.player.scene(), palette: &self.palette };
+        let (run, telling) = self.player.told_scene();
+        let scene = Scene { run, telling, publishes, palette: &self.palette };
         for (_, painter) in &mut self.painters {
             painter.paint(&scene);
         }

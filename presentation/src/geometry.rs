@@ -14,6 +14,54 @@ impl Point {
     }
 }
 
+/// A rectangle with its upper left corner.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Rect {
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Rect {
+    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Rect {
+        Rect { x, y, width, height }
+    }
+
+    /// Returns the rectangle with this middle.
+    pub fn around(middle: Point, width: f64, height: f64) -> Rect {
+        Rect::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
+    }
+
+    pub fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    pub fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    pub fn middle(self) -> Point {
+        Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
+    }
+
+    /// Returns the rectangle with a margin on each side.
+    pub fn grown(self, margin: f64) -> Rect {
+        Rect::new(self.x - margin, self.y - margin, self.width + 2.0 * margin, self.height + 2.0 * margin)
+    }
+
+    /// Returns whether two rectangles share more than an edge.
+    pub fn meets(self, other: Rect) -> bool {
+        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+    }
+
+    /// Returns whether `other` lies inside.
+    pub fn contains(self, other: Rect) -> bool {
+        self.x <= other.x && other.right() <= self.right() && self.y <= other.y && other.bottom() <= self.bottom()
+    }
+}
+
 /// Returns a length as the value of an attribute.
 pub fn px(length: f64) -> String {
     format!("{length:.1}")

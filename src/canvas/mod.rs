@@ -2,24 +2,27 @@
 
 mod arcs;
 mod flights;
-mod labels;
-mod names;
+mod signs;
 mod spacetime;
 mod surface;
-mod texts;
 
-pub use flights::{DETAILED, Flights, hit};
+pub use flights::{Flights, Shared};
 pub use spacetime::{LEFT, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 
 use crate::dom;
 use consensus_presentation::colour::COLOURS;
 use consensus_presentation::player::scene;
+use consensus_presentation::stage::traffic::Telling;
 use gloo::utils::{body, document, window};
 
 /// What a canvas paints in one frame: what moves in the run, and the colours for it.
 pub struct Scene<'a> {
     pub run: scene::Scene<'a>,
+    /// How the visitor follows the run.
+    pub telling: Telling<'a>,
+    /// Whether a view is published after this frame.
+    pub publishes: bool,
     pub palette: &'a Palette,
 }
 

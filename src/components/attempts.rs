@@ -89,15 +89,7 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
         let [times, again] = words::AGAIN;
         html! { if middle { <p><b>{ english::thousands(count) }</b>{ times }<br />{ again }</p> } }
     };
-    let wants = attempts.wants[node.index()].as_ref().filter(|_| !attempts.detailed);
-    html! {
-        <>
-            if let Some(wanted) = wants {
-                <p class="wants">{ words::WANTS }{ " " }{ value(wanted, "confirmed") }</p>
-            }
-            { columns(attempts, "", cell, folded) }
-        </>
-    }
+    columns(attempts, "", cell, folded)
 }
 
 fn accepted(acceptor: &Acceptor, attempt: &Attempt, detailed: bool) -> Html {
@@ -142,7 +134,7 @@ pub fn notes(attempts: &Attempts) -> Html {
     html! {
         <div class="lane notes">
             { columns(attempts, "", outcome, |_| html! {}) }
-            // In small windows there is no room beside the nodes.
+            // On a compact stage there is no room beside the nodes.
             <p class="wanted">{ for wanted }</p>
             if attempts.shown().any(|attempt| is_late(attempt) && (!attempts.detailed || attempt.proposes.is_some())) {
                 <p class="legend">{ mark(Mark::No) }{ words::TOO_LATE }</p>

@@ -14,6 +14,8 @@ use consensus_presentation::events::Log;
 use consensus_presentation::site::dialog;
 use consensus_presentation::stage::cluster::Cluster;
 use consensus_presentation::view::View;
+use gloo::timers::callback::Timeout;
+use gloo::utils::{document, window};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -60,6 +62,9 @@ pub fn Details(properties: &DetailsProps) -> Html {
         let (log, playback) = (log.clone(), actions.playback.clone());
         move |_| scroll_to_present(&log, present.replace(log.present), playback.playing())
     });
+    let panel = use_node_ref();
+    use_stage_in_sight(&panel, *opened);
+    use_closing(properties);
     let onscroll = {
         let (playback, events, rows) = (actions.playback.clone(), *opened == Opened::Events, log.rows);
         move |event: Event| {
@@ -103,7 +108,7 @@ pub fn Details(properties: &DetailsProps) -> Html {
         }
     };
     html! {
-        <aside class="details" aria-labelledby="details-title" {onkeydown}>
+        <aside class="details" aria-labelledby="details-title" ref={panel} {onkeydown}>
             <div class="head">
                 <h2 id="details-title">{ title }</h2>
                 <button type="button" class="icon" id="close-details" aria-label={dialog::CLOSE}
@@ -115,4 +120,38 @@ pub fn Details(properties: &DetailsProps) -> Html {
             </div>
         </aside>
     }
+}
+
+/// In a narrow window the panel is a sheet at the bottom. Scrolls the page until the rows stand above it.
+#[hook]
+fn use_stage_in_sight(panel: &NodeRef, opened: Opened) {
+    let panel = panel.clone();
+    use_effect_with(opened, move |_| {
+        let scroll = move || {
+            let rows = document().query_selector(".board").ok().flatten();
+            let (Some(panel), Some(rows)) = (panel.cast::<Element>(), rows) else { return };
+            let (sheet, rows) = (panel.get_bounding_client_rect(), rows.get_bounding_client_rect());
+            if sheet.left() < rows.right() {
+                window().scroll_by_with_x_and_y(0.0, (rows.bottom() + 4.0 - sheet.top()).max(0.0).min(rows.top()));
+            }
+        };
+        // The page makes room for the sheet first.
+        let timer = Timeout::new(0, scroll);
+        move || drop(timer)
+    });
+}
+
+/// Closes a panel of messages when the visitor has delivered the last of them, and nothing else is listed.
+#[hook]
+fn use_closing(properties: &DetailsProps) {
+    let (actions, listed) = (use_actions(), use_mut_ref(|| None));
+    let DetailsProps { opened, messages, playing, lookahead, .. } = properties;
+    let rests = messages.inboxes && !playing && lookahead.is_none();
+    use_effect_with((*opened, messages.lines.is_empty(), rests), move |&(opened, empty, rests)| {
+        if !empty {
+            listed.replace(Some(opened));
+        } else if rests && listed.take() == Some(opened) {
+            actions.details(None);
+        }
+    });
 }

@@ -77,7 +77,7 @@ fn buttons(list: &Element, selector: &str) -> Vec<HtmlElement> {
 impl Focused {
     fn new(element: Element) -> Focused {
         // Elsewhere, the button in the same place does something else.
-        let list = element.closest("ul.messages").ok().flatten();
+        let list = element.closest("ul.messages, ul.tray").ok().flatten();
         let place = |list: &Element| buttons(list, "button").iter().position(|button| **button == element);
         let list = list.and_then(|list| place(&list).map(|place| (list, place)));
         let text = element.closest(".explained").ok().flatten().filter(|text| *text != element);

@@ -25,7 +25,7 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
                         <b>{ &line.sentence }</b>
                         <em>{ words::arrives(line.held, line.in_ms) }</em>
                     </p>
-                    <p class="fields">{ line.kind }{ ": " }{ paper(line) }</p>
+                    <p class="fields">{ line.summary() }</p>
                     { effect_of_delivery(lookahead, line.id) }
                     <p class="action-list">
                         { for message_actions(actions, line, messages.inboxes).into_iter().map(|action| button(actions, line, action, None)) }
@@ -48,11 +48,6 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
             }
         </>
     }
-}
-
-/// Returns the fields of a message in the words of the paper.
-fn paper(line: &MessageLine) -> String {
-    line.fields.iter().map(|field| field.paper.as_str()).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns a message with what can be done to it, and with its fields. Its sentence is the title of the panel.
@@ -92,6 +87,22 @@ fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Foun
             <p class="soft">{ sentences::paper(line.kind) }</p>
         </div>
     }
+}
+
+/// Returns the buttons of a message in an open inbox. `by_hand`: the message itself is the button that delivers it.
+pub fn other_actions(actions: &Actions, line: &MessageLine, by_hand: bool) -> Html {
+    let manual = actions.playback.read(|session, _| session.world().network().manual());
+    let is_other = |(_, action): &(&str, Action)| match action {
+        Action::DeliverMessage { .. } => !by_hand,
+        Action::DropMessage { .. } => true,
+        // The message's details have them.
+        _ => by_hand,
+    };
+    message_actions(actions, line, manual)
+        .into_iter()
+        .filter(is_other)
+        .map(|it| button(actions, line, it, None))
+        .collect()
 }
 
 /// The largest number of commands that are drawn as cells.

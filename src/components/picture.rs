@@ -59,6 +59,9 @@ pub fn value(label: &Label, class: &'static str) -> Html {
 pub enum Mark {
     Yes,
     No,
+    Ask,
+    Stored,
+    Plain,
 }
 
 /// Returns a mark. What it means is said beside it, or as hidden text.
@@ -68,6 +71,19 @@ pub fn mark(mark: Mark) -> Html {
             <svg class="mark yes" viewBox="-12 -12 24 24" aria-hidden="true">
                 <circle r="11" /><path d="M-5 0l3.5 4L5-4" />
             </svg>
+        },
+        Mark::Ask => html! {
+            <svg class="mark yes" viewBox="-12 -12 24 24" aria-hidden="true">
+                <circle r="11" /><path d="M-3.5-3.5c0-4 7-4 7 0c0 2.5-3.5 2.5-3.5 5.5m0 4v.1" />
+            </svg>
+        },
+        Mark::Stored => html! {
+            <svg class="mark stored" viewBox="-12 -12 24 24" aria-hidden="true">
+                <circle r="10" /><path d="M-5 0l3.5 4L5-4" />
+            </svg>
+        },
+        Mark::Plain => html! {
+            <svg class="mark other" viewBox="-12 -12 24 24" aria-hidden="true"><polygon points="-5,-5 6,0 -5,5" /></svg>
         },
         Mark::No => html! {
             <svg class="mark no" viewBox="-12 -12 24 24" aria-hidden="true">

@@ -26,8 +26,9 @@ test("a click on a line runs to it, lights it, and shows the values and what cha
   await says(step(page), /commitIndex\s*\d+ →.*\d+/s);
   await says(line(page, "otherwise raise commitIndex to N"), /taken in this step/);
   assert((await moment(page)).event > start.event);
-  const index = await page.locator(".stage .lane .cell").last().evaluate((cell) => getComputedStyle(cell, "::before").content);
-  assert.match(index, /^"\d+"$/, "an entry shows its index");
+  const index = await page.locator(".stage .lane .cell").last().getAttribute("data-index");
+  await page.locator(".stage .index").getByText(index, { exact: true }).waitFor();
+  await says(page.locator(".stage .lane .cell .epoch").last(), /^\d+$/);
 
   await page.getByLabel("Node to follow").selectOption("n3");
   await button(page, "Next step").click();

@@ -1,7 +1,7 @@
 // What is on the screen: a link keeps it, and a small phone has room for it.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, choose, details, drawn, leaders, moment, node, open, setUp, until } from "./lib.mjs";
+import { assertQuiet, button, choose, details, goTo, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -48,13 +48,16 @@ test("a link opens its run although the view that it names does not exist", asyn
 });
 
 test("at 390 by 740, all rows show a committed entry after a crash of the leader and a partition", async () => {
-  const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true });
+  const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
   await button(page, "Crash the leader").click();
+  await playUntil(page, "a node is elected");
   await page.locator("button.button", { hasText: /(cut|partition) the network$/i }).click();
   await page.locator(".wall").waitFor();
+  await playUntil(page, "a node is elected");
   await leaders(page, 2);
-  for (let look = 0; look < 12; look += 1) {
-    await drawn(page, 45);
+  const { event } = await moment(page);
+  for (let look = 0; look < 6; look += 1) {
+    await goTo(page, event + 120 * look);
     const rows = await page.evaluate(() => {
       const clock = document.querySelector(".clock").getBoundingClientRect().top;
       return [...document.querySelectorAll(".rows > .lane")].map((row) => ({

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, drawn, headless, headline, node, nodes, open, refused, says, setUp, speed,
+  addressed, assertAccessible, assertQuiet, button, choose, drawn, headless, headline, node, nodes, open, refused, says, setUp, speed,
 } from "./lib.mjs";
 
 let stage;
@@ -160,6 +160,7 @@ test("a challenge refuses what it does not allow, and is solved by its reference
   await says(page.locator(".reasons"), /^The goal is not reached/);
   // Whoever opens its link sees why, too.
   await page.waitForURL(/challenge=nobody-leads#v2\./);
+  await addressed(page);
   await page.reload();
   await says(page.locator(".reasons"), /^The goal is not reached/);
   assert.match(solution("nobody-leads"), /^#v2\./);

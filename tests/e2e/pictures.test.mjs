@@ -33,7 +33,7 @@ test("a ballot has the same number in the picture and in its messages", async ()
   await says(page.locator(".notes"), /Accepted by one of five; a quorum is three/);
   await choose(page, "Messages in flight");
   await says(details(page), /Proposer n0 tells n1 to accept red in ballot 5/);
-  await says(details(page), /Accept: bal 5, val red/);
+  await says(details(page), /Accept · Ballot: 5 · Value: red/);
   assertQuiet(page);
 });
 

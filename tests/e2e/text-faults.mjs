@@ -65,14 +65,6 @@ export function textFaults({ smallest, fixed }) {
     // A fraction of a pixel is enough for an ellipsis, or for a break within a word.
     if (lines.length > data.split(" ").length && element.closest(".cell, .value")) faults.add(`“${data}” is broken or shortened`);
   }
-  // The style sheet writes the term into the corner of an entry.
-  for (const cell of document.querySelectorAll(".cell[data-epoch]")) {
-    const [style, box] = [getComputedStyle(cell, "::after"), cell.getBoundingClientRect()];
-    if (style.display === "none" || !shown(cell)) continue;
-    const [left, top] = [box.left + cell.clientLeft + parseFloat(style.left), box.top + cell.clientTop + parseFloat(style.top)];
-    const corner = { left, top, right: left + parseFloat(style.width), bottom: top + parseFloat(style.height) };
-    add(cell, `term ${cell.dataset.epoch}`, letters(corner, parseFloat(style.fontSize)), parseFloat(style.fontSize));
-  }
   for (const canvas of [...document.querySelectorAll("canvas")].filter(shown)) {
     const { x, y } = canvas.getBoundingClientRect();
     for (const { text, left, right, top, bottom } of canvas.texts ?? []) {
@@ -80,7 +72,7 @@ export function textFaults({ smallest, fixed }) {
     }
   }
 
-  const BOXES = ".cell, .value, .node, .button, .coin, .mark, .unequal";
+  const BOXES = ".cell, .value, .node, .button, .coin, .mark, .unequal, .inbox button";
   const boxes = [...document.querySelectorAll(BOXES)].filter(shown);
   const places = boxes.map((element) => ({ element, layer: layer(element), box: element.getBoundingClientRect() }));
   const { clientWidth, clientHeight, scrollWidth, scrollHeight } = document.documentElement;
@@ -91,15 +83,13 @@ export function textFaults({ smallest, fixed }) {
     const { element, name } = text;
     if (text.size < smallest) faults.add(`${name} has ${text.size} px`);
     if (leaves(text, page)) faults.add(`${name} leaves the window`);
-    // The label of the line, and the names above many rows, only begin at a cell.
-    const own = element.closest(".line-label, .many .name") ? null : element.closest(BOXES);
+    // The names above many rows only begin at a cell.
+    const own = element.closest(".many .name") ? null : element.closest(BOXES);
     const bounds = [...clips(element), ...(own ? [own.getBoundingClientRect()] : [])];
     if (bounds.some((bound) => leaves(text, bound))) faults.add(`${name} is cut off`);
     for (const other of texts.slice(place + 1)) {
       if (other.layer === text.layer && meet(text, other)) faults.add(`${name} overlaps ${other.name}`);
     }
-    // A message passes behind its nodes, and the sign for a disagreement joins two cells.
-    if (element.matches("canvas, .unequal")) continue;
     for (const other of places) {
       if (other.layer !== text.layer || !meet(text, other.box) || other.element === own) continue;
       faults.add(`${name} overlaps a ${other.element.classList[0]}`);

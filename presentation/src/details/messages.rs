@@ -70,6 +70,12 @@ impl Messages {
         Messages { lines: lines.collect(), inboxes, more }
     }
 
+    /// Returns those of the messages `ids` that are still in flight, the oldest first.
+    pub fn among(world: &World, shown: u64, ids: &[u32]) -> Vec<MessageLine> {
+        let found = world.oldest_first(|flight| ids.contains(&flight.id));
+        found.map(|(slot, flight)| line(world, shown, slot, flight)).collect()
+    }
+
     /// Returns one message, if it is still in flight.
     pub fn only(world: &World, shown: u64, id: u32) -> Messages {
         let found = world.in_flight().find(|(_, flight)| flight.id == id);
@@ -106,7 +112,7 @@ fn field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field {
     let (label, kind) = (protocols::find(world.scenario().protocol).field)(name).unwrap_or(("", FieldKind::Plain));
     let carried = &sent.contents.commands;
     let place = |place: Place| if place.position == 0 { words::NONE.to_owned() } else { place.words(world) };
-    let mut field = Field { label, value: String::new(), commands: Vec::new(), paper: format!("{name} {text}") };
+    let mut field = Field { label, value: String::new(), commands: Vec::new(), paper: format!("{name} = {text}") };
     field.value = match kind {
         FieldKind::Plain => text,
         FieldKind::Answer => if world.cluster().positive(slot) { words::YES } else { words::NO }.to_owned(),

@@ -4,6 +4,7 @@ use super::svg::{ALARM, At, DASHED, DOTTED, HAIR, INK, NO_PEN, NONE, PAPER, Pen,
 use super::text::{BODY, BOLD, SMALL, shortened};
 use crate::colour::Label;
 use crate::stage::logs::Look;
+use crate::stage::signs::Glyph;
 
 /// Half the height of a cell.
 pub const HALF_CELL: i32 = 14;
@@ -89,6 +90,25 @@ impl Arrow {
     }
 }
 
+/// Draws the sign of a message around a point. A command has a cell instead.
+pub fn draw_glyph(svg: &mut Svg, glyph: Glyph, (x, y): At) {
+    let pen = |colour| Pen(colour, 1.8, SOLID);
+    match glyph {
+        Glyph::Ask | Glyph::Yes => svg.circle((x, y), 9, INK, NO_PEN),
+        Glyph::Stored => svg.circle((x, y), 8, PAPER, Pen(INK, 1.4, SOLID)),
+        Glyph::No => svg.rect((x - 8, y - 8), (16, 16), 2, ALARM, NO_PEN),
+        Glyph::Commit => svg.rect((x - 5, y - 5), (10, 10), 2, HAIR, Pen(INK, 1.4, SOLID)),
+        Glyph::Plain | Glyph::Command => svg.head((x - 8, y), (x + 4, y), SOFT, NO_PEN),
+    }
+    match glyph {
+        Glyph::Ask => svg.centred((x, y), "?", BOLD, PAPER),
+        Glyph::Yes => svg.path((x - 4, y), "l3 3l5 -6", NONE, pen(PAPER)),
+        Glyph::Stored => svg.path((x - 4, y), "l3 3l5 -6", NONE, pen(INK)),
+        Glyph::No => svg.cross((x, y), 4, pen(PAPER)),
+        Glyph::Commit | Glyph::Plain | Glyph::Command => {}
+    }
+}
+
 /// What stands in a row, on the line of a node, or in the key.
 #[derive(Clone)]
 pub enum Symbol {
@@ -101,6 +121,8 @@ pub enum Symbol {
     /// A tossed coin with its result.
     Coin(String),
     Arrow(Arrow),
+    /// The sign of a message.
+    Sign(Glyph),
     Crash,
     Restart,
     Delivery,
@@ -116,7 +138,7 @@ impl Symbol {
             Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + 12).max(2 * HALF_CELL),
             Symbol::Words(words) => BODY.width(words),
             Symbol::Yes(words) => 18 + BODY.width(words),
-            Symbol::Coin(_) => 22,
+            Symbol::Coin(_) | Symbol::Sign(_) => 22,
             Symbol::Arrow(_) | Symbol::Leads | Symbol::Leaderless => 28,
             Symbol::No | Symbol::Crash | Symbol::Restart | Symbol::Delivery => 14,
         }
@@ -139,6 +161,7 @@ impl Symbol {
                 svg.centred((x + 11, y), result, BODY, INK);
             }
             Symbol::Arrow(arrow) => arrow.draw(svg, (x, y), (x + width, y), None),
+            Symbol::Sign(glyph) => draw_glyph(svg, *glyph, middle),
             Symbol::Restart => svg.circle(middle, 5, PAPER, Pen(INK, 2.2, SOLID)),
             Symbol::Delivery => svg.path((middle.0, y - 6), "l6 6l-6 6l-6 -6z", PAPER, Pen(INK, 1.6, SOLID)),
             Symbol::Leads => svg.rect((x, y - 3), (width, 6), 0, INK, NO_PEN),

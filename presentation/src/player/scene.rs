@@ -4,6 +4,7 @@ use super::Player;
 use super::ahead::Request;
 use super::pace::SLOW;
 use crate::details::Details;
+use crate::stage::traffic::Telling;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Values;
@@ -38,9 +39,33 @@ pub struct Scene<'a> {
     pub named: bool,
 }
 
+impl<'a> Scene<'a> {
+    /// Returns the scene of a run that stands still at the moment `shown`, µs, with nothing open beside it.
+    pub fn paused(session: &'a Session, shown: u64) -> Scene<'a> {
+        Scene {
+            session,
+            shown,
+            on_way: None,
+            speed: 0.0,
+            requests: &[],
+            introduction: false,
+            values: session.world().values(),
+            perspective: None,
+            message: None,
+            question: false,
+            named: false,
+        }
+    }
+}
+
 impl Player {
     /// Returns what moves at the present moment.
     pub fn scene(&mut self) -> Scene<'_> {
+        self.told_scene().0
+    }
+
+    /// Returns what moves at the present moment, and how the visitor follows it.
+    pub fn told_scene(&mut self) -> (Scene<'_>, Telling<'_>) {
         let (session, shown, speed) = (&self.session, self.shown as u64, self.speed);
         // At high speeds a command would be on its way for many events.
         let travel = if speed <= SLOW { (CLIENT_MS * 1000.0 * speed) as u64 } else { 0 };
@@ -50,7 +75,7 @@ impl Player {
         }
         let named = matches!(self.options.details, Some(Details::Algorithm(_)));
         let pause = self.pause;
-        Scene {
+        let scene = Scene {
             session,
             shown,
             on_way: (pause.ms > 0.0 && session.world().events() == pause.to)
@@ -66,6 +91,7 @@ impl Player {
                 Some(Details::Message(id)) => Some(id),
                 _ => None,
             },
-        }
+        };
+        (scene, Telling::new(self.beat(), self.beat_progress(), self.playing))
     }
 }

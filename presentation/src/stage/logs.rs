@@ -10,6 +10,7 @@ use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, N
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, Milestone, Trace, World};
 use indexmap::IndexSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// What a node knows about a command in its log.
@@ -40,8 +41,7 @@ pub struct Cell {
     pub look: Look,
     /// Whether another node has committed another command in this position.
     pub differs: bool,
-    /// Whether the client sent it twice, and it stands earlier in the log or is committed in another position. It is executed
-    /// once.
+    /// Whether it is committed for the second time, because its client sent it twice. It is executed once.
     pub again: bool,
 }
 
@@ -51,7 +51,7 @@ pub struct List {
     pub node: NodeId,
     /// A cell for each column.
     pub cells: Vec<Option<Cell>>,
-    /// If its log ends before the first column: how many commands it has.
+    /// If its log ends before the most recent columns begin: how many commands it has.
     pub before: Option<u64>,
     /// Whether it has anything before the first column.
     pub earlier: bool,
@@ -88,7 +88,8 @@ pub struct Holders {
 /// The logs of all nodes.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Logs {
-    /// The position of each column.
+    /// The position of each column, in ascending order. The last committed command of a side keeps its column when later
+    /// entries fill the room, so positions may be skipped.
     pub columns: Vec<u64>,
     /// The logs in the order of the nodes' numbers.
     pub lists: Vec<Rc<List>>,
@@ -105,37 +106,19 @@ pub struct Logs {
 /// The fewest columns that are worth showing.
 const FEWEST: u64 = 4;
 
-/// How far back a command is looked for that was sent twice and is not committed yet.
+/// The most earlier positions that stay in sight.
+const PINNED: u64 = 2;
+
+/// How far back a node's last committed command is looked for.
 const RECENT: u64 = 100;
 
 impl Logs {
     /// Returns the ends of the logs, as far as they fit into `room` columns. `only`: the one position that matters.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, room: u64, only: Option<u64>) -> Logs {
-        let logs = Logs::within(perspective, cluster, room.max(FEWEST), only);
-        // A last committed entry before the columns takes the one that would stay free, which a narrow stage does not have.
-        let overflows = room < FEWEST && logs.lists.iter().any(|list| list.last_committed.is_some());
-        if overflows { Logs::within(perspective, cluster, FEWEST - 1, only) } else { logs }
-    }
-
-    fn within(perspective: &Perspective<'_>, cluster: &Cluster, room: u64, only: Option<u64>) -> Logs {
         let world = perspective.world();
-        // Full logs move by a third of their length at once. Smaller steps would be restless.
-        let stride = room / 3;
         let nodes: Vec<Known<'_>> =
             cluster.nodes.iter().filter_map(|node| Known::of(perspective.at(node.id)?, node.id)).collect();
         let last = nodes.iter().map(Known::last).max().unwrap_or(0);
-        // One column stays free for the next command.
-        let first = match (last + 1).checked_sub(room) {
-            Some(over) if over > 0 => over.next_multiple_of(stride) + 1,
-            _ => 1,
-        };
-        let from_client =
-            |position: u64| nodes.iter().filter_map(|node| node.command(position)).any(|it| !it.is_noop());
-        // The empty entries with which leaders begin have no column before the first client's command.
-        let columns: Vec<u64> = match only {
-            Some(position) => vec![position],
-            None => (first..=last).skip_while(|position| first == 1 && !from_client(*position)).collect(),
-        };
         let confirmed_on = |side: NodeSet| {
             let side = nodes.iter().filter(|node| side.contains(node.id));
             side.map(|node| node.confirmed()).max().unwrap_or(0)
@@ -171,9 +154,23 @@ impl Logs {
             let known = confirmed_on(side.nodes);
             (known + 1..=everywhere).take_while(|position| has(*position)).last().unwrap_or(known)
         };
-        let chosen: Vec<Option<Command>> = columns.iter().map(|position| confirmed(*position)).collect();
         // For each side: the last position that is committed there.
         let confirmed_until: Vec<u64> = cluster.sides.iter().map(confirmed_for).collect();
+        let last_command = |(side, until): (&Side, &u64)| {
+            let side = nodes.iter().filter(|node| side.nodes.contains(node.id));
+            side.filter_map(|node| node.last_committed(*until, &confirmed)).map(|(position, _)| position).max()
+        };
+        let last_commands: Vec<u64> = cluster.sides.iter().zip(&confirmed_until).filter_map(last_command).collect();
+        let (first, pinned) = window(last, room, &last_commands);
+        let from_client =
+            |position: u64| nodes.iter().filter_map(|node| node.command(position)).any(|it| !it.is_noop());
+        // The empty entries with which leaders begin have no column before the first client's command.
+        let recent = (first..=last).skip_while(|position| first == 1 && !from_client(*position));
+        let columns: Vec<u64> = match only {
+            Some(position) => vec![position],
+            None => pinned.into_iter().chain(recent).collect(),
+        };
+        let chosen: Vec<Option<Command>> = columns.iter().map(|position| confirmed(*position)).collect();
         let until = |id: NodeId| {
             let side = cluster.sides.iter().position(|side| side.nodes.contains(id)).unwrap_or(0);
             confirmed_until[side]
@@ -230,19 +227,8 @@ impl Logs {
             let cell = |(column, position): (usize, &u64)| {
                 let command = commands[column]?;
                 let (text, colour) = names.of(command);
-                // The first one may stand too far back to be visible.
-                let sent_again = || {
-                    let here = nodes.iter().filter_map(|node| delivery(node.world, node.id, *position));
-                    let mut here = here.filter(|delivery| delivery.command == command);
-                    here.next().map_or_else(
-                        || {
-                            let knows = |node: &Known<'_>| node.world.application(node.id).knows(command);
-                            let pending = node.confirmed().max(position.saturating_sub(RECENT)) + 1..*position;
-                            pending.rev().any(|at| node.command(at) == Some(command)) || nodes.iter().any(knows)
-                        },
-                        |delivery| !delivery.applied,
-                    )
-                };
+                let mut deliveries = nodes.iter().filter_map(|node| delivery(node.world, node.id, *position));
+                let skipped = *position <= until && deliveries.any(|it| it.command == command && !it.applied);
                 Some(Cell {
                     position: *position,
                     epoch: node.epoch(*position),
@@ -264,17 +250,21 @@ impl Logs {
                         }
                         _ => Look::Waiting,
                     },
-                    again: !command.is_noop() && sent_again(),
+                    again: !command.is_noop() && skipped,
                     differs: disagree[column] && node.delivered(*position).is_some(),
                 })
             };
             let cells: Vec<Option<Cell>> = columns.iter().enumerate().map(cell).collect();
             let hidden = only.is_none() && cells.iter().flatten().all(|cell| cell.look < Look::Unheard);
+            let last_committed = hidden.then(|| node.last_committed(until.min(first - 1), &confirmed)).flatten();
+            let mut recent =
+                columns.iter().zip(&commands).filter(|(position, _)| only.is_some() || **position >= first);
             Rc::new(List {
                 node: id,
-                last_committed: hidden.then(|| node.last_committed(until.min(first - 1), &confirmed, &names)).flatten(),
+                last_committed: last_committed
+                    .map(|(position, command)| node.committed_cell(position, command, &names)),
                 cells,
-                before: (node.last() > 0 && commands.iter().all(Option::is_none)).then(|| node.commands()),
+                before: (node.last() > 0 && recent.all(|(_, command)| command.is_none())).then(|| node.commands()),
                 earlier: first > 1 && node.last() > 0,
             })
         };
@@ -294,6 +284,23 @@ impl Logs {
             columns,
         }
     }
+}
+
+/// Returns the first position of the logs' ends, and the earlier positions that stay in sight: those of `wanted` that would be
+/// out of sight, as far as `room` allows. `last` is the end of the longest log.
+fn window(last: u64, room: u64, wanted: &[u64]) -> (u64, Vec<u64>) {
+    let with = |pins: u64| {
+        // One column stays free for the next command, or for the first of the earlier positions.
+        let room = room.max(FEWEST) - pins.saturating_sub(1) - u64::from(pins > 0 && room < FEWEST);
+        // Full logs move by a third of their length at once. Smaller steps would be restless.
+        let first = (last + 1).saturating_sub(room).next_multiple_of((room / 3).max(1)) + 1;
+        let pinned: BTreeSet<u64> = wanted.iter().copied().filter(|position| *position < first).collect();
+        (first, Vec::from_iter(pinned))
+    };
+    let fitting = (0..PINNED).map(|pins| (pins, with(pins))).find(|(pins, (_, pinned))| pinned.len() as u64 <= *pins);
+    let (first, mut pinned) = fitting.map_or_else(|| with(PINNED), |(_, found)| found);
+    pinned.drain(..pinned.len().saturating_sub(PINNED as usize));
+    (first, pinned)
 }
 
 /// Returns the event that last divided the network.
@@ -364,19 +371,17 @@ impl<'a> Known<'a> {
     }
 
     /// Returns the node's last command up to `until` that is the one `committed` at its position.
-    fn last_committed(
-        &self,
-        until: u64,
-        committed: &dyn Fn(u64) -> Option<Command>,
-        names: &Names<'_>,
-    ) -> Option<Cell> {
+    fn last_committed(&self, until: u64, committed: &dyn Fn(u64) -> Option<Command>) -> Option<(u64, Command)> {
         let own = (1..=until.min(self.last())).rev().take(RECENT as usize);
         let mut own = own.filter_map(|position| Some((position, self.command(position)?)));
-        let (position, command) = own.find(|(at, command)| !command.is_noop() && committed(*at) == Some(*command))?;
+        own.find(|(at, command)| !command.is_noop() && committed(*at) == Some(*command))
+    }
+
+    fn committed_cell(&self, position: u64, command: Command, names: &Names<'_>) -> Cell {
         let (text, colour) = names.of(command);
         let look = if position <= self.confirmed() { Look::Confirmed } else { Look::Unheard };
         let epoch = self.epoch(position);
-        Some(Cell { position, epoch, numbered: false, text, colour, look, differs: false, again: false })
+        Cell { position, epoch, numbered: false, text, colour, look, differs: false, again: false }
     }
 
     /// Returns the epoch in which the command at a position was written; 0 if the node no longer knows.
@@ -400,7 +405,7 @@ impl<'a> Known<'a> {
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::scenario::{Scenario, Step, Verb, library};
+    use consensus_engine::scenario::{Model, Scenario, Step, Verb, library};
     use consensus_engine::session::Session;
 
     fn logs(session: &Session, room: u64) -> Logs {
@@ -472,27 +477,46 @@ mod tests {
     }
 
     #[test]
-    fn every_row_keeps_its_last_committed_command_in_sight() {
+    fn every_side_keeps_its_last_committed_command_in_sight() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.advance(2_000_000);
         let leader = session.world().leaderships().last().unwrap().node;
         assert!(session.perform(Verb::Partition { groups: vec![NodeSet::from_iter([leader])] }));
         let mut pinned = 0;
         while session.step() && session.world().now() < 6_000_000 {
-            for list in logs(&session, 5).lists {
-                let in_columns = list.cells.iter().flatten().any(|cell| cell.look >= Look::Unheard);
-                assert_ne!(in_columns, list.last_committed.is_some(), "{list:?}");
-                if let (Some(cell), true) = (&list.last_committed, list.node == leader) {
-                    let last = session.world().application(leader).values().next_back().unwrap();
-                    let known = session.world().application(leader).position;
-                    assert!(
-                        cell.position > known || cell.text.eq_ignore_ascii_case(&session.world().values().show(last))
-                    );
-                    pinned += 1;
-                }
-            }
+            let logs = logs(&session, 5);
+            assert!(logs.columns.len() <= 5 && logs.columns.is_sorted(), "{:?}", logs.columns);
+            let is_committed = |cell: &&Cell| cell.look >= Look::Unheard && !cell.text.is_empty();
+            let shows = |list: &Rc<List>| list.cells.iter().flatten().any(|cell| is_committed(&cell));
+            assert!(logs.lists.iter().filter(|list| list.node != leader).any(shows), "{logs:?}");
+            let cell = logs.lists[leader.index()].cells.iter().flatten().rfind(is_committed).unwrap();
+            assert!(cell.position >= session.world().application(leader).position);
+            pinned += u32::from(logs.columns[1] > logs.columns[0] + 1);
         }
         assert!(pinned > 100, "{pinned}");
+    }
+
+    #[test]
+    fn under_an_adversary_a_column_is_one_position_and_only_committed_entries_are_repeats() {
+        let mut session = Session::new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
+        session.advance(2_000_000);
+        assert!(session.perform(setup::network_step(session.world()).unwrap()));
+        let (mut skips, mut twice) = (0, 0);
+        while session.step() && session.world().now() < 9_000_000 {
+            let logs = logs(&session, 6);
+            for list in &logs.lists {
+                for (cell, position) in list.cells.iter().zip(&logs.columns) {
+                    let Some(cell) = cell else { continue };
+                    assert_eq!(cell.position, *position);
+                    assert!(!cell.again || cell.look >= Look::Unheard, "{cell:?}");
+                    let is_copy = |it: &&Cell| it.text == cell.text && it.position < cell.position;
+                    twice += u32::from(!cell.text.is_empty() && list.cells.iter().flatten().any(|it| is_copy(&it)));
+                }
+            }
+            assert!(logs.lines[0].after > 0, "a committed command is in sight");
+            skips += u32::from(logs.columns[1] > logs.columns[0] + 1);
+        }
+        assert!(skips > 0 && twice > 0, "{skips} moments with a skip, {twice} copies");
     }
 
     #[test]

@@ -3,8 +3,12 @@
 pub mod cluster;
 pub mod elections;
 pub mod flights;
+pub mod inboxes;
+pub mod layout;
 pub mod logs;
 pub mod sides;
+pub mod signs;
+pub mod traffic;
 pub mod violation;
 pub mod waiting;
 pub mod words;

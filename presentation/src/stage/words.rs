@@ -3,7 +3,9 @@
 use crate::perspective::LastSeen;
 use crate::stage::cluster::{Node, Status};
 use crate::stage::flights::News;
-use consensus_engine::protocol::NodeId;
+use crate::stage::logs::{Holders, Line};
+use crate::stage::signs::Glyph;
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 
 pub const LABEL: &str = "The nodes and their logs";
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
@@ -18,7 +20,9 @@ pub const ENOUGH: &str = "a quorum";
 pub const ENOUGH_TO_ELECT: &str = "a quorum, without a leader";
 pub const NEVER_ENOUGH: &str = "no quorum";
 pub const NEEDED: &str = "that a quorum needs";
-pub const CAPTION: &str = "One order makes all copies equal: total order broadcast";
+pub const CAPTION: &str = "All nodes commit in the same order: total order broadcast";
+/// Takes its place in a run that has broken a guarantee.
+pub const CAPTION_BROKEN: &str = "The goal is one order on every node: total order broadcast";
 pub const CONSENSUS: &str = "The goal is one value on every node: consensus";
 pub const TOTAL_ORDER: &str =
     "A committed command keeps its index, and every node that applies it does so in the same order.";
@@ -37,6 +41,11 @@ pub const REPLACED: &str = "will be replaced";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
+/// The same in the legend.
+pub(crate) const NO_OP: &str = "no-op";
+/// Before the numbers above the columns.
+pub(crate) const INDEX: &str = "index";
+pub(crate) const LATE: &str = "late";
 /// The looks of a command, what they mean, and the exact condition.
 pub const KEY: [(&str, &str, &str); 3] = [
     ("confirmed", "committed", "The entry is committed, and this node knows that."),
@@ -73,6 +82,112 @@ pub fn confirmed(broken: &crate::stage::violation::BrokenGuarantee, node: NodeId
     Some((format!("committed {}", found.sides[place].1), more))
 }
 
+/// Returns the heading of a broken guarantee, what it says, and where that is written.
+pub fn broken(broken: &crate::stage::violation::BrokenGuarantee) -> [String; 3] {
+    let promise = if broken.outside.is_some() { HOLDS_IN_MODEL } else { SHOULD_HOLD };
+    [
+        format!("{BROKEN}: {}", crate::details::words::guarantee(broken.name)),
+        format!("{promise}{}.", broken.says),
+        format!("{}.{}", broken.source, more_broken(broken.more)),
+    ]
+}
+
+/// Returns the name of what the picture shows. `broken`: the run has broken a guarantee.
+pub(crate) fn caption(problem: Problem, broken: bool) -> Option<&'static str> {
+    match problem {
+        Problem::Replication => Some(if broken { CAPTION_BROKEN } else { CAPTION }),
+        Problem::Consensus => Some(CONSENSUS),
+        Problem::Broadcast => None,
+    }
+}
+
+/// Returns the words after "Committed" at a commit line. `earlier`: there are earlier entries than those that are shown.
+pub(crate) fn committed_place(line: &Line, earlier: bool) -> &'static str {
+    match line {
+        Line { after: 0, .. } if earlier => FURTHER_LEFT,
+        Line { known_elsewhere: true, stands_still: true, .. } => BY_OTHERS,
+        _ => CONFIRMED.1,
+    }
+}
+
+/// Returns what the entries behind a commit line wait for, and whether their side can commit none of them.
+pub(crate) fn waits(line: &Line, holders: Option<&Holders>) -> Option<(String, bool)> {
+    match (line.stands_still, holders) {
+        (true, _) if line.waiting > 0 => Some((waiting(line.waiting), true)),
+        (true, _) => (line.confirmed_elsewhere > 0).then(|| (CONFIRMED_ELSEWHERE.to_owned(), false)),
+        (false, Some(Holders { suffices: false, .. })) => Some((NEEDS_NEWER.to_owned(), false)),
+        (false, Some(Holders { have, need, .. })) if have < need => Some((needs(need - have), false)),
+        (false, _) => None,
+    }
+}
+
+/// Returns what a sign means, for the protocol's word for "epoch". A command needs no explanation.
+pub(crate) fn sign(glyph: Glyph, problem: Problem, epoch_word: &str) -> &'static str {
+    match (glyph, epoch_word) {
+        (Glyph::Command, _) => "",
+        (Glyph::Ask, "term") => "vote request",
+        (Glyph::Ask, "ballot") => "request for a promise",
+        (Glyph::Ask, _) => "call for a new leader",
+        (Glyph::Yes, "term") => "vote",
+        (Glyph::Yes, "ballot") => "promise",
+        (Glyph::Yes, "round") => "proposal of a value",
+        (Glyph::Yes, _) => "consent",
+        (Glyph::No, "round") => "proposal of no value",
+        (Glyph::No, _) => "refusal",
+        (Glyph::Stored, _) => "acknowledgement",
+        (Glyph::Commit, _) if problem == Problem::Consensus => "news of the decision",
+        (Glyph::Commit, _) => "news of a commit",
+        (Glyph::Plain, _) if problem == Problem::Replication => "heartbeat or other message",
+        (Glyph::Plain, _) => "other message",
+    }
+}
+
+/// Explains the small number on an entry.
+pub(crate) fn term_on_entry(epoch_word: &str) -> String {
+    format!("small number: the entry’s {epoch_word}")
+}
+
+/// Names the senders of the messages on a card. `short`: there is room for one name only.
+pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
+    match (senders.iter().next(), senders.len()) {
+        (Some(sender), 1) if short => format!("{sender}→"),
+        (Some(sender), 1) => format!("from {sender}"),
+        (_, count) => format!("from {count} nodes"),
+    }
+}
+
+/// Returns the word after the count on a card. `further`: other messages of the inbox have cards of their own.
+pub(crate) fn waiting_state(count: usize, late: bool, further: bool) -> &'static str {
+    match () {
+        () if further => "more",
+        () if late => LATE,
+        () if count == 1 => "waits",
+        () => "wait",
+    }
+}
+
+/// Names an inbox for screen readers.
+pub fn inbox(node: NodeId) -> String {
+    format!("Messages that wait for {node}")
+}
+
+/// Names the button that opens an inbox.
+pub fn open_inbox(node: NodeId) -> String {
+    format!("Show all messages that wait for {node}, with their actions")
+}
+
+/// Names the card of one message. `delivers`: a click delivers it.
+pub fn card(message: &crate::stage::inboxes::Waiting, delivers: bool) -> String {
+    let name = message.sign.name.as_ref().map(|name| format!(" “{name}”")).unwrap_or_default();
+    let (verb, late) = (if delivers { "Deliver" } else { "Show" }, if message.late { ", late" } else { "" });
+    format!("{verb} {}{name} from {} to {}{late}", message.kind.name, message.from, message.to)
+}
+
+/// Says when a message arrives.
+pub(crate) fn due(time: &str) -> String {
+    format!("in {time}")
+}
+
 pub fn more_broken(more: usize) -> String {
     match more {
         0 => String::new(),
@@ -85,12 +200,12 @@ pub fn list(node: NodeId) -> String {
     format!("The log of {node}")
 }
 
-/// What a node has whose log ends before the commands that are shown.
+/// What a node has whose log ends before the commands that are shown. The count includes commands that are not committed.
 pub fn behind(count: u64) -> String {
     match count {
         0 => "has no command yet".to_owned(),
-        1 => "has the first command".to_owned(),
-        count => format!("has the first {count} commands"),
+        1 => "stores 1 command".to_owned(),
+        count => format!("stores {count} commands"),
     }
 }
 

@@ -114,7 +114,7 @@ fn a_ballot_has_one_name_and_counts_acceptances() {
     let lines = Messages::of(session.world(), 0).lines;
     let accept = lines.iter().find(|line| line.kind == "Accept").unwrap();
     assert_eq!(accept.sentence, "Proposer n0 tells n2 to accept red in ballot 5.");
-    assert_eq!(accept.fields.iter().map(|field| &field.paper).collect::<Vec<_>>(), ["bal 5", "val red"]);
+    assert_eq!(accept.fields.iter().map(|field| &field.paper).collect::<Vec<_>>(), ["bal = 5", "val = red"]);
 }
 
 #[test]

@@ -1,17 +1,26 @@
-//! The messages in flight: arcs to the left of the nodes, and a list below the rows.
+//! The messages in flight: to the left of the nodes as the stage's layout places them, and a list below the rows.
 
-use crate::colour;
 use crate::english::{nodes, upper};
 use crate::figure::sheet::Sheet;
-use crate::figure::svg::{DASHED, INK, NO_PEN, NONE, Pen, SOLID, own};
+use crate::figure::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
+use crate::figure::symbol::{Symbol, draw_glyph};
+use crate::figure::text::Font;
 use crate::figure::words;
+use crate::geometry::{Point, Rect};
+use crate::player::scene::Scene;
 use crate::stage::flights::flights;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use crate::stage::layout::{self, Card, End, Way, WayKind, text};
+use crate::stage::signs::{Glyph, Sign};
+use crate::stage::traffic::{Telling, Traffic};
+use crate::stage::words as stage;
+use consensus_engine::protocol::NodeSet;
+use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 
-/// The width of the arcs.
-pub const ROOM: i32 = 64;
-/// The most groups of messages that are drawn and listed.
+/// The width of the room for messages, and the size of its font.
+pub const ROOM: i32 = 210;
+const FONT: i32 = 12;
+/// The most groups of messages that are listed.
 const LISTED: usize = 6;
 
 /// Equal messages from one node, or to one node.
@@ -19,8 +28,6 @@ pub struct Group {
     from: NodeSet,
     to: NodeSet,
     label: String,
-    colour: Option<u8>,
-    reply: bool,
 }
 
 /// Returns the messages that the stage shows, the oldest first.
@@ -33,35 +40,96 @@ pub fn of(world: &World) -> Vec<Group> {
         let [from, to] = [it.flight.from, it.flight.to].map(|node| NodeSet::from_iter([node]));
         match groups.iter_mut().find(|group| group.label == label && (group.from == from || group.to == to)) {
             Some(group) => (group.from.0, group.to.0) = (group.from.0 | from.0, group.to.0 | to.0),
-            None => {
-                let colour = it.contents.commands.iter().find_map(|(_, it)| colour::colour(*it, world.values()));
-                groups.push(Group { from, to, label, colour, reply: kind.reply });
-            }
+            None => groups.push(Group { from, to, label }),
         }
     }
     groups
 }
 
-/// Draws the arcs to the left of `x`, and lists the messages. `heights` are those of the nodes.
-pub fn draw(sheet: &mut Sheet, groups: &[Group], x: i32, heights: &[i32]) {
-    if groups.is_empty() {
-        return;
-    }
-    let y = |node: NodeId| heights[node.index()];
-    let mut list = Vec::new();
-    for group in &groups[groups.len().saturating_sub(LISTED)..] {
-        let line = if group.colour.is_some() { own(group.colour).1 } else { INK };
-        for (from, to) in group.from.iter().flat_map(|from| group.to.iter().map(move |to| (y(from), y(to)))) {
-            // Arcs begin and end at different heights, so that a head belongs to one direction.
-            let down = (to - from).signum();
-            let (start, end) = (from + 5 * down, to - 5 * down);
-            let left = x - 24 - (to - from).abs() * (ROOM - 8) / sheet.height.max(1) + 3 * down;
-            let pen = Pen(line, 1.2, if group.reply { DASHED } else { SOLID });
-            sheet.svg.path((x, start), &format!("C{left} {start} {left} {end} {} {end}", x - 6), NONE, pen);
-            sheet.svg.head((left, end), (x + 1, end), line, NO_PEN);
-        }
-        list.push(format!("{} from {} to {}", group.label, nodes(group.from), nodes(group.to)));
-    }
+/// Lists the messages below the rows.
+pub fn list(sheet: &mut Sheet, groups: &[Group]) {
+    let listed = groups[groups.len().saturating_sub(LISTED)..].iter();
+    let list: Vec<_> = listed.map(|it| format!("{} from {} to {}", it.label, nodes(it.from), nodes(it.to))).collect();
     let more = if groups.len() > LISTED { words::MORE_IN_FLIGHT } else { "" };
     sheet.notes.push(format!("{}: {}.{more}", upper(words::IN_FLIGHT), list.join("; ")));
+}
+
+/// Draws the messages at the moment `shown`, µs. `discs` are the places of the nodes, and `row` is the height of a row.
+pub fn draw(sheet: &mut Sheet, session: &Session, shown: u64, discs: Vec<Rect>, row: i32) {
+    let world = session.world();
+    let scene = Scene::paused(session, shown.max(world.now()));
+    let area = Rect::new(0.0, 0.0, ROOM.into(), sheet.height.into());
+    let traffic = Traffic::of(&scene, Telling::default());
+    let (inboxes, flow) = layout::beside(discs, row.into(), area, FONT.into(), &traffic);
+    flow.ways.iter().for_each(|way| draw_way(&mut sheet.svg, way));
+    for mark in &flow.marks {
+        let (middle, Point { x, y }) = (mark.area.middle(), mark.direction);
+        if mark.sign.glyph == Glyph::Plain {
+            let ahead = |distance: f64| at(Point { x: middle.x + distance * x, y: middle.y + distance * y });
+            sheet.svg.head(ahead(-40.0), ahead(4.0), SOFT, NO_PEN);
+        } else {
+            draw_sign(&mut sheet.svg, &mark.sign, mark.area, mark.font);
+        }
+    }
+    for label in &flow.labels {
+        let (area, line) = (label.area, text::LINE * f64::from(FONT));
+        draw_box(&mut sheet.svg, area, NO_PEN);
+        for (number, words) in label.lines.iter().enumerate() {
+            let middle = Point { x: area.middle().x, y: area.y + (number as f64 + 0.5) * line };
+            sheet.svg.centred(at(middle), words, Font(FONT, false), INK);
+        }
+    }
+    let cards = || inboxes.iter().flat_map(|inbox| &inbox.cards);
+    cards().for_each(|card| draw_card(&mut sheet.svg, card));
+    for arrow in inboxes.iter().filter_map(|inbox| inbox.arrow) {
+        let [from, to] = [arrow.x, arrow.right()].map(|x| at(Point { x, y: arrow.middle().y }));
+        sheet.svg.line(from, (to.0 - 4, to.1), Pen(INK, 1.4, SOLID));
+        sheet.svg.head(from, to, INK, NO_PEN);
+    }
+    let protocol = world.scenario().protocol;
+    for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
+        let meaning = stage::sign(sign.glyph, protocol.problem, protocol.epoch_word.unwrap_or_default());
+        if !meaning.is_empty() {
+            sheet.explain(Symbol::Sign(sign.glyph), meaning);
+        }
+    }
+}
+
+fn at(point: Point) -> At {
+    (point.x.round() as i32, point.y.round() as i32)
+}
+
+fn draw_box(svg: &mut Svg, area: Rect, pen: Pen) {
+    svg.rect(at(Point { x: area.x, y: area.y }), at(Point { x: area.width, y: area.height }), 5, PAPER, pen);
+}
+
+/// Draws the way of a message. Paper does without the links that carry nothing.
+fn draw_way(svg: &mut Svg, way: &Way) {
+    let WayKind::Message(_, colour) = way.kind else { return };
+    let (line, end) = (own(colour).1, if let End::Stop(part) = way.end { part } else { 1.0 });
+    let rest: String =
+        way.arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
+    svg.path(at(way.arc.at(0.0)), &rest, NONE, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
+    match way.end {
+        End::Stop(part) => svg.cross(at(way.arc.at(part)), 4, Pen(ALARM, 2.0, SOLID)),
+        _ => svg.head(at(way.arc.at(1.0 - 10.0 / way.arc.length())), at(way.arc.at(1.0)), line, NO_PEN),
+    }
+}
+
+fn draw_sign(svg: &mut Svg, sign: &Sign, area: Rect, font: f64) {
+    if sign.glyph != Glyph::Command {
+        return draw_glyph(svg, sign.glyph, at(area.middle()));
+    }
+    draw_box(svg, area, Pen(own(sign.colour).1, 1.4, SOLID));
+    svg.centred(at(area.middle()), sign.name.as_deref().unwrap_or("–"), Font(font as i32, true), INK);
+}
+
+fn draw_card(svg: &mut Svg, card: &Card) {
+    draw_box(svg, card.area, if card.late { Pen(ALARM, 1.4, DASHED) } else { Pen(INK, 1.4, SOLID) });
+    let [sign, title, sender] = card.parts;
+    if let Some(own) = &card.face.sign {
+        draw_sign(svg, own, sign, FONT.into());
+    }
+    svg.centred(at(title.middle()), &card.face.title, Font(FONT, card.face.sign.is_none()), INK);
+    svg.centred(at(sender.middle()), &card.face.sender, Font(FONT, false), SOFT);
 }

@@ -25,7 +25,7 @@ pub fn meaning(look: Look) -> &'static str {
 }
 
 pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
-    let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten().chain(&list.last_committed));
+    let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
     let newest = cells().map(|cell| cell.epoch).max().unwrap_or(0);
     // A reader of paper cannot ask for the epoch of an entry.
     let numbered = !cluster.epoch_word.is_empty() && cells().any(|it| it.numbered || (1..newest).contains(&it.epoch));
@@ -39,17 +39,13 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
         })
     };
     let list = |node: NodeId| &logs.lists[node.index()];
-    if logs.lists.iter().any(|list| list.last_committed.is_some()) {
-        table.column(words::LAST_COMMITTED, &|node| symbol(&list(node).last_committed));
-    }
-    let first = table.columns.len();
     table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
     for (column, position) in logs.columns.iter().enumerate() {
         table.column(&position.to_string(), &|node| symbol(&list(node).cells[column]));
     }
     table.column("", &|node| list(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
     if protocol.problem == Problem::Replication && !logs.columns.is_empty() {
-        table.commit_lines = logs.lines.iter().map(|line| first + line.after).collect();
+        table.commit_lines = logs.lines.iter().map(|line| line.after).collect();
     }
     for look in [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced] {
         if cells().any(|cell| cell.look == look) {
@@ -71,11 +67,5 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
 
 /// Returns the words at the commit line of a side.
 pub fn line_label(logs: &Logs, side: usize) -> String {
-    let line = &logs.lines[side];
-    let place = match line {
-        logs::Line { after: 0, .. } if logs.earlier => stage::FURTHER_LEFT,
-        logs::Line { known_elsewhere: true, stands_still: true, .. } => stage::BY_OTHERS,
-        _ => stage::CONFIRMED.1,
-    };
-    format!("{} {place}", stage::CONFIRMED.0)
+    format!("{} {}", stage::CONFIRMED.0, stage::committed_place(&logs.lines[side], logs.earlier))
 }

@@ -10,6 +10,7 @@ use super::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pen, SOFT,
 use super::symbol::{HALF_CELL, Symbol};
 use super::text::{BODY, BOLD, SMALL};
 use super::words;
+use crate::geometry::{Point, Rect};
 use crate::perspective::{KnownWorlds, Perspective};
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
@@ -74,7 +75,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
     sheet.width = table.arrange(role_x + role_width + 16) + 6;
     sheet.height = table.headings(&mut sheet.svg);
-    let heights = sides(&mut sheet, &table, &cluster, &logs, protocol.problem);
+    let heights = sides(&mut sheet, &table, &cluster, &logs, protocol.problem, node_x - NODE);
     for link in &table.links {
         draw_link(&mut sheet.svg, link, &table, &heights);
     }
@@ -92,7 +93,12 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         sheet.description += ". ";
         sheet.notes.extend(node.reaches.map(|reached| format!("{} {}.", node.id, stage::reaches(reached))));
     }
-    flights::draw(&mut sheet, &flights, node_x - NODE - 2, &heights);
+    if !flights.is_empty() {
+        let disc =
+            |y: &i32| Rect::around(Point { x: node_x.into(), y: (*y).into() }, (2 * NODE).into(), (2 * NODE).into());
+        flights::draw(&mut sheet, session, shown, heights.iter().map(disc).collect(), ROW);
+        flights::list(&mut sheet, &flights);
+    }
     sheet
 }
 
@@ -106,8 +112,9 @@ fn role(cluster: &Cluster, node: &Node, epoch_word: &str) -> [String; 2] {
     [if outdated { stage::OLD_LEADER.to_owned() } else { stage::status(node) }, more.join(", ")]
 }
 
-/// Draws the walls between the sides of the network, their notes and their commit lines. Returns the height of each node.
-fn sides(sheet: &mut Sheet, table: &Table, cluster: &Cluster, logs: &Logs, problem: Problem) -> Vec<i32> {
+/// Draws the walls between the sides of the network, their notes and their commit lines. The notes begin at `left`.
+/// Returns the height of each node.
+fn sides(sheet: &mut Sheet, table: &Table, cluster: &Cluster, logs: &Logs, problem: Problem, left: i32) -> Vec<i32> {
     let row = if table.links.is_empty() { ROW } else { LINKED_ROW };
     let (mut heights, mut walls, mut y) = (vec![0; cluster.nodes.len()], Vec::new(), sheet.height);
     for (number, side) in cluster.sides.iter().enumerate() {
@@ -123,9 +130,8 @@ fn sides(sheet: &mut Sheet, table: &Table, cluster: &Cluster, logs: &Logs, probl
         let mut free_from = 0;
         if let Some((title, text)) = SideNote::of(cluster, side, problem).map(SideNote::words) {
             let note = format!("{title}{} {text}", if cluster.divided() { ":" } else { "" });
-            let x = flights::ROOM;
-            sheet.svg.text((x, y + LINE / 2), &note, BODY, INK);
-            free_from = x + BODY.width(&note) + 2 * GAP;
+            sheet.svg.text((left, y + LINE / 2), &note, BODY, INK);
+            free_from = left + BODY.width(&note) + 2 * GAP;
             sheet.description += &format!("{}: {note}. ", crate::english::nodes(side.nodes));
         }
         if let Some(column) = table.commit_lines.get(number) {

@@ -1,0 +1,45 @@
+//! The messages that wait, are held or are late, by receiver.
+
+use super::signs::{Glyph, Sign};
+use consensus_engine::protocol::{MessageKind, NodeId};
+use std::collections::BTreeSet;
+
+/// A message that stands in the row of its receiver.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Waiting {
+    pub id: u32,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: MessageKind,
+    pub sign: Sign,
+    /// Whether it has taken longer than the network's bound.
+    pub late: bool,
+    /// Whether something can come of it; see [`matters`](super::flights::matters).
+    pub matters: bool,
+}
+
+/// All that the rows and the legend need to know about the messages. It changes less often than their places do.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Inboxes {
+    /// The messages that wait, the oldest first.
+    pub waiting: Vec<Waiting>,
+    /// Whether the visitor is the network, so that a click delivers a message.
+    pub by_hand: bool,
+    /// Whether messages often wait in this run. The ways then keep clear of the inboxes, even of empty ones.
+    pub expected: bool,
+    /// Whether a beat is being told.
+    pub told: bool,
+    /// The shapes of the moving messages that the legend explains.
+    pub glyphs: BTreeSet<Glyph>,
+    /// Whether a lost message is on the stage.
+    pub loses: bool,
+}
+
+impl Inboxes {
+    /// Returns the messages that wait for a node, the oldest first.
+    pub fn of(&self, node: NodeId) -> impl Iterator<Item = &Waiting> {
+        self.waiting.iter().filter(move |message| message.to == node)
+    }
+}

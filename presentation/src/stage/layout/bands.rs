@@ -1,0 +1,259 @@
+//! The words between the rows. Above each side of the network is a band with its wall, its note and the label of its commit
+//! line. A band keeps its height while the commit line moves.
+
+use super::board::{Content, Row};
+use super::sizes::{self, Room, Sizes};
+use super::text::{self, LINE};
+use crate::geometry::{Point, Rect};
+use crate::protocols::picture::Picture;
+use crate::stage::logs::{Holders, Line};
+use crate::stage::sides::SideNote;
+use crate::stage::words;
+use consensus_engine::protocol::Problem;
+
+/// The width of one dot of a tally with its gap, as a multiple of the font's size.
+const DOT: f64 = 1.3;
+/// The most dots of a tally.
+const DOTS: usize = 5;
+/// The gap between the commit line and its words, px.
+const BESIDE: f64 = 10.0;
+
+/// What a note tells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NoteKind {
+    /// How many nodes of a side take part. Where they are too few, dots count them: how many it has, and how many it needs.
+    Side(Option<(usize, usize)>),
+    /// The words on a wall.
+    Wall,
+    /// What is to the left of the commit line.
+    Committed,
+    /// What the entries to the right of it wait for, and whether they wait in vain.
+    Waits(bool),
+    /// The index of a column, or the word for it.
+    Index,
+    /// The nodes that a node still reaches.
+    Reaches,
+    /// What one of two nodes that disagree has committed.
+    Said,
+}
+
+/// Words with their place. Each line has a bold part and a regular one.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Note {
+    pub area: Rect,
+    pub lines: Vec<(String, String)>,
+    pub kind: NoteKind,
+}
+
+/// The line behind the last committed entry of a side.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct CommitLine {
+    pub area: Rect,
+    /// Whether the side can commit nothing.
+    pub stands_still: bool,
+}
+
+/// The bands of one board.
+pub(super) struct Bands<'a> {
+    content: &'a Content<'a>,
+    room: Room,
+    pub walls: Vec<Rect>,
+    pub commit_lines: Vec<CommitLine>,
+    pub notes: Vec<Note>,
+}
+
+impl<'a> Bands<'a> {
+    pub fn new(content: &'a Content<'a>, room: Room) -> Bands<'a> {
+        Bands { content, room, walls: Vec::new(), commit_lines: Vec::new(), notes: Vec::new() }
+    }
+
+    /// Returns the height of a line of words.
+    fn line(&self) -> f64 {
+        (self.room.font * if self.room.unit() > 1.0 { LINE } else { 1.5 }).ceil()
+    }
+
+    fn has_commit_lines(&self) -> bool {
+        let content = self.content;
+        content.problem == Problem::Replication
+            && *content.picture == Picture::Lists
+            && content.disagreement().is_none()
+    }
+
+    /// Returns the note of a side at the left edge. Notes on what single nodes reach take its place.
+    fn side_note(&self, side: usize, y: f64) -> Option<Note> {
+        let (content, font) = (self.content, self.room.font);
+        let (cluster, side) = (content.cluster, &content.cluster.sides[side]);
+        let torn = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
+        let note = SideNote::of(cluster, side, content.problem);
+        let note = note.filter(|_| !torn && !content.unrolled && content.disagreement().is_none())?;
+        let (title, rest) = note.words();
+        let line = (if cluster.divided() { format!("{title}:") } else { title }, format!(" {rest}"));
+        let words = self.width(&line);
+        let tally = note.need.filter(|need| note.have < *need && *need <= DOTS);
+        let tally = tally.filter(|need| words + *need as f64 * DOT * font <= self.room.width);
+        let width = words + tally.unwrap_or(0) as f64 * DOT * font;
+        let kind = NoteKind::Side(tally.map(|need| (note.have, need)));
+        Some(Note { area: Rect::new(0.0, y, width, self.line()), lines: vec![line], kind })
+            .filter(|_| width <= self.room.width)
+    }
+
+    fn width(&self, (bold, regular): &(String, String)) -> f64 {
+        text::width(bold, self.room.font, true) + text::width(regular, self.room.font, false)
+    }
+
+    /// Returns the heights of the parts of a band: the wall, the side's note, the commit line's label, and the columns' heads.
+    fn parts(&self, side: usize) -> [f64; 4] {
+        let (content, line) = (self.content, self.line());
+        let labelled = self.has_commit_lines() && !content.unrolled;
+        // The note shares a line with the label if it ends before the label can begin.
+        let leftmost =
+            Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
+        let own_line = self.side_note(side, 0.0).is_some_and(|it| !labelled || it.area.width + 3.0 * BESIDE > leftmost);
+        let named = content.cluster.nodes.len() > 9 && matches!(content.picture, Picture::Lists | Picture::Orders(_));
+        let headed = side == 0 && !content.unrolled && (named || content.shows_terms());
+        [side > 0, own_line, labelled, headed].map(|shown| if shown { line } else { 0.0 })
+    }
+
+    pub fn height(&self, side: usize) -> f64 {
+        self.parts(side).iter().sum()
+    }
+
+    /// Adds a note of one line if it lies on the stage and keeps off the other notes. Returns whether it does.
+    fn add(&mut self, x: f64, y: f64, line: (String, String), kind: NoteKind) -> bool {
+        let area = Rect::new(x, y, self.width(&line), self.line());
+        let spaced = Rect::new(x - 4.0, y, area.width + 8.0, area.height);
+        let free = x >= 0.0 && area.right() <= self.room.width && !self.notes.iter().any(|it| it.area.meets(spaced));
+        self.notes.extend(free.then(|| Note { area, lines: vec![line], kind }));
+        free
+    }
+
+    /// Places the band that begins at the height `top`, above these rows.
+    pub fn place(&mut self, side: usize, top: f64, rows: &[Row], sizes: &Sizes) {
+        let ([wall, note, label, _], font) = (self.parts(side), self.room.font);
+        if side > 0 {
+            self.walls.push(Rect::new(0.0, top, self.room.width, wall));
+            let x = self.room.width - text::width(words::NO_MESSAGE_PASSES, font, true);
+            self.add(x, top, (words::NO_MESSAGE_PASSES.to_owned(), String::new()), NoteKind::Wall);
+        }
+        self.notes.extend(self.side_note(side, top + wall));
+        let y = top + wall + note;
+        if let (Some(line), Some(last)) = (self.content.logs.lines.get(side), rows.last())
+            && self.has_commit_lines()
+        {
+            let x = match line.after {
+                0 => sizes.list() - sizes.gap / 2.0,
+                after => self.column(after - 1, sizes) + sizes.column + sizes.gap / 2.0,
+            };
+            let (x, width) = (x.min(self.room.width - 3.0), if line.stands_still { 5.0 } else { 3.0 });
+            let area = Rect::new(x - width / 2.0, y, width, last.area.bottom() - y);
+            self.commit_lines.push(CommitLine { area, stands_still: line.stands_still });
+            if label > 0.0 {
+                let leads = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
+                self.label_line(line, self.content.logs.holders.iter().find(leads), Point { x, y });
+            }
+        }
+        if side == 0 && self.content.shows_terms() {
+            self.number_columns(y + label, sizes);
+        }
+        rows.iter().for_each(|row| self.note_reach(row, sizes));
+    }
+
+    /// Returns the left edge of a column.
+    fn column(&self, column: usize, sizes: &Sizes) -> f64 {
+        let positions = self.content.logs.columns.windows(2).take(column);
+        let skips = positions.filter(|pair| pair[1] > pair[0] + 1).count();
+        sizes.list() + column as f64 * (sizes.column + sizes.gap) + skips as f64 * sizes.skip
+    }
+
+    /// Places the words on both sides of a commit line, whose upper end is `at`.
+    fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point) {
+        let (committed, place) = (words::CONFIRMED.0, words::committed_place(line, self.content.logs.earlier));
+        let mut left = at.x;
+        for rest in [format!(" {place}"), String::new()] {
+            let label = (committed.to_owned(), rest);
+            let x = at.x - BESIDE - self.width(&label);
+            if self.add(x, at.y, label, NoteKind::Committed) {
+                left = x;
+                break;
+            }
+        }
+        let Some((waits, alarm)) = words::waits(line, holders) else { return };
+        let (label, kind) = ((waits, String::new()), NoteKind::Waits(alarm));
+        if !self.add(at.x + BESIDE, at.y, label.clone(), kind) && alarm {
+            // This matters more than the place of the line.
+            self.notes.retain(|note| note.area.x != left || note.area.y != at.y);
+            self.add(at.x - BESIDE - self.width(&label), at.y, label, kind);
+        }
+    }
+
+    /// Places the index of each column above it.
+    fn number_columns(&mut self, y: f64, sizes: &Sizes) {
+        for (column, position) in self.content.logs.columns.iter().enumerate() {
+            let label = (String::new(), position.to_string());
+            self.add(self.column(column, sizes) + (sizes.column - self.width(&label)) / 2.0, y, label, NoteKind::Index);
+        }
+        let label = (String::new(), words::INDEX.to_owned());
+        if !self.content.logs.columns.is_empty() {
+            self.add(sizes.list() - BESIDE - self.width(&label), y, label, NoteKind::Index);
+        }
+    }
+
+    /// Places at the left edge which nodes a node reaches, if its inbox leaves room for that.
+    fn note_reach(&mut self, row: &Row, sizes: &Sizes) {
+        let (content, font) = (self.content, self.room.font);
+        let Some(reached) = content.cluster.nodes[row.node.index()].reaches.filter(|_| !content.unrolled) else {
+            return;
+        };
+        let room = (row.inbox.area().map_or(sizes.gutter, |area| area.x) - BESIDE).min(11.0 * font);
+        let Some(lines) = text::wrap(&words::reaches(reached), font, false, room) else { return };
+        let (width, height) = (text::widest(&lines, font, false), lines.len() as f64 * LINE * font);
+        if height <= row.area.height {
+            let area = Rect::new(0.0, row.area.middle().y - height / 2.0, width, height);
+            let lines = lines.into_iter().map(|line| (String::new(), line)).collect();
+            self.notes.push(Note { area, lines, kind: NoteKind::Reaches });
+        }
+    }
+
+    /// Places what two nodes that disagree have committed. Returns the places of the sign between them and of the broken
+    /// guarantee, which stands beside the rows only where `beside` allows it and all its words fit.
+    pub fn place_violation(&mut self, rows: &[Row], sizes: &Sizes, beside: bool) -> (Option<Rect>, Option<Rect>) {
+        let (Some(broken), Room { width, font, .. }) = (self.content.broken, self.room) else { return (None, None) };
+        if self.content.disagreement().is_none() {
+            return (None, None);
+        }
+        let size = (2.6 * font).min(0.8 * sizes.row);
+        let x = sizes.list() + sizes.column + BESIDE;
+        let between = Point { x: x + size / 2.0, y: rows[0].area.bottom() };
+        let unequal = Some(Rect::around(between, size, size));
+        let unequal = unequal.filter(|area| beside && area.right() <= width && rows.len() > 1 && !sizes.compact);
+        let mut right = x + size + BESIDE;
+        for row in rows {
+            let Some((what, more)) = words::confirmed(broken, row.node) else { continue };
+            let mut lines = vec![(what, String::new()), (String::new(), more)];
+            lines.retain(|line| self.width(line) > 0.0);
+            lines.truncate((sizes.row / (LINE * font)) as usize);
+            let height = lines.len() as f64 * LINE * font;
+            let widest = lines.iter().map(|line| self.width(line)).fold(0.0, f64::max);
+            let area = Rect::new(x + size + BESIDE, row.area.middle().y - height / 2.0, widest, height);
+            if area.right() <= width && !sizes::is_compact(self.room) {
+                right = right.max(area.right());
+                self.notes.push(Note { area, lines, kind: NoteKind::Said });
+            }
+        }
+        let (left, height) = (right + 3.0 * BESIDE, rows.len() as f64 * sizes.row);
+        let lines =
+            |words: &str, size: f64, bold: bool| Some(text::wrap(words, size, bold, width - left)?.len() as f64);
+        let needed = || {
+            let [title, says, source] = words::broken(broken);
+            let large = 1.35 * font;
+            Some(
+                (lines(&title, large, true)? + lines(&says, large, false)? + lines(&source, font, false)?) * 1.9 * font,
+            )
+        };
+        let fits = beside && width - left >= 18.0 * font && needed().is_some_and(|needed| needed + font <= height);
+        (unequal, fits.then(|| Rect::new(left, rows[0].area.y, width - left, height)))
+    }
+}

@@ -1,0 +1,221 @@
+//! The inbox of a row: a queue of cards that points at its node. Messages that have no room become one card with a count.
+
+use super::sizes::FINGER;
+use super::text;
+use crate::geometry::Rect;
+use crate::stage::inboxes::{Inboxes, Waiting};
+use crate::stage::signs::{Glyph, Sign};
+use crate::stage::words;
+use consensus_engine::protocol::{NodeId, NodeSet};
+
+/// The least height of a card with two lines, and the greatest one of any card, as multiples of the font's size.
+const TWO_LINES: f64 = 3.2;
+const HIGHEST: f64 = 4.6;
+/// The width of a sign without a name, and the greatest width of a name, as multiples of the font's size.
+const SIGN: f64 = 1.5;
+const LONGEST_NAME: f64 = 8.0;
+/// The gap between the parts of a card, px.
+const GAP: f64 = 4.0;
+/// The width of the arrow, and its width where it is the button that opens the inbox, px.
+const ARROW: f64 = 14.0;
+const OPENER: f64 = 24.0;
+
+/// What is written on a card.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Face {
+    /// The sign of a single message.
+    pub sign: Option<Sign>,
+    /// The words beside the sign, or the count.
+    pub title: String,
+    /// The words that name the sender.
+    pub sender: String,
+}
+
+/// A message that waits, or several.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Card {
+    pub area: Rect,
+    pub face: Face,
+    /// The places of its sign, its title and its sender.
+    pub(crate) parts: [Rect; 3],
+    /// The messages for which it stands. A card with a sign stands for one.
+    pub messages: Vec<u32>,
+    pub late: bool,
+    /// Whether nothing will come of its messages.
+    pub idle: bool,
+    /// Whether the sender stands below the title, and not beside it.
+    pub two_lines: bool,
+}
+
+/// The messages that wait for one node.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Inbox {
+    /// From the node outwards.
+    pub cards: Vec<Card>,
+    /// The arrow from the cards to the node.
+    pub arrow: Option<Rect>,
+}
+
+/// How much a card says.
+#[derive(Clone, Copy, PartialEq)]
+enum Detail {
+    /// The kind of message, and "from n0".
+    Named,
+    /// The sign, and "from n0".
+    Signed,
+    /// The sign, and "n0→".
+    Short,
+    /// As little as tells that messages wait.
+    Least,
+}
+
+/// Makes the cards of one row.
+struct Maker {
+    font: f64,
+    height: f64,
+    least_width: f64,
+    /// Whether a finger must hit the cards.
+    touched: bool,
+}
+
+impl Inbox {
+    /// Places the messages that wait for `node` in `room`, whose right edge is at the node.
+    pub(crate) fn of(inboxes: &Inboxes, node: NodeId, room: Rect, font: f64) -> Inbox {
+        let waiting: Vec<&Waiting> = inboxes.of(node).collect();
+        if waiting.is_empty() {
+            return Inbox::default();
+        }
+        let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
+        let touched = inboxes.by_hand && height >= FINGER;
+        let maker = Maker { font, height, touched, least_width: if touched { FINGER } else { 24.0 } };
+        let arrow = if touched { OPENER } else { ARROW }.max(font);
+        let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
+        let most = match () {
+            () if touched => usize::MAX,
+            () if height < 24.0 => 0,
+            () if waiting.iter().any(|message| message.late) => 1,
+            () => 3,
+        };
+        let mut cards = maker.fit(&waiting, most, arrow.x - room.x);
+        let mut right = arrow.x;
+        for card in &mut cards {
+            let x = right - card.area.width;
+            for area in card.parts.iter_mut().chain([&mut card.area]) {
+                (area.x, area.y) = (area.x + x, area.y + arrow.y);
+            }
+            right = card.area.x - GAP;
+        }
+        Inbox { cards, arrow: Some(arrow) }
+    }
+
+    /// Returns the box around the cards and the arrow.
+    pub fn area(&self) -> Option<Rect> {
+        let (last, arrow) = (self.cards.last()?.area, self.arrow?);
+        Some(Rect::new(last.x, last.y, arrow.right() - last.x, last.height))
+    }
+}
+
+impl Maker {
+    /// Returns at most `most` cards, which say as much as `room` allows. One card with a count is always possible.
+    fn fit(&self, waiting: &[&Waiting], most: usize, room: f64) -> Vec<Card> {
+        let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= room;
+        let details = [Detail::Named, Detail::Signed, Detail::Short];
+        let most = most.min((room / self.least_width) as usize);
+        // The messages that can change something keep their own cards longest.
+        let mut ranked = waiting.to_vec();
+        ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
+        let cards = |singles: usize, detail: Detail| {
+            let (singles, rest) = ranked.split_at(singles);
+            let mut singles = singles.to_vec();
+            singles.sort_by_key(|message| message.id);
+            let mut cards: Vec<Card> = singles.iter().map(|message| self.single(message, detail)).collect();
+            cards.extend((!rest.is_empty()).then(|| self.stack(rest, !singles.is_empty(), detail)));
+            cards
+        };
+        let all = (waiting.len() <= most).then_some(waiting.len());
+        let counts = all.into_iter().chain((1..most.min(waiting.len())).rev());
+        let preferred = match self.touched {
+            // As many messages as possible are within reach of one click.
+            true => counts.flat_map(|singles| details.map(|detail| (singles, detail))).collect::<Vec<_>>(),
+            // A few messages that can be read tell more than many that cannot.
+            false => {
+                details.into_iter().flat_map(|detail| counts.clone().map(move |singles| (singles, detail))).collect()
+            }
+        };
+        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail)));
+        let found = choices.map(|(singles, detail)| cards(singles, detail)).find(fits);
+        found.unwrap_or_else(|| cards(0, Detail::Least))
+    }
+
+    fn single(&self, message: &Waiting, detail: Detail) -> Card {
+        let short = |text: &str, bold: bool| text::shortened(text, self.font, bold, LONGEST_NAME * self.font);
+        let (glyph, value) = (message.sign.glyph, message.sign.name.as_deref().map(|name| short(name, true)));
+        let mut title = Vec::new();
+        match detail {
+            Detail::Named if message.late => title.push(words::LATE.to_owned()),
+            // A broadcast message is known by its contents.
+            Detail::Named if glyph == Glyph::Command && message.kind.name == "Data" => {}
+            Detail::Named => title.push(text::shortened(message.kind.name, self.font, false, 14.0 * self.font)),
+            _ if glyph == Glyph::Plain => title.push(short(message.kind.short, false)),
+            _ => {}
+        }
+        match glyph {
+            Glyph::Command if message.sign.more > 0 => title.push(format!("+{}", message.sign.more)),
+            Glyph::Yes => title.extend(value.clone()),
+            _ => {}
+        }
+        let sign = Sign { name: value.map(Into::into), ..message.sign.clone() };
+        let sender = words::sender(NodeSet::from_iter([message.from]), detail == Detail::Short);
+        self.card(Face { sign: Some(sign), title: title.join(" "), sender }, &[message], detail)
+    }
+
+    /// Returns the card with a count. `further`: other messages of the inbox have cards of their own.
+    fn stack(&self, messages: &[&Waiting], further: bool, detail: Detail) -> Card {
+        let (count, late) = (messages.len(), messages.iter().all(|message| message.late));
+        let senders: NodeSet = messages.iter().map(|message| message.from).collect();
+        let state = words::waiting_state(count, late, further);
+        let (title, sender) = match detail {
+            Detail::Named | Detail::Signed => (format!("{count} {state}"), words::sender(senders, false)),
+            Detail::Short if late && senders.len() == 1 => (format!("{count} {state}"), words::sender(senders, true)),
+            Detail::Short => (count.to_string(), state.to_owned()),
+            Detail::Least => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
+        };
+        self.card(Face { sign: None, title, sender }, messages, detail)
+    }
+
+    /// Returns a card that is as wide as its face.
+    fn card(&self, face: Face, messages: &[&Waiting], detail: Detail) -> Card {
+        let (font, two_lines) = (self.font, self.height >= TWO_LINES * self.font);
+        let sign = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
+            (Glyph::Command, Some(name)) => (text::width(name, font, true) + 4.0).max(SIGN * font),
+            _ => SIGN * font,
+        });
+        let beside = |one: f64, other: f64| one + other + if one > 0.0 && other > 0.0 { GAP } else { 0.0 };
+        let title = text::width(&face.title, font, face.sign.is_none());
+        let top = beside(sign, title);
+        let sender = text::width(&face.sender, font, false);
+        let margins =
+            if matches!(detail, Detail::Named | Detail::Signed) { 1.1 * font } else { 0.5 * font - 2.5 }.max(4.0);
+        let width = (if two_lines { top.max(sender) } else { beside(top, sender) } + margins).max(self.least_width);
+        let part = |x: f64, middle: f64, width: f64| {
+            Rect::new(x, middle * self.height - SIGN * font / 2.0, width, SIGN * font)
+        };
+        let left = (width - if two_lines { top } else { beside(top, sender) }) / 2.0;
+        let (first, last) = match two_lines {
+            true => (0.32, part((width - sender) / 2.0, 0.74, sender)),
+            false => (0.5, part(width - left - sender, 0.5, sender)),
+        };
+        Card {
+            area: Rect::new(0.0, 0.0, width.ceil(), self.height),
+            parts: [part(left, first, sign), part(left + top - title, first, title), last],
+            face,
+            messages: messages.iter().map(|message| message.id).collect(),
+            late: messages.iter().all(|message| message.late),
+            idle: messages.iter().all(|message| !message.matters),
+            two_lines,
+        }
+    }
+}

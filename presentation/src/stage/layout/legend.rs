@@ -1,0 +1,129 @@
+//! The legend: it explains what is on the stage, and nothing else. It keeps its height while entries come and go.
+
+use super::board::{Content, Row};
+use super::sizes::{self, Room};
+use super::text;
+use crate::geometry::Rect;
+use crate::stage::logs::Look;
+use crate::stage::signs::Glyph;
+use crate::stage::words;
+use consensus_engine::protocol::Problem;
+
+/// The height of a line, the width of a sample with its gap, and the gap between entries, as multiples of the font's size.
+const LINE: f64 = 1.75;
+const SAMPLE: f64 = 1.9;
+const GAP: f64 = 1.3;
+/// The number of lines that a stage wider than a phone has.
+const LINES: usize = 2;
+
+/// What an entry shows before its words. The order is that of the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Sample {
+    /// The name of what the picture shows.
+    Caption,
+    Committed,
+    Unheard,
+    Uncommitted,
+    Replaced,
+    NoOp,
+    Again,
+    Sign(Glyph),
+    Lost,
+    /// Words without a sample. They are left out where they would need a further line.
+    Hint,
+}
+
+/// An entry of the legend.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub struct Entry {
+    pub sample: Sample,
+    pub words: String,
+}
+
+/// The entries with their places, from the upper left corner of the legend.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Legend {
+    pub height: f64,
+    pub entries: Vec<(Rect, Entry)>,
+    /// The entries for what is on the stage now, without the earlier ones.
+    pub needed: Vec<Entry>,
+}
+
+impl Entry {
+    /// Returns the entries for what is on the stage.
+    fn all(content: &Content<'_>, rows: &[Row]) -> Vec<Entry> {
+        let (cluster, inboxes) = (content.cluster, content.inboxes);
+        let mut entries = Vec::new();
+        let mut add = |shown: bool, sample: Sample, words: &str| {
+            entries.extend(shown.then(|| Entry { sample, words: words.to_owned() }));
+        };
+        let has = |look: Look| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
+        add(has(Look::Confirmed), Sample::Committed, words::look("confirmed"));
+        add(has(Look::Unheard), Sample::Unheard, words::look("unheard"));
+        add(has(Look::Waiting), Sample::Uncommitted, words::look("waiting"));
+        add(has(Look::Replaced), Sample::Replaced, words::REPLACED);
+        add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, words::NO_OP);
+        add(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
+        let mut glyphs = inboxes.glyphs.clone();
+        let cards = rows.iter().flat_map(|row| &row.inbox.cards);
+        glyphs.extend(cards.filter_map(|card| card.face.sign.as_ref()).map(|sign| sign.glyph));
+        for glyph in glyphs {
+            let meaning = words::sign(glyph, content.problem, cluster.epoch_word);
+            add(!meaning.is_empty(), Sample::Sign(glyph), meaning);
+        }
+        add(inboxes.loses, Sample::Lost, words::LOST);
+        add(content.cells().any(|cell| words::is_of_client(&cell.text)), Sample::Hint, words::OF_CLIENT);
+        let has_terms = content.shows_terms() && content.cells().next().is_some();
+        add(has_terms, Sample::Hint, &words::term_on_entry(cluster.epoch_word));
+        entries
+    }
+
+    fn width(&self, font: f64) -> f64 {
+        let sample = if matches!(self.sample, Sample::Caption | Sample::Hint) { 0.0 } else { SAMPLE * font };
+        sample + text::width(&self.words, font, self.sample == Sample::Caption)
+    }
+}
+
+impl Legend {
+    pub(super) fn of(content: &Content<'_>, rows: &[Row], room: Room) -> Legend {
+        if content.unrolled {
+            return Legend::default();
+        }
+        let needed = Entry::all(content, rows);
+        let mut entries = [&needed, content.earlier_entries].concat();
+        entries.sort();
+        entries.dedup();
+        entries.retain(|entry| entry.width(room.font) <= room.width);
+        let compact = sizes::is_compact(room);
+        let reserved = if content.problem == Problem::Replication { LINES } else { 1 };
+        let caption = words::caption(content.problem, content.broken.is_some()).filter(|_| !compact);
+        let caption = caption.map(|words| Entry { sample: Sample::Caption, words: words.to_owned() });
+        // The caption and the hints give way to the samples.
+        let samples = entries.iter().take_while(|entry| entry.sample != Sample::Hint).count();
+        let least = Legend::flow(&entries[..samples], room, reserved);
+        let mut choices = (samples..=entries.len())
+            .rev()
+            .flat_map(|kept| [caption.iter().chain(&entries[..kept]).cloned().collect(), entries[..kept].to_vec()]);
+        let fitting =
+            |entries: Vec<Entry>| Some(Legend::flow(&entries, room, reserved)).filter(|it| it.height <= least.height);
+        Legend { needed, ..choices.find_map(fitting).unwrap_or(least) }
+    }
+
+    /// Fills lines from left to right. The caption has a line of its own if `reserved` lines are more than one.
+    fn flow(entries: &[Entry], room: Room, reserved: usize) -> Legend {
+        let height = (LINE * room.font).round();
+        let (mut placed, mut x, mut line) = (Vec::new(), 0.0, 0);
+        for entry in entries {
+            let width = entry.width(room.font);
+            if x > 0.0 && x + width > room.width {
+                (x, line) = (0.0, line + 1);
+            }
+            placed.push((Rect::new(x, line as f64 * height, width, height), entry.clone()));
+            x += if entry.sample == Sample::Caption && reserved > 1 { room.width } else { width + GAP * room.font };
+        }
+        Legend { height: (line + 1).max(reserved) as f64 * height, entries: placed, needed: Vec::new() }
+    }
+}

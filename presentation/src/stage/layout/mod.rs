@@ -1,0 +1,63 @@
+//! Where everything on the stage stands: a pure function from a view and a size to shapes with boxes. The page's elements, its
+//! canvas and the figure of the rows only paint the result.
+//!
+//! ```text
+//!  gutter                     slot   role      list
+//!  ●●○ Two of five: no quorum          Committed up to here │        the band above each side
+//!    ╭─(?)────────────────── ( n0 )  candidate  [A1] [B1]   │ [C1]
+//!    ╰──▶ [ b ] [ a ]  →     ( n1 )             [A1] [B1]   │        a row
+//! ```
+//!
+//! The [`Board`] holds what stands still, and changes with the view. The [`Flow`] holds what moves, and is computed for each
+//! frame. Lengths are CSS pixels from the upper left corner of the rows.
+
+mod arc;
+mod bands;
+mod board;
+mod cards;
+mod flow;
+mod labels;
+mod legend;
+mod roles;
+mod sizes;
+pub mod text;
+
+pub use arc::Arc;
+pub use bands::{CommitLine, Note, NoteKind};
+pub use board::{Board, Content, Gutter, Row};
+pub use cards::{Card, Face, Inbox};
+pub use flow::{Countdown, End, Flow, Mark, Way, WayKind};
+pub use labels::Label;
+pub use legend::{Entry, Legend, Sample};
+pub use roles::{RoleKind, RoleLine};
+pub use sizes::{Room, Sizes};
+
+use super::traffic::Traffic;
+use crate::geometry::Rect;
+use consensus_engine::protocol::NodeId;
+
+/// The stage at one moment.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Layout {
+    pub board: Board,
+    pub flow: Flow,
+}
+
+/// Returns the places of the rows, the messages, the labels and the legend. The inboxes of `content` are those of `traffic`.
+pub fn layout(content: &Content<'_>, traffic: &Traffic, room: Room) -> Layout {
+    let board = Board::of(content, room);
+    let flow = Flow::of(&board.gutter, traffic);
+    Layout { board, flow }
+}
+
+/// Returns the inboxes and the moving messages in `area`, beside nodes that have their places already. A figure has no size of
+/// its own, so its rows follow from their contents.
+pub(crate) fn beside(discs: Vec<Rect>, row: f64, area: Rect, font: f64, traffic: &Traffic) -> (Vec<Inbox>, Flow) {
+    let inbox = |(node, disc): (NodeId, &Rect)| {
+        Inbox::of(traffic.inboxes(), node, Rect::new(area.x, disc.middle().y - row / 2.0, area.width, row), font)
+    };
+    let inboxes: Vec<Inbox> = NodeId::all(discs.len()).zip(&discs).map(inbox).collect();
+    let flow = Flow::of(&Gutter::new(area, font, discs, &Vec::from_iter(&inboxes)), traffic);
+    (inboxes, flow)
+}

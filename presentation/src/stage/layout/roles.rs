@@ -1,0 +1,79 @@
+//! The words beside a node: what it does, and as many further facts as its row has room for.
+
+use super::board::Content;
+use super::sizes::Sizes;
+use super::text;
+use crate::geometry::Rect;
+use crate::learning;
+use crate::protocols::paxos;
+use crate::protocols::picture::Picture;
+use crate::stage::cluster::Status;
+use crate::stage::words;
+use consensus_engine::protocol::NodeId;
+
+/// The gap between two facts in one line, px.
+const GAP: f64 = 8.0;
+
+/// What a line beside a node tells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RoleKind {
+    /// What the node does, in bold.
+    Status,
+    /// The learner's bet.
+    Bet,
+    Fact,
+}
+
+/// A line beside a node.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct RoleLine {
+    pub text: String,
+    pub kind: RoleKind,
+}
+
+/// Returns the words that fit into `area`: one below the other, or side by side in a low area.
+pub(super) fn lines(content: &Content<'_>, id: NodeId, area: Rect, font: f64, sizes: &Sizes) -> Vec<RoleLine> {
+    let (cluster, node) = (content.cluster, &content.cluster.nodes[id.index()]);
+    let newest = cluster.leaders().first().map_or(0, |leader| leader.epoch);
+    let outdated = node.status == Status::Leads && node.epoch < newest;
+    let mut facts = Vec::new();
+    facts.extend(sizes.many.then(|| (id.to_string(), RoleKind::Fact)));
+    facts.push((if outdated { words::OLD_LEADER.to_owned() } else { words::status(node) }, RoleKind::Status));
+    let bet = content.bets.iter().position(|bet| *bet == id);
+    facts.extend(bet.map(|place| (learning::words::your_bet(place).to_string(), RoleKind::Bet)));
+    match content.picture {
+        // The other pictures number the epochs themselves.
+        Picture::Lists if cluster.shows_epoch(node) && !sizes.many => {
+            facts.push((words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact));
+        }
+        Picture::Attempts(attempts) if !attempts.detailed => {
+            let wants = attempts.wants[id.index()].iter();
+            facts.extend(wants.map(|value| (format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact)));
+        }
+        _ => {}
+    }
+    facts.extend((node.slow_ms > 0).then(|| (words::slow(node.slow_ms), RoleKind::Fact)));
+    facts.retain(|(text, _)| !text.is_empty() && area.height > 0.0);
+
+    let (mut lines, mut left) = (Vec::new(), area.width);
+    let most = (area.height / (1.15 * font)).floor().max(1.0) as usize;
+    for (fact, kind) in facts {
+        let bold = kind != RoleKind::Fact;
+        if sizes.compact || sizes.many {
+            let fits = text::width(&fact, font, bold) <= left;
+            if fits || kind == RoleKind::Status {
+                let text = text::shortened(&fact, font, bold, left);
+                left -= text::width(&text, font, bold) + GAP;
+                lines.push(RoleLine { text, kind });
+            }
+            continue;
+        }
+        let wrapped = text::wrap(&fact, font, bold, area.width).filter(|wrapped| lines.len() + wrapped.len() <= most);
+        let wrapped = wrapped.unwrap_or_else(|| vec![text::shortened(&fact, font, bold, area.width)]);
+        let free = most - lines.len();
+        lines.extend(wrapped.into_iter().take(free).map(|text| RoleLine { text, kind }));
+    }
+    lines
+}

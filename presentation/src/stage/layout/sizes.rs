@@ -1,0 +1,203 @@
+//! The widths of the stage's parts, and the sizes of nodes and cells. No width depends on the height, so the columns stay where
+//! they are when a headline gains a line.
+
+use super::board::Content;
+use super::text;
+use crate::protocols::picture::Picture;
+
+/// The most nodes for which rows are high enough for words.
+const NAMED: usize = 9;
+/// The size of the page's small font, px. Lengths below are given for it, and grow with the font.
+const FONT: f64 = 13.5;
+/// The width below which a role has no column of its own.
+const COMPACT: f64 = 540.0;
+/// The least size of a button that a finger must hit, px.
+pub(super) const FINGER: f64 = 44.0;
+/// The room for the dots between two columns whose positions are not adjacent.
+const SKIP: f64 = 14.0;
+
+/// The room that the rows have.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Room {
+    pub width: f64,
+    pub height: f64,
+    /// The size of the smallest font.
+    pub font: f64,
+}
+
+impl Room {
+    pub fn new(width: f64, height: f64, font: f64) -> Room {
+        Room { width, height, font }
+    }
+
+    /// Returns the factor by which the font is larger than usual.
+    pub(super) fn unit(self) -> f64 {
+        self.font / FONT
+    }
+}
+
+/// The sizes that all rows share.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Sizes {
+    /// Whether the stage is so narrow that a role stands above its list.
+    pub compact: bool,
+    /// Whether there are so many nodes that cells are stripes without names.
+    pub many: bool,
+    /// The widths of a row's parts: for the messages, the node and its role. The list has the rest.
+    pub gutter: f64,
+    pub slot: f64,
+    pub role: f64,
+    /// The width of a column, the gap between two, and the additional gap where positions are skipped.
+    pub column: f64,
+    pub gap: f64,
+    pub skip: f64,
+    /// How many columns the list has room for.
+    pub columns: u64,
+    /// The height of a row, of the role above a compact list, of a node and of a cell.
+    pub row: f64,
+    pub head: f64,
+    pub node: f64,
+    pub cell: f64,
+    /// The size of the font of a command's name.
+    pub name: f64,
+    /// The size of the font on the cards of the inboxes.
+    pub card: f64,
+    /// Whether a cell is too low for its term above its name, so that the two stand side by side.
+    pub term_beside: bool,
+}
+
+/// The heights that a row can have: the least one, one that looks good where the height is free, and the greatest one.
+pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
+    let nodes = content.cluster.nodes.len();
+    if nodes > NAMED {
+        return [16.0, 18.0, 2.0 * room.font];
+    }
+    let least = match () {
+        () if head(content, room) > 0.0 && content.shows_terms() => 58.0,
+        () if is_compact(room) || content.inboxes.by_hand => FINGER + 4.0,
+        () => (1.6 * room.font).max(38.0),
+    };
+    let most = if is_compact(room) { 84.0 } else { 128.0 * room.unit() };
+    [least, least.max(56.0 * room.unit()), most]
+}
+
+pub(super) fn is_compact(room: Room) -> bool {
+    room.width < COMPACT * room.unit()
+}
+
+/// Returns the height of the role above a list.
+fn head(content: &Content<'_>, room: Room) -> f64 {
+    let has_roles = match content.picture {
+        Picture::Lists => true,
+        Picture::Orders(orders) => orders.sequencer.is_some(),
+        _ => false,
+    };
+    let shown = has_roles && is_compact(room) && !content.unrolled && content.cluster.nodes.len() <= NAMED;
+    if shown { (1.3 * room.font).ceil() } else { 0.0 }
+}
+
+/// Returns the width of the room for messages.
+fn gutter(content: &Content<'_>, room: Room) -> f64 {
+    let (width, unit, inboxes) = (room.width, room.unit(), content.inboxes);
+    if content.unrolled {
+        let rows = match () {
+            () if is_compact(room) => 50.0,
+            () if width < 860.0 * unit => 300.0,
+            () => 400.0,
+        };
+        return width - rows * unit;
+    }
+    // The shares of the width: in free play, during a beat, and where the visitor is the network.
+    let shares = match (content.picture, is_compact(room)) {
+        (Picture::Lists, true) => [0.19, 0.36, 0.36],
+        (Picture::Orders(_), true) => [0.19, 0.36, 0.48],
+        (Picture::Attempts(_), true) => [0.19, 0.26, 0.34],
+        (Picture::Votes(_), true) => [0.19, 0.22, 0.22],
+        (Picture::Knowledge(_), true) => [0.14, 0.14, 0.21],
+        (Picture::Lists, false) => [0.29, 0.29, 0.42],
+        (Picture::Orders(_), false) => [0.29, 0.29, 0.38],
+        (Picture::Attempts(_), false) => [0.24, 0.24, 0.29],
+        (Picture::Votes(_), false) => [0.21, 0.21, 0.29],
+        (Picture::Knowledge(_), false) => [0.17, 0.17, 0.24],
+    };
+    match () {
+        () if inboxes.by_hand => (shares[2] * width).max(74.0 * unit),
+        () if inboxes.told => (shares[1] * width).max(52.0 * unit),
+        () => (shares[0] * width).max(52.0 * unit),
+    }
+}
+
+impl Sizes {
+    /// Returns the sizes for rows of this height.
+    pub(super) fn of(content: &Content<'_>, room: Room, row: f64) -> Sizes {
+        let (nodes, unit, compact) = (content.cluster.nodes.len(), room.unit(), is_compact(room));
+        let many = nodes > NAMED;
+        // The size of a cell if the rows are high enough.
+        let full = match () {
+            () if compact => 36.0 * unit,
+            () if room.width < 820.0 * unit => 40.0 * unit,
+            () if unit > 1.0 => 44.0 * unit,
+            () if room.width > 1100.0 && nodes <= 4 && !content.unrolled => 60.0,
+            () => 48.0,
+        };
+        let (head, gutter) = (head(content, room), gutter(content, room).floor());
+        let slot = if many { 22.0 } else { (full * if compact { 1.12 } else { 1.17 }).round() };
+        let role = if compact { 10.0 } else { (118.0 * unit).round() };
+        let joined = matches!(content.picture, Picture::Orders(_));
+        let cell = match () {
+            () if many => row - 4.0,
+            () if joined => full.min(0.66 * (row - head)).max(1.4 * room.font),
+            () if head > 0.0 => (row - head - 2.0).min(full + 6.0 * f64::from(content.shows_terms())),
+            () => full.min(row - (0.14 * row).max(4.0)),
+        };
+        let mut sizes = Sizes {
+            compact,
+            many,
+            gutter,
+            slot,
+            role,
+            gap: if many || compact { 4.0 } else { (full / 6.5).round() },
+            skip: (SKIP * unit).round(),
+            row,
+            head,
+            node: slot.min(row - if many { 1.0 } else { 4.0 }).floor(),
+            cell: cell.floor(),
+            name: if compact || many { room.font } else { (full * 0.31).max(room.font).min(cell * 0.5).max(room.font) },
+            card: if unit == 1.0 && row >= 84.0 && room.width > 1100.0 { 16.0 } else { room.font },
+            term_beside: content.shows_terms() && cell < 2.6 * room.font,
+            ..Sizes::default()
+        };
+        sizes.fit_columns(content, room, full);
+        sizes
+    }
+
+    /// Returns the left edge of the lists.
+    pub fn list(&self) -> f64 {
+        self.gutter + self.slot + self.role
+    }
+
+    /// Makes the columns as wide as the names in them, and counts how many fit.
+    fn fit_columns(&mut self, content: &Content<'_>, room: Room, full: f64) {
+        let font = if self.compact || self.many { room.font } else { (full * 0.31).max(room.font) };
+        let term = if self.term_beside { text::width("00", room.font, false) + 2.0 } else { 0.0 };
+        let wanted = match content.picture {
+            _ if self.many => 38.0,
+            Picture::Lists if content.disagreement().is_some() => 200.0 * room.unit(),
+            Picture::Lists | Picture::Orders(_) => full.max(content.name_width() * font + 6.0 + term).ceil(),
+            // These pictures count their room in cells of the usual size.
+            _ => 45.0 * room.unit().min(1.3),
+        };
+        let skips = content.logs.columns.windows(2).filter(|pair| pair[1] > pair[0] + 1).count() as f64;
+        let (shown, reserve) = match content.picture {
+            Picture::Lists => (content.logs.columns.len(), 2.0 * self.skip),
+            Picture::Orders(orders) => (orders.sequences.first().map_or(0, |it| it.messages.len()), 0.0),
+            _ => (0, 0.0),
+        };
+        let list = (room.width - self.list() + self.gap).max(0.0);
+        self.columns = ((list - reserve) / (wanted + self.gap)).floor().max(1.0) as u64;
+        let shared = (list - skips * self.skip) / shown.max(1) as f64 - self.gap;
+        self.column = wanted.min(shared).floor().max(1.0);
+    }
+}

@@ -1,0 +1,366 @@
+//! The messages of one frame, before they have places: which move, which wait, and what is written beside them.
+
+use super::elections::elections;
+use super::flights::{Flight, News, flights, is_answer, matters};
+use super::inboxes::{Inboxes, Waiting};
+use super::signs::{Glyph, Sign};
+use super::words;
+use crate::beats::{Beat, Fate};
+use crate::colour::{self, Names};
+use crate::english::short_seconds;
+use crate::network;
+use crate::player::scene::{CLIENT_MS, Scene};
+use consensus_engine::protocol::{MessageKind, NodeId, NodeSet};
+use consensus_engine::simulation::{InFlight, MessageStatus, World};
+
+/// The most moving messages that are drawn with their signs. More are drawn as arrowheads.
+pub const DETAILED: usize = 80;
+/// The most moving messages that get labels, and the most messages of a beat that get signs.
+const LABELLED: usize = 24;
+/// The most messages with news whose whole ways are drawn while the run stands still.
+const TRACED: usize = 9;
+/// For how long a message is seen that a cut has stopped, ms, and how far back such messages are looked for.
+const STOPPED_MS: f64 = 900.0;
+const STOPPED_AMONG: usize = 60;
+
+/// How the visitor follows the run at one moment.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Telling<'a> {
+    /// The beat that is being told.
+    pub beat: Option<&'a Beat>,
+    /// How far its messages have come, from 0 to 1.
+    pub progress: f64,
+    /// Whether time passes.
+    pub playing: bool,
+    /// The message under the pointer.
+    pub pointed: Option<u32>,
+}
+
+impl<'a> Telling<'a> {
+    pub fn new(beat: Option<&'a Beat>, progress: f64, playing: bool) -> Telling<'a> {
+        Telling { beat, progress, playing, pointed: None }
+    }
+}
+
+/// A message on its way.
+#[derive(Clone, Debug)]
+pub(crate) struct Moving {
+    /// `None` for a message that cannot be selected, because it is no longer in flight.
+    pub id: Option<u32>,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub sign: Sign,
+    /// How far it has come, from 0 to 1.
+    pub part: f64,
+    pub answer: bool,
+    /// Whether nothing will come of it.
+    pub idle: bool,
+    pub lost: bool,
+    /// Whether its whole way is drawn.
+    pub traced: bool,
+}
+
+/// Words for one message, or for all messages of one round.
+#[derive(Clone, Debug)]
+pub(crate) struct Caption {
+    pub text: String,
+    /// The places of the messages in [`Traffic::moving`].
+    pub of: Vec<usize>,
+}
+
+/// A command on its way from its client.
+#[derive(Clone, Debug)]
+pub(crate) struct Request {
+    pub to: NodeId,
+    pub sign: Sign,
+    pub part: f64,
+    pub caption: Option<String>,
+}
+
+/// The messages of one frame.
+#[derive(Clone, Debug, Default)]
+pub struct Traffic {
+    pub(crate) inboxes: Inboxes,
+    pub(crate) moving: Vec<Moving>,
+    /// The most important one first.
+    pub(crate) captions: Vec<Caption>,
+    pub(crate) requests: Vec<Request>,
+    /// The links that are drawn even while they carry nothing: from, to, and whether the link is cut.
+    pub(crate) links: Vec<(NodeId, NodeId, bool)>,
+    /// The nodes that are about to time out, and the time until they do, µs.
+    pub(crate) timeouts: Vec<(NodeId, u64)>,
+    /// The nodes that the beat is about.
+    pub(crate) highlighted: NodeSet,
+    /// The message whose details are open.
+    pub(crate) selected: Option<u32>,
+    /// Whether the messages stand still, so that they can make room for each other.
+    pub(crate) still: bool,
+}
+
+impl Traffic {
+    /// Returns the messages of a scene. A single node's perspective has none.
+    pub fn of(scene: &Scene<'_>, telling: Telling<'_>) -> Traffic {
+        let mut traffic = Traffic { selected: scene.message, still: !telling.playing, ..Traffic::default() };
+        if scene.perspective.is_some() {
+            return traffic;
+        }
+        let world = scene.session.world();
+        let names = Names::new(scene.values);
+        let moving = traffic.fill_inboxes(scene, telling, &names);
+        match telling.beat {
+            Some(beat) => traffic.tell(world, beat, telling.progress, &names),
+            None => {
+                traffic.follow(scene, &moving, &names);
+                traffic.caption(scene, &moving, telling.pointed);
+                traffic.add_stopped(scene);
+                traffic.add_requests(scene);
+                traffic.add_timeouts(scene);
+                traffic.links = links(world);
+            }
+        }
+        // While time passes, the signs of a calm run come and go too quickly for a legend.
+        let explained = |glyph: &Glyph| traffic.still || matches!(glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
+        let glyphs = traffic.moving.iter().map(|it| it.sign.glyph).filter(explained).collect();
+        traffic.inboxes.glyphs = glyphs;
+        traffic.inboxes.loses = traffic.moving.iter().any(|it| it.lost);
+        traffic
+    }
+
+    /// Returns the messages that wait.
+    pub fn inboxes(&self) -> &Inboxes {
+        &self.inboxes
+    }
+
+    /// Puts the messages that wait into the inboxes. Returns the others, each with how far it has come.
+    fn fill_inboxes<'a>(
+        &mut self,
+        scene: &Scene<'a>,
+        telling: Telling<'_>,
+        names: &Names<'_>,
+    ) -> Vec<(Flight<'a>, f64)> {
+        let world = scene.session.world();
+        let network = world.network();
+        let scripted = world.scripted() && world.interventions().is_empty();
+        let by_hand = network.manual() && !network.adversarial() && !scripted;
+        let expected = network.manual() || network.lateness().is_some() || world.is_held_up();
+        self.inboxes = Inboxes { by_hand, expected, told: telling.beat.is_some(), ..Inboxes::default() };
+        let is_told = |id: u32| telling.beat.is_some_and(|beat| beat.messages.iter().any(|it| it.id == id));
+        let to_itself = world.oldest_first(|flight| by_hand && flight.held && flight.from == flight.to);
+        let to_itself =
+            to_itself.map(|(slot, flight)| Flight { flight, contents: world.message_contents(slot), news: News::Yes });
+        let mut moving = Vec::new();
+        for it in flights(world).chain(to_itself) {
+            let flight = it.flight;
+            let (part, late) = (part(scene, flight), network::overdue(world, flight, scene.shown).is_some());
+            let waits = match flight.held {
+                // A script's or an adversary's messages are seen to travel first.
+                true => by_hand || !network.manual() || self.still || part >= 1.0,
+                false => late || part >= 1.0 && world.paused(flight.to),
+            };
+            if !waits {
+                moving.push((it, part));
+            } else if by_hand || !is_told(flight.id) {
+                self.inboxes.waiting.push(Waiting {
+                    id: flight.id,
+                    from: flight.from,
+                    to: flight.to,
+                    kind: kind(world, flight.kind),
+                    sign: Sign::of(&it.contents, names),
+                    late,
+                    matters: matters(world, &it),
+                });
+            }
+        }
+        moving
+    }
+
+    /// Adds the messages of a beat, with one label for each broadcast.
+    fn tell(&mut self, world: &World, beat: &Beat, progress: f64, names: &Names<'_>) {
+        (self.highlighted, self.still) = (beat.nodes, true);
+        let told: Vec<_> = beat.messages.iter().filter(|it| it.from != it.to).collect();
+        let mut captions: Vec<Caption> = Vec::new();
+        for (place, message) in told.iter().enumerate() {
+            let sign = Sign::of(&message.contents, names);
+            self.moving.push(Moving {
+                id: (message.fate == Fate::InFlight).then_some(message.id),
+                from: message.from,
+                to: message.to,
+                sign: if told.len() > LABELLED { Sign { glyph: Glyph::Plain, ..sign } } else { sign },
+                part: progress.clamp(0.0, 1.0),
+                answer: kind(world, message.kind).reply,
+                idle: false,
+                lost: message.fate == Fate::Lost,
+                traced: true,
+            });
+            match captions.iter_mut().find(|caption| caption.text == message.label) {
+                Some(caption) => caption.of.push(place),
+                None => captions.push(Caption { text: message.label.clone(), of: vec![place] }),
+            }
+        }
+        // A label waits until its message has come to rest.
+        if progress >= 1.0 {
+            self.captions = captions;
+        }
+    }
+
+    /// Adds the messages that move in free play.
+    fn follow(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], names: &Names<'_>) {
+        let world = scene.session.world();
+        let traces_all = self.still && moving.iter().filter(|(it, _)| it.news != News::No).count() <= TRACED;
+        for (it, part) in moving {
+            let (flight, idle) = (it.flight, !matters(world, it));
+            let mut sign = Sign::of(&it.contents, names);
+            if it.news == News::Confirms {
+                let entry = world.cluster().log_entry(flight.from, it.contents.confirmed);
+                let colour = entry.map_or(sign.colour, |entry| colour::colour(entry.command, world.values()));
+                sign = Sign { colour, ..Sign::bare(Glyph::Commit) };
+            }
+            if it.news == News::No {
+                sign = Sign::bare(Glyph::Plain);
+            } else if idle || moving.len() > DETAILED {
+                sign.glyph = Glyph::Plain;
+            }
+            let elects = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
+            let traced = moving.len() <= LABELLED && (elects || traces_all && it.news != News::No && !idle);
+            self.moving.push(Moving {
+                id: Some(flight.id),
+                from: flight.from,
+                to: flight.to,
+                sign,
+                part: *part,
+                answer: is_answer(it.contents.purpose),
+                idle,
+                lost: false,
+                traced: traced || scene.message == Some(flight.id),
+            });
+        }
+    }
+
+    /// Adds the words beside the messages that move in free play.
+    fn caption(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], pointed: Option<u32>) {
+        let world = scene.session.world();
+        // The introduction follows one command to one node and back. The way to the row after the next has room for words.
+        let leader = world.leaderships().iter().rev().find(|leadership| leadership.to.is_none()).map(|it| it.node);
+        let follower = leader.map(|leader| NodeId(if leader.0 > 1 { leader.0 - 2 } else { leader.0 + 2 }));
+        let is_followed = |(it, _): &(Flight<'_>, f64)| {
+            scene.introduction && it.news != News::No && [it.flight.from, it.flight.to].map(Some).contains(&follower)
+        };
+        let pointed = moving.iter().position(|(it, _)| Some(it.flight.id) == pointed);
+        let quoted = pointed.or_else(|| moving.iter().position(is_followed));
+        self.captions.extend(quoted.map(|place| Caption { text: quote(world, &moving[place].0), of: vec![place] }));
+        if moving.len() > LABELLED {
+            return;
+        }
+        let news =
+            moving.iter().enumerate().filter(|(place, (it, _))| it.news != News::No && !self.moving[*place].idle);
+        if scene.question {
+            let due = |flight: &InFlight| words::due(&short_seconds(flight.arrives_at.saturating_sub(scene.shown)));
+            let mut all: Vec<_> = moving.iter().enumerate().collect();
+            all.sort_by_key(|(_, (it, _))| it.flight.arrives_at);
+            self.captions.extend(all.iter().map(|(place, (it, _))| Caption { text: due(it.flight), of: vec![*place] }));
+        } else if scene.named || self.still && quoted.is_none() {
+            // The messages of one kind have one sign, and one label explains it.
+            let mut rounds: Vec<(u8, Caption)> = Vec::new();
+            for (place, (it, _)) in news.filter(|(place, _)| Some(*place) != quoted) {
+                let kind = kind(world, it.flight.kind);
+                let round = it.flight.kind;
+                match rounds.iter_mut().find(|(own, _)| *own == round) {
+                    Some((_, caption)) => caption.of.push(place),
+                    None => rounds.push((round, Caption { text: kind.name.to_owned(), of: vec![place] })),
+                }
+            }
+            self.captions.extend(rounds.into_iter().map(|(_, caption)| caption));
+        }
+    }
+
+    /// Adds one message of each round that was recently sent across a cut.
+    fn add_stopped(&mut self, scene: &Scene<'_>) {
+        let world = scene.session.world();
+        if world.network().whole() {
+            return;
+        }
+        let (trace, lasts) = (world.trace(), (STOPPED_MS * 1000.0 * scene.speed).max(1.0));
+        let mut round = None;
+        for message in trace.messages.iter().rev().take(STOPPED_AMONG) {
+            let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
+            let age = scene.shown.saturating_sub(sent) as f64 / lasts;
+            if age > 1.0 {
+                break;
+            }
+            let stopped = matches!(message.status, MessageStatus::LostAtOnce | MessageStatus::InFlight)
+                && world.network().blocked(message.from, message.to);
+            if stopped && round.replace(message.sent) != Some(message.sent) {
+                self.moving.push(Moving {
+                    id: None,
+                    from: message.from,
+                    to: message.to,
+                    sign: Sign::bare(Glyph::Plain),
+                    part: (2.0 * age).min(1.0),
+                    answer: false,
+                    idle: false,
+                    lost: true,
+                    traced: true,
+                });
+            }
+        }
+    }
+
+    fn add_requests(&mut self, scene: &Scene<'_>) {
+        let travel = CLIENT_MS * 1000.0 * scene.speed;
+        for request in scene.requests.iter().filter(|request| request.at > scene.shown) {
+            let part = 1.0 - (request.at - scene.shown) as f64 / travel;
+            let name = Some(request.name.as_str().into());
+            let sign = Sign { name, colour: request.colour, ..Sign::bare(Glyph::Command) };
+            let caption = (scene.introduction && self.captions.is_empty()).then(|| words::writes(&request.name));
+            self.requests.extend((part > 0.0).then_some(Request { to: request.node, sign, part, caption }));
+        }
+    }
+
+    /// Adds the timeouts of the nodes without a leader, until an election begins.
+    fn add_timeouts(&mut self, scene: &Scene<'_>) {
+        if !self.moving.iter().any(|it| matches!(it.sign.glyph, Glyph::Ask | Glyph::Yes)) {
+            self.timeouts = elections(scene.session.world(), scene.shown);
+        }
+    }
+}
+
+fn kind(world: &World, kind: u8) -> MessageKind {
+    let kinds = world.scenario().protocol.message_kinds();
+    kinds.get(usize::from(kind)).copied().unwrap_or(MessageKind::new("message", "msg"))
+}
+
+/// Returns how far a message has come, from 0 to 1. A late one reaches its inbox at the moment at which it is overdue.
+fn part(scene: &Scene<'_>, flight: &InFlight) -> f64 {
+    let world = scene.session.world();
+    let age = scene.shown.saturating_sub(flight.sent_at) as f64;
+    match scene.on_way {
+        Some((since, part)) if flight.sent >= since => part.clamp(0.0, 1.0),
+        _ if world.network().adversarial() => 1.0,
+        _ if !flight.held && world.is_late(flight) => (age / world.network().late_after().max(1) as f64).min(1.0),
+        _ => network::progress(world, flight, scene.shown),
+    }
+}
+
+/// Returns what a message says. What a message of a program means, only its author knows.
+fn quote(world: &World, it: &Flight<'_>) -> String {
+    if world.scenario().protocol.source().is_some() {
+        return kind(world, it.flight.kind).name.to_owned();
+    }
+    let committed = || world.cluster().log_entry(it.flight.from, it.contents.confirmed).map(|entry| entry.command);
+    let command = it.contents.commands.first().map(|(_, command)| *command).or_else(committed);
+    let name = command.filter(|command| !command.is_noop()).map(|command| colour::name(command, world.values()));
+    words::says(it, name.as_deref())
+}
+
+/// Returns the links from each leader. Where single links are cut, it returns all links: they say which nodes reach each other.
+fn links(world: &World) -> Vec<(NodeId, NodeId, bool)> {
+    let (all, network) = (NodeId::all(usize::from(world.scenario().nodes)), world.network());
+    let leads = |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.leads);
+    let reached = |node: NodeId| network.neighbors(node, all.clone().collect());
+    let torn =
+        !network.whole() && all.clone().any(|node| reached(node).iter().any(|other| reached(other) != reached(node)));
+    let senders = all.clone().filter(|from| torn || leads(*from) && !network.manual());
+    let pairs = senders.flat_map(|from| world.up().iter().filter(move |to| *to != from).map(move |to| (from, to)));
+    pairs.map(|(from, to)| (from, to, network.blocked(from, to))).filter(|(.., cut)| torn || !cut).collect()
+}

@@ -1,0 +1,205 @@
+//! What must hold for every layout.
+
+use crate::moments::Moment;
+use consensus_engine::simulation::InFlight;
+use consensus_presentation::beats::Fate;
+use consensus_presentation::geometry::Rect;
+use consensus_presentation::network;
+use consensus_presentation::protocols::picture::Picture;
+use consensus_presentation::stage::layout::{End, Layout, RoleKind, Sample, text};
+use consensus_presentation::stage::logs::Look;
+use consensus_presentation::stage::signs::Glyph;
+
+type Checked = Result<(), String>;
+type Check = fn(&Moment<'_>) -> Checked;
+
+pub const ALL: [(&str, Check); 9] = [
+    ("something is covered", apart),
+    ("something is clipped", inside),
+    ("a text exceeds its box", texts_fit),
+    ("a label stands alone", labels_touch),
+    ("a waiting message is out of reach", reachable),
+    ("a beat is not drawn", beat_is_drawn),
+    ("the room is not used", room_is_used),
+    ("the columns exceed their room", columns_fit),
+    ("the legend is wrong", legend),
+];
+
+/// The error of the arithmetic, px.
+const SLACK: f64 = 0.01;
+
+fn ensure(holds: bool, why: impl FnOnce() -> String) -> Checked {
+    if holds { Ok(()) } else { Err(why()) }
+}
+
+/// Returns the boxes that must not share any room. Moving signs may pass each other, and pass behind cards and notes.
+fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
+    let Layout { board, flow, .. } = &moment.layout;
+    let mut boxes = Vec::new();
+    for row in &board.rows {
+        boxes.push((format!("the node {}", row.node), row.disc));
+        boxes.extend(row.role.first().map(|line| (format!("the role “{}”", line.text), row.role_area)));
+        boxes.extend(row.inbox.cards.iter().map(|card| (format!("the card {:?}", card.face), card.area)));
+        boxes.extend(row.inbox.arrow.map(|area| ("an arrow".to_owned(), area)));
+    }
+    boxes.extend(board.notes.iter().map(|note| (format!("the note {:?}", note.lines), note.area)));
+    let others = [board.tray.map(|(_, area)| area), board.unequal, board.aside];
+    boxes.extend(
+        ["the open inbox", "≠", "the guarantee"]
+            .iter()
+            .zip(others)
+            .filter_map(|(name, area)| Some((name.to_string(), area?))),
+    );
+    boxes.extend(flow.labels.iter().map(|label| (format!("the label {:?}", label.lines), label.area)));
+    boxes.extend(flow.countdowns.iter().map(|it| (format!("the countdown “{}”", it.words), it.area)));
+    let signs = flow.marks.iter().filter(|mark| moment.rests() && mark.sign.glyph != Glyph::Plain);
+    boxes.extend(signs.map(|mark| (format!("the sign {:?}", mark.sign), mark.area)));
+    boxes
+}
+
+fn first_overlap(boxes: &[(String, Rect)]) -> Checked {
+    for (place, (name, area)) in boxes.iter().enumerate() {
+        if let Some((other, its)) = boxes[..place].iter().find(|(_, other)| other.meets(area.grown(-SLACK))) {
+            return Err(format!("{name} at {area:?} covers {other} at {its:?}"));
+        }
+    }
+    Ok(())
+}
+
+fn apart(moment: &Moment<'_>) -> Checked {
+    let Layout { board, flow, .. } = &moment.layout;
+    let kept_free = board.rows.iter().map(|row| row.disc).chain(flow.labels.iter().map(|label| label.area));
+    for area in kept_free {
+        let found = flow.marks.iter().find(|mark| mark.area.meets(area.grown(-SLACK)));
+        ensure(found.is_none(), || format!("{found:?} meets a node or a label at {area:?}"))?;
+    }
+    first_overlap(&boxes(moment))
+}
+
+fn inside(moment: &Moment<'_>) -> Checked {
+    let Layout { board, flow, .. } = &moment.layout;
+    let stage = Rect::new(0.0, 0.0, moment.room.width, board.height).grown(SLACK);
+    let ways = flow.ways.iter().flat_map(|way| [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| way.arc.at(part)));
+    let lines = ways.map(|at| Rect::around(at, 0.0, 0.0)).chain(board.commit_lines.iter().map(|line| line.area));
+    let unnamed =
+        lines.chain(flow.marks.iter().map(|mark| mark.area)).map(|area| ("a line or a sign".to_owned(), area));
+    let outside = boxes(moment).into_iter().chain(unnamed).find(|(_, area)| !stage.contains(*area));
+    ensure(outside.is_none(), || format!("{outside:?}"))
+}
+
+fn texts_fit(moment: &Moment<'_>) -> Checked {
+    let (Layout { board, flow, .. }, font) = (&moment.layout, moment.room.font);
+    let fits = |words: &str, bold: bool, room: f64| {
+        ensure(text::width(words, font, bold) <= room, || format!("“{words}” has {room} px"))
+    };
+    for label in &flow.labels {
+        label.lines.iter().try_for_each(|line| fits(line, false, label.area.width))?;
+        ensure(label.lines.len() as f64 * font <= label.area.height, || format!("{label:?}"))?;
+    }
+    for row in &board.rows {
+        row.role.iter().try_for_each(|line| fits(&line.text, line.kind != RoleKind::Fact, row.role_area.width))?;
+        for card in &row.inbox.cards {
+            let name =
+                card.face.sign.as_ref().filter(|sign| sign.glyph == Glyph::Command).and_then(|it| it.name.as_deref());
+            let top = format!("{}{}", name.unwrap_or_default(), card.face.title);
+            let lines =
+                if card.two_lines { vec![top, card.face.sender.clone()] } else { vec![top + &card.face.sender] };
+            lines.iter().try_for_each(|line| fits(line, false, card.area.width - 4.0))?;
+        }
+    }
+    Ok(())
+}
+
+fn labels_touch(moment: &Moment<'_>) -> Checked {
+    let flow = &moment.layout.flow;
+    let alone = flow.labels.iter().find(|label| !label.area.grown(6.0).meets(flow.marks[label.mark].area));
+    ensure(alone.is_none(), || format!("{alone:?}"))
+}
+
+/// A message that waits for the visitor, or is late, is on exactly one card in its receiver's row. A card with a count opens
+/// the list of all of them.
+fn reachable(moment: &Moment<'_>) -> Checked {
+    let (world, by_hand) = (moment.world, moment.content.cluster.manual && !moment.content.cluster.scripted);
+    let is_told = |id| moment.telling.beat.is_some_and(|beat| beat.messages.iter().any(|it| it.id == id));
+    let waits = |flight: &InFlight| {
+        let stands = flight.held && !moment.telling.playing || network::overdue(world, flight, moment.shown).is_some();
+        by_hand && flight.held || stands && flight.from != flight.to && !is_told(flight.id)
+    };
+    for (_, flight) in world.in_flight().filter(|(_, it)| waits(it) && !world.network().blocked(it.from, it.to)) {
+        let row = moment.layout.board.rows.iter().find(|row| row.node == flight.to).unwrap();
+        let cards: Vec<_> = row.inbox.cards.iter().filter(|card| card.messages.contains(&flight.id)).collect();
+        let [card] = cards[..] else { return Err(format!("{flight:?} is on {} cards", cards.len())) };
+        ensure(row.area.contains(card.area), || format!("{card:?} is not in its row"))?;
+        let least = if by_hand && !moment.layout.board.sizes.many { 44.0 } else { 0.0 };
+        ensure(card.area.width.min(card.area.height) >= least, || format!("{card:?} is too small for a finger"))?;
+        let told = match &card.face.sign {
+            Some(_) => card.messages.len() == 1 && card.face.sender.contains(&flight.from.to_string()),
+            None => card.face.title.starts_with(&card.messages.len().to_string()) || card.face.title == "99+",
+        };
+        ensure(told, || format!("{card:?} for {flight:?}"))?;
+    }
+    Ok(())
+}
+
+/// Each message of a beat has a way from its sender's row to its receiver's, and no other message has one.
+fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
+    let (Some(beat), Layout { board, flow, .. }) = (moment.telling.beat, &moment.layout) else { return Ok(()) };
+    let row_at =
+        |y: f64| board.rows.iter().find(|row| (row.area.y..row.area.bottom()).contains(&y)).map(|row| row.node);
+    let drawn =
+        flow.ways.iter().map(|way| (row_at(way.arc.at(0.0).y), row_at(way.arc.at(1.0).y), way.end != End::Arrowhead));
+    let sent = beat
+        .messages
+        .iter()
+        .filter(|it| it.from != it.to)
+        .map(|it| (Some(it.from), Some(it.to), it.fate == Fate::Lost));
+    let (mut drawn, mut sent): (Vec<_>, Vec<_>) = (drawn.collect(), sent.collect());
+    drawn.sort();
+    sent.sort();
+    ensure(drawn == sent && flow.marks.len() == sent.len(), || format!("{drawn:?} for {sent:?}"))?;
+    ensure(flow.highlighted.len() == beat.nodes.len(), || format!("{:?} are highlighted", flow.highlighted))
+}
+
+/// The rows fill their room as far as their greatest height allows, and exceed it only at their least height.
+fn room_is_used(moment: &Moment<'_>) -> Checked {
+    let board = &moment.layout.board;
+    let wanted = moment.room.height.clamp(board.heights[0], board.heights[2]);
+    let filled = (wanted - board.rows.len() as f64 - 1.0..=wanted + SLACK).contains(&board.height);
+    ensure(filled, || format!("{} px of {wanted}", board.height))
+}
+
+fn columns_fit(moment: &Moment<'_>) -> Checked {
+    let (sizes, positions) = (moment.layout.board.sizes, &moment.content.logs.columns);
+    let (columns, skips) = match moment.content.picture {
+        Picture::Lists => (positions.len(), positions.windows(2).filter(|pair| pair[1] != pair[0] + 1).count()),
+        Picture::Orders(orders) => (orders.sequences[0].messages.len(), 0),
+        _ => return Ok(()),
+    };
+    let right = sizes.list() + columns as f64 * (sizes.column + sizes.gap) - sizes.gap + skips as f64 * sizes.skip;
+    ensure(right <= moment.room.width + SLACK && sizes.column >= 24.0, || format!("{columns} columns with {sizes:?}"))
+}
+
+/// The legend has a sample for a look or a sign if and only if that is on the stage.
+fn legend(moment: &Moment<'_>) -> Checked {
+    let (Layout { board, flow, .. }, content) = (&moment.layout, &moment.content);
+    let entries: Vec<_> = board.legend.entries.iter().map(|(area, entry)| (entry.words.clone(), *area)).collect();
+    first_overlap(&entries)?;
+    let room = Rect::new(0.0, 0.0, moment.room.width, board.legend.height);
+    ensure(entries.iter().all(|(_, area)| room.contains(*area)), || format!("{entries:?} leave {room:?}"))?;
+    let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
+    let cells = || content.logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
+    let looks =
+        [(Look::Confirmed, Sample::Committed), (Look::Unheard, Sample::Unheard), (Look::Waiting, Sample::Uncommitted)];
+    for (look, sample) in looks.into_iter().filter(|_| *content.picture == Picture::Lists) {
+        ensure(explains(sample) == cells().any(|cell| cell.look == look), || format!("{sample:?}"))?;
+    }
+    let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());
+    let shown: Vec<Glyph> = cards.chain(flow.marks.iter().map(|mark| &mark.sign)).map(|sign| sign.glyph).collect();
+    for glyph in [Glyph::Ask, Glyph::Yes, Glyph::No] {
+        // A sign that has no room on its way is an arrowhead for a moment.
+        let shrunk = shown.contains(&Glyph::Plain) && !shown.contains(&glyph);
+        let (explained, there) = (explains(Sample::Sign(glyph)), shown.contains(&glyph));
+        ensure(explained == there || shrunk, || format!("{glyph:?}: explained {explained}, shown {there}"))?;
+    }
+    Ok(())
+}

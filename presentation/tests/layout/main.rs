@@ -1,0 +1,43 @@
+//! Lays out random moments of all protocols and networks, from a phone to a projector, and checks the boxes: nothing covers
+//! anything else, nothing is clipped, and every waiting message can be reached.
+//!
+//! `MOMENTS=100000 cargo test -p consensus-presentation --test layout` checks more moments, and `FIRST_VISITOR` chooses others.
+
+mod checks;
+mod moments;
+
+use std::collections::BTreeMap;
+
+fn number(name: &str, default: u64) -> u64 {
+    std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
+}
+
+#[test]
+fn random_moments_are_legible() {
+    let (wanted, first) = (number("MOMENTS", 10_000), number("FIRST_VISITOR", 0));
+    // By check: how often it has failed, and the first case.
+    let mut faults: BTreeMap<&str, (u32, String)> = BTreeMap::new();
+    let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
+    for visitor in first..first + wanted.div_ceil(moments::LOOKS) {
+        moments::visit(visitor, |moment| {
+            for (name, check) in checks::ALL {
+                if let Err(why) = check(moment) {
+                    faults.entry(name).or_insert_with(|| (0, format!("{why}\n    {}", moment.describe()))).0 += 1;
+                }
+            }
+            for (name, count) in moment.features() {
+                *seen.entry(name).or_default() += count as u64;
+            }
+        });
+    }
+    println!("{seen:#?}");
+    let faults: Vec<String> =
+        faults.iter().map(|(name, (count, first))| format!("{name}, {count} times: {first}")).collect();
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    for (name, count) in &seen {
+        assert!(*count * 200 >= wanted, "too few moments show this: {name}, {count}");
+    }
+    // Leaving labels out must not be the way to keep them apart.
+    let (due, placed) = (seen["labels that a beat on a wide stage has"], seen["labels that it shows"]);
+    assert!(placed * 100 >= due * 98, "{placed} of {due} labels are shown");
+}

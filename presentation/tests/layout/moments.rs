@@ -1,0 +1,203 @@
+//! A visitor who chooses a run at random, disturbs it, and looks at it in windows of many sizes.
+
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{Random, World};
+use consensus_presentation::beats::{self, Beat};
+use consensus_presentation::perspective::Perspective;
+use consensus_presentation::player::scene::Scene;
+use consensus_presentation::protocols::past::Past;
+use consensus_presentation::protocols::picture::Picture;
+use consensus_presentation::setup;
+use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::layout::{Board, Content, Layout, Room, layout};
+use consensus_presentation::stage::logs::Logs;
+use consensus_presentation::stage::traffic::{Telling, Traffic};
+use consensus_presentation::stage::violation::BrokenGuarantee;
+use std::collections::BTreeSet;
+
+/// The number of times that a visitor looks at the stage.
+pub const LOOKS: u64 = 25;
+
+const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
+
+/// The width of the rows, the height that a page leaves them at most, the size of the font, and the width of a panel beside
+/// them: phones, a frame, the workbench, laptops and projectors. Where the panel is 0 wide, it is a sheet below the rows.
+const WINDOWS: [[f64; 4]; 10] = [
+    [331.0, 300.0, 13.5, 0.0],
+    [378.0, 420.0, 13.5, 0.0],
+    [710.0, 400.0, 13.5, 0.0],
+    [644.0, 300.0, 13.5, 200.0],
+    [944.0, 420.0, 13.5, 414.0],
+    [1200.0, 380.0, 13.5, 424.0],
+    [1328.0, 620.0, 13.5, 508.0],
+    [979.0, 500.0, 16.0, 412.0],
+    [1224.0, 470.0, 20.0, 436.0],
+    [1836.0, 700.0, 30.0, 602.0],
+];
+
+/// The stage at one moment, and the run behind it.
+pub struct Moment<'a> {
+    visitor: u64,
+    pub world: &'a World,
+    pub shown: u64,
+    pub room: Room,
+    pub content: Content<'a>,
+    pub telling: Telling<'a>,
+    pub layout: Layout,
+}
+
+impl Moment<'_> {
+    /// Returns how to find this moment again.
+    pub fn describe(&self) -> String {
+        let (scenario, beat) = (self.world.scenario(), self.telling.beat.map(|beat| &beat.name));
+        let (visitor, protocol, event) = (self.visitor, scenario.protocol.id, self.world.events());
+        format!(
+            "visitor {visitor}, {protocol} on {} nodes, event {event}, {:?}, beat {beat:?}",
+            scenario.nodes, self.room
+        )
+    }
+
+    /// Returns whether the messages have their final places.
+    pub fn rests(&self) -> bool {
+        self.telling.beat.map_or(!self.telling.playing, |_| self.telling.progress >= 1.0)
+    }
+
+    /// Returns how much the moment has of each thing that the checks are about.
+    pub fn features(&self) -> [(&'static str, usize); 11] {
+        let Layout { board, flow, .. } = &self.layout;
+        let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
+        let roomy = self.room.width > 55.0 * self.room.font && board.rows.len() <= 5 && cards().next().is_none();
+        let beat = self.telling.beat.filter(|beat| roomy && self.rests() && beat.messages.len() <= 8);
+        let sent = beat.iter().flat_map(|beat| &beat.messages).filter(|it| it.from != it.to && !it.label.is_empty());
+        let labels: BTreeSet<&str> = sent.map(|message| message.label.as_str()).collect();
+        let shown = labels.iter().filter(|text| flow.labels.iter().any(|label| label.lines.join(" ") == **text));
+        [
+            ("buttons that deliver", cards().filter(|_| self.content.inboxes.by_hand).count()),
+            ("cards with a count", cards().filter(|card| card.messages.len() > 1).count()),
+            ("late cards", cards().filter(|card| card.late).count()),
+            ("open inboxes", board.tray.iter().count()),
+            ("walls", board.walls.len()),
+            ("moving messages", flow.marks.len()),
+            ("labels", flow.labels.len()),
+            ("adversaries", usize::from(self.world.network().adversarial() || self.world.is_held_up())),
+            ("broken guarantees", self.content.broken.iter().count()),
+            ("labels that a beat on a wide stage has", labels.len()),
+            ("labels that it shows", shown.count()),
+        ]
+    }
+}
+
+/// Plays one visit. Consecutive seeds go through all protocols and networks, and every fourth opens a shipped scenario.
+pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
+    let mut random = Random::stream(seed, 1);
+    let (protocols, own) = (registry::ALL.len() as u64, seed - seed / 4);
+    let scenario = if seed % 4 == 3 {
+        library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].scenario().unwrap()
+    } else {
+        let protocol = registry::ALL[(own % protocols) as usize];
+        let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
+        setup::with_model(&setup::resized(&scenario, random.within(2, 9) as u8), MODELS[(own / protocols % 3) as usize])
+    };
+    let (nodes, scripted) = (u64::from(scenario.nodes), seed % 4 == 3);
+    let most = nodes * if scenario.clients.is_some() { 25 } else { 2 };
+    let (mut session, mut past) = (Session::new(scenario).unwrap(), Past::default());
+    let takes_over = (!scripted && random.below(3) == 0).then(|| random.below(LOOKS / 2));
+    play(&mut session, &mut past, nodes);
+    for look in 0..LOOKS {
+        let before = session.world().events();
+        if takes_over == Some(look) {
+            session.act(Action::TakeOver { seed: seed as u32 });
+        }
+        if let Some(action) = whim(&mut random, session.world()).filter(|_| !scripted) {
+            session.act(action);
+        }
+        play(&mut session, &mut past, random.within(1, most));
+        let told =
+            if random.below(3) == 0 { beats::between(&session, before..session.world().events()) } else { Vec::new() };
+        let beat = told.iter().rfind(|beat| !beat.messages.is_empty()).or(told.last());
+        look_at(seed, &mut random, &session, &past, beat, &mut examine);
+    }
+}
+
+fn play(session: &mut Session, past: &mut Past, events: u64) {
+    for _ in 0..events {
+        if session.next_at().is_none() || !session.step() {
+            break;
+        }
+        past.follow(session);
+    }
+    past.follow(session);
+}
+
+/// Returns something that a visitor might do.
+fn whim(random: &mut Random, world: &World) -> Option<Action> {
+    let all = || NodeId::all(world.scenario().nodes.into());
+    let mut any = || NodeId(random.below(world.scenario().nodes.into()) as u8);
+    let (node, other) = (any(), any());
+    let messages: Vec<u32> = world.in_flight().map(|(_, flight)| flight.id).collect();
+    let id = messages.get(random.below(messages.len().max(1) as u64) as usize).copied();
+    let leader = all().find(|node| world.leadership(*node).is_some()).unwrap_or(node);
+    Some(Action::Step(match random.below(24) {
+        0 => Verb::Crash { node: leader },
+        1 | 2 => Verb::Restart { node: all().find(|it| !world.up().contains(*it))?, disk_lost: false },
+        3 => Verb::Partition { groups: vec![NodeSet::from_iter([leader, other])] },
+        4 => Verb::Cut { from: node, to: (other != node).then_some(other)? },
+        5 | 6 => Verb::Heal,
+        7 => Verb::Slow { node, by_us: 200_000 },
+        8 => Verb::Pause { node },
+        9 => Verb::Resume { node: all().find(|node| world.paused(*node))? },
+        10 | 11 => setup::network_step(world)?,
+        12 => return Some(Action::HoldMessage { id: id? }),
+        13 => return Some(Action::DuplicateMessage { id: id? }),
+        _ if world.network().manual() => return Some(Action::DeliverMessage { id: id? }),
+        _ => return None,
+    }))
+}
+
+/// Lays out the stage as the page does, in a random window.
+fn look_at(
+    visitor: u64,
+    random: &mut Random,
+    session: &Session,
+    past: &Past,
+    beat: Option<&Beat>,
+    examine: &mut impl FnMut(&Moment<'_>),
+) {
+    let world = session.world();
+    let [width, height, font, panel] = WINDOWS[random.below(WINDOWS.len() as u64) as usize];
+    let has_panel = random.below(3) == 0;
+    let width = width - if has_panel { panel } else { 0.0 };
+    let room = Room::new(width, height * random.within(50, 100) as f64 / 100.0, font);
+    let (shown, named) = (world.now(), has_panel && random.below(2) == 0);
+    let scene = Scene {
+        speed: 0.02,
+        introduction: random.below(8) == 0,
+        message: world.in_flight().next().map(|(_, flight)| flight.id).filter(|_| has_panel && !named),
+        question: random.below(10) == 0,
+        named,
+        ..Scene::paused(session, shown)
+    };
+    let telling = Telling::new(beat, (random.below(400) as f64 / 100.0).min(1.0), random.below(3) == 0);
+    let (traffic, perspective) = (Traffic::of(&scene, telling), Perspective::everything(world));
+    let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
+    let opened = traffic.inboxes().waiting.first().map(|message| message.to).filter(|_| random.below(6) == 0);
+    let only = broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|it| it.place);
+    // The layout tells the view how many columns it has room for.
+    let (mut columns, mut earlier_name) = (12, 0.0);
+    loop {
+        let logs = Logs::of(&perspective, &cluster, columns, only);
+        let picture = Picture::of(&perspective, &cluster, past, columns);
+        let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
+        (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
+        content.earlier_name = earlier_name;
+        let fitting = Board::of(&content, room).sizes.columns;
+        if fitting == columns {
+            let layout = layout(&content, &traffic, room);
+            return examine(&Moment { visitor, world, shown, room, content, telling, layout });
+        }
+        (columns, earlier_name) = (fitting, content.name_width());
+    }
+}

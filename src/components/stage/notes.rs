@@ -1,0 +1,72 @@
+//! What stands between and across the rows: walls, commit lines, notes, and the broken guarantee.
+
+use super::place::Placed;
+use consensus_presentation::stage::layout::{Board, Note, NoteKind};
+use consensus_presentation::stage::violation::BrokenGuarantee;
+use consensus_presentation::stage::words;
+use yew::prelude::*;
+
+/// Returns the walls, the commit lines and the notes.
+pub fn all(board: &Board) -> Html {
+    html! {
+        <>
+            <>for wall in &board.walls {
+                <Placed class="wall" area={*wall} />
+            }</>
+            <>for line in &board.commit_lines {
+                <Placed class={classes!("line", line.stands_still.then_some("still"))} area={line.area} />
+            }</>
+            <>{ for board.notes.iter().map(note) }</>
+            if let Some(area) = board.unequal {
+                <Placed class="unequal" {area}><span aria-hidden="true">{ "≠" }</span></Placed>
+            }
+        </>
+    }
+}
+
+fn note(note: &Note) -> Html {
+    let class = match note.kind {
+        NoteKind::Side(_) => "side",
+        NoteKind::Wall => "on-wall",
+        NoteKind::Committed => "line-label",
+        NoteKind::Waits(true) => "waits alarm",
+        NoteKind::Waits(false) => "waits",
+        NoteKind::Index => "index",
+        NoteKind::Said => "said",
+        _ => "reaches",
+    };
+    // These notes mean something only by their place. Each entry tells a screen reader the same.
+    let by_place = matches!(note.kind, NoteKind::Committed | NoteKind::Waits(_) | NoteKind::Index);
+    html! {
+        <Placed class={classes!("remark", class)} area={note.area}>
+            for (bold, regular) in &note.lines {
+                <p aria-hidden={by_place.then_some("true")}>
+                    if let NoteKind::Side(Some((have, need))) = note.kind {
+                        { count_of(have, need) }
+                    }
+                    <b>{ bold }</b>{ regular }
+                </p>
+            }
+        </Placed>
+    }
+}
+
+/// Returns how many there are of those that are needed: filled dots and empty places.
+pub fn count_of(have: usize, need: usize) -> Html {
+    let dot = |i: usize| html! { <i class={classes!((i >= have).then_some("lacks"))}></i> };
+    html! {
+        <span class="count-of" aria-hidden="true">{ for (0..need).map(dot) }</span>
+    }
+}
+
+/// Returns the broken guarantee: its name, what it says, and where that is written.
+pub fn broken_guarantee(guarantee: &BrokenGuarantee) -> Html {
+    let [title, says, source] = words::broken(guarantee);
+    html! {
+        <aside class="broken-guarantee" aria-label={words::BROKEN}>
+            <h2>{ title }</h2>
+            <p>{ says }</p>
+            <p class="soft">{ source }</p>
+        </aside>
+    }
+}

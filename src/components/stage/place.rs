@@ -1,0 +1,98 @@
+//! Measures the room of the rows, and gives elements the places and sizes of the layout. The content-security policy refuses
+//! `style` attributes in markup, so effects set them.
+
+use crate::dom;
+use consensus_presentation::geometry::Rect;
+use consensus_presentation::stage::layout::{Board, Room};
+use gloo::timers::callback::Timeout;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, ResizeObserver};
+use yew::prelude::*;
+
+/// Returns the size of an element and of its font, and renders the component again when they change.
+#[hook]
+pub fn use_room(node: &NodeRef) -> Room {
+    // A frame that is not displayed has no size.
+    let room = use_state_eq(|| Room::new(1000.0, 400.0, 13.5));
+    let (setter, node) = (room.setter(), node.clone());
+    use_effect_with((), move |()| {
+        let element = node.cast::<Element>();
+        let measure = move || {
+            if let Some(element) = node.cast::<Element>().filter(|element| element.client_width() > 0) {
+                let (width, height) = (element.client_width().into(), element.client_height().into());
+                setter.set(Room::new(width, height, dom::font_size(&element).max(10.0)));
+            }
+        };
+        measure();
+        // A new layout may change the element's height, which an observer must not do while it reports.
+        let report = Closure::<dyn FnMut()>::new(move || drop(Timeout::new(0, measure.clone()).forget()));
+        let observer = ResizeObserver::new(report.as_ref().unchecked_ref()).ok();
+        observer.iter().zip(&element).for_each(|(observer, element)| observer.observe(element));
+        move || {
+            observer.iter().for_each(ResizeObserver::disconnect);
+            drop(report);
+        }
+    });
+    *room
+}
+
+/// Sets lengths of an element's style, px, whenever one of them changes.
+#[hook]
+fn use_lengths(node: &NodeRef, lengths: Vec<(&'static str, f64)>) {
+    let node = node.clone();
+    use_effect_with(lengths, move |lengths| {
+        let Some(element) = node.cast::<Element>() else { return };
+        for (property, length) in lengths {
+            dom::set_style(&element, property, &format!("{length:.2}px"));
+        }
+    });
+}
+
+/// Passes the sizes that all rows share to the style sheet.
+#[hook]
+pub fn use_sizes(stage: &NodeRef, board: &Board) {
+    let (sizes, [least, usual, most]) = (board.sizes, board.heights);
+    let lengths = vec![
+        ("--past", sizes.gutter),
+        ("--slot", sizes.slot),
+        ("--role", sizes.role),
+        ("--column", sizes.column),
+        ("--gap", sizes.gap),
+        ("--skip", sizes.skip),
+        ("--row", sizes.row),
+        ("--head", sizes.head),
+        ("--node", sizes.node),
+        ("--cell", sizes.cell),
+        ("--name-size", sizes.name),
+        ("--card-size", sizes.card),
+        ("--least-height", least),
+        ("--usual-height", usual),
+        ("--most-height", most),
+        ("--legend-height", board.legend.height),
+    ];
+    use_lengths(stage, lengths);
+}
+
+/// Returns the reference for an element that is to stand in `area` of its containing block.
+#[hook]
+pub fn use_place(area: Rect) -> NodeRef {
+    let node = use_node_ref();
+    use_lengths(&node, vec![("left", area.x), ("top", area.y), ("width", area.width), ("height", area.height)]);
+    node
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PlacedProps {
+    pub area: Rect,
+    #[prop_or_default]
+    pub class: Classes,
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// A box in its place.
+#[component]
+pub fn Placed(PlacedProps { area, class, children }: &PlacedProps) -> Html {
+    let node = use_place(*area);
+    html! { <div class={classes!("placed", class.clone())} ref={node}>{ children.clone() }</div> }
+}

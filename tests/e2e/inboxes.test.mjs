@@ -1,0 +1,107 @@
+// Where the visitor is the network, tasks can be done in the picture alone: with a finger on a phone, or with keys.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { assertAccessible, assertQuiet, button, choose, details, drawn, headline, node, open, press, setUp, until } from "./lib.mjs";
+import { textFaults } from "./text-faults.mjs";
+
+let stage;
+before(async () => (stage = await setUp()));
+after(() => stage?.tearDown());
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: "reduce" };
+const LESSON = "?lesson=the-answer-came-first&step=3";
+
+const inbox = (page, to) => page.locator(`.lane:has(#node-${to})`);
+const delivered = (page, to) => inbox(page, to).locator(".sequence .value").allInnerTexts();
+
+/** Taps the card of a message. If it is one of many, their count is tapped first. */
+async function deliver(page, { kind = "", from, to, skip = 0 }) {
+  const name = new RegExp(`^Deliver ${kind}\\b.* from n${from} to n${to}`);
+  await inbox(page, to).locator(".inbox button").first().waitFor();
+  await drawn(page);
+  const isOpen = (await inbox(page, to).locator(".tray").count()) > 0;
+  const folded = !isOpen && (await button(inbox(page, to), name).count()) <= skip;
+  if (folded) await inbox(page, to).locator(".letters").tap();
+  const card = button(inbox(page, to).locator(folded || isOpen ? ".tray" : ".inbox"), name).nth(skip);
+  const { width, height } = await card.boundingBox();
+  assert(Math.min(width, height) >= 44, `${width} by ${height} px`);
+  assert.deepEqual(await page.evaluate(textFaults, { smallest: 13.5 }), []);
+  const before = await page.locator(".page").getAttribute("data-event");
+  await card.tap();
+  await until(page, (before) => document.querySelector(".page").dataset.event !== before, before);
+  await drawn(page);
+}
+
+test("the first lesson is done on a phone with three taps", async () => {
+  const page = await open(stage, { ...PHONE, address: LESSON });
+  await inbox(page, 3).locator(".letter").nth(2).waitFor();
+  await assertAccessible(page);
+  for (const from of [2, 1, 0]) await deliver(page, { kind: "Data", from, to: 3 });
+  assert.deepEqual(await delivered(page, 3), ["OK", "4", "2+2?"]);
+  assert.equal(await page.locator(".tasks .done").count(), 2);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+for (const id of ["two-nodes-two-orders", "second-message-first", "red-first-blue-chosen"]) {
+  test(`the challenge ${id} is solved on a phone in the picture alone`, async () => {
+    const { solution } = JSON.parse(readFileSync(new URL(`../../www/challenges/${id}.json`, import.meta.url), "utf8"));
+    const page = await open(stage, { ...PHONE, address: `?challenge=${id}` });
+    for (const step of solution) {
+      if (step.do === "deliver") await deliver(page, step.match);
+      const left = page.locator(".inbox .letter");
+      while (step.do === "settle" && (await left.count()) > 0) {
+        const [, from, to] = (await left.first().getAttribute("aria-label")).match(/from n(\d) to n(\d)/);
+        await deliver(page, { from, to });
+      }
+    }
+    await headline(page, /Solved/);
+    assert.equal(await details(page).count(), 0);
+    assertQuiet(page);
+    await page.context().close();
+  });
+}
+
+test("keys deliver and drop messages, and the focus stays in the row", async () => {
+  const page = await open(stage, { reducedMotion: "reduce", address: LESSON });
+  const focused = () => page.evaluate(() => document.activeElement.ariaLabel);
+  await inbox(page, 3).locator(".letter").nth(2).waitFor();
+  await node(page, 3).focus();
+  await press(page, "Tab");
+  assert.equal(await focused(), "Deliver Data “2+2?” from n0 to n3");
+  await press(page, "Enter");
+  assert.equal(await focused(), "Deliver Data “4” from n1 to n3");
+  await press(page, "Tab", 2);
+  await press(page, "Enter");
+  await assertAccessible(page);
+  await press(page, "Tab");
+  assert.equal(await focused(), "Drop it: Data n1 → n3");
+  await press(page, "Enter");
+  await press(page, "Escape");
+  assert.equal(await page.locator(".tray").count(), 0);
+  await press(page, "Shift+Tab");
+  await press(page, "Space");
+  assert.deepEqual(await delivered(page, 3), ["2+2?", "OK"]);
+  assert.match(await focused(), /^n3/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("details never cover the rows, and the list of messages closes when it is empty", async () => {
+  for (const viewport of [PHONE.viewport, { width: 800, height: 580 }, { width: 1000, height: 700 }]) {
+    const page = await open(stage, { ...PHONE, viewport, address: LESSON });
+    await inbox(page, 3).locator(".letter").first().waitFor();
+    await choose(page, "Messages in flight");
+    await until(page, () => {
+      const [rows, panel] = [".board", ".details"].map((it) => document.querySelector(it)?.getBoundingClientRect());
+      return panel && rows.top >= -1 && (rows.bottom <= panel.top || rows.right <= panel.left);
+    });
+    for (let left = 3; left > 0; left -= 1) {
+      await button(details(page), /^Deliver it now/).nth(left - 1).click();
+    }
+    await details(page).waitFor({ state: "detached" });
+    assertQuiet(page);
+    await page.context().close();
+  }
+});
