@@ -8,7 +8,6 @@ use crate::checker::{Checker, Finding, Job, Progress, Question, Rounds, Update};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Network, Scenario, Scheduler};
 use consensus_presentation::check::words;
-use consensus_presentation::english;
 use consensus_presentation::player::Player;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -40,7 +39,7 @@ impl Results {
             Ok(Finding::Check(report)) => {
                 let report: Value = serde_json::from_str(&report).expect("the checker writes JSON");
                 let text = |field: &Value| field.as_str().map(str::to_owned);
-                self.verdict = report["verdict"].as_str().map(|verdict| format!("{}.", english::upper(verdict)));
+                self.verdict = report["verdict"].as_str().map(words::verdict);
                 self.steps = report["steps"].as_array().into_iter().flatten().filter_map(text).collect();
                 self.link = text(&report["link"]);
                 let heuristics: Vec<String> =

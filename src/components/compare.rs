@@ -4,17 +4,19 @@ use crate::actions::use_actions;
 use crate::dom;
 use crate::state::Screen;
 use consensus_presentation::compare::words;
-use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, Kind};
+use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, Kind, Mark};
 use yew::prelude::*;
 
 /// The time for the engine in each frame, ms, and the number of events between two looks at the clock.
 const SLICE_MS: f64 = 12.0;
 const EVENTS: u32 = 500;
 
-/// The size of the drawing of a run.
+/// The size of the drawing of a run. In a narrower window it is narrower, so that its text keeps its size.
 const WIDTH: f64 = 620.0;
-const HEIGHT: f64 = 74.0;
-const BAR: (f64, f64) = (30.0, 22.0);
+const HEIGHT: f64 = 62.0;
+const BAR: (f64, f64) = (18.0, 22.0);
+/// The height of a row of faults.
+const ROW: f64 = 26.0;
 /// The width of the drawing of all seeds, and the longest time in it, µs.
 const SPREAD: f64 = 260.0;
 const MOST_US: u64 = 6_000_000;
@@ -33,6 +35,8 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
     let kinds = use_memo((), |()| Kind::of(&actions.playback.scenario()));
     let comparing = use_mut_ref(|| Comparing::new(actions.playback.read(|session, _| session.recording()), kind));
     let comparison = use_state(|| None::<Comparison>);
+    let section = use_node_ref();
+    let width = dom::use_size(&section).0.clamp(WIDTH / 2.0, WIDTH);
     use_effect_with((), {
         let playback = actions.playback.clone();
         move |()| playback.pause()
@@ -61,7 +65,9 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
         }
     };
     let back = actions.on(|actions| actions.show(Screen::Stage));
-    let row = |comparison: &Comparison, bar: &Bar| {
+    let row = |comparison: &Comparison, (place, bar): (usize, &Bar)| {
+        let stalls =
+            comparing.borrow().as_ref().map_or(Vec::new(), |it| words::stalls(it.stalls(place), comparison.span));
         let (name, note) = words::bar(bar, kind);
         let (actions, scenario) = (actions.clone(), (*bar.scenario).clone());
         html! {
@@ -70,7 +76,12 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
                     <button type="button" class="link" onclick={move |_| actions.try_start(scenario.clone())}>{ name }</button>
                     <p class="soft">{ note }</p>
                 </div>
-                { run(comparison, bar) }
+                <div>
+                    { run(comparison, bar, width) }
+                    for (when, reason) in stalls {
+                        <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
+                    }
+                </div>
                 { spread(bar) }
                 <span class="hidden">{ words::described(bar) }</span>
             </li>
@@ -79,7 +90,7 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
     let error = comparing.borrow().as_ref().err().cloned();
     let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
     html! {
-        <section class="compare" aria-labelledby="compare-title">
+        <section class="compare" aria-labelledby="compare-title" ref={section}>
             <p class="tools"><span>{ words::KINDS }</span>{ for kinds.iter().map(choice) }</p>
             if let Some(comparison) = ready {
                 <h1 id="compare-title">{ words::headline(comparison, kind).0 }</h1>
@@ -89,7 +100,12 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
                     <span><b>{ words::SOLID.0 }</b>{ " " }{ words::SOLID.1 }{ " " }<b class="alarm">{ words::DOTTED.0 }</b>{ " " }{ words::DOTTED.1 }</span>
                     <span><b>{ words::STILL }</b>{ " " }{ words::DOTS }</span>
                 </div>
-                <ol class="runs">{ for comparison.bars.iter().map(|bar| row(comparison, bar)) }</ol>
+                <ol class="runs">
+                    if !comparison.faults.is_empty() {
+                        { faults(comparison, width) }
+                    }
+                    <>{ for comparison.bars.iter().enumerate().map(|bar| row(comparison, bar)) }</>
+                </ol>
             } else {
                 <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>{ error.unwrap_or_else(|| words::WAIT.to_owned()) }</h1>
             }
@@ -98,22 +114,46 @@ pub fn Compare(CompareProps { kind }: &CompareProps) -> Html {
     }
 }
 
-/// The drawing of a run: when commands were committed, and what happened to all runs.
-fn run(comparison: &Comparison, bar: &Bar) -> Html {
-    let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * WIDTH);
-    let width = |from: u64, to: u64| format!("{:.1}", (to - from) as f64 / comparison.span as f64 * WIDTH);
+/// What happened to all runs, above them and on their clock.
+fn faults(comparison: &Comparison, width: f64) -> Html {
+    let marks = comparison.marks(width);
+    let height = marks.iter().map(|mark| mark.row + 1).max().unwrap_or(0) as f64 * ROW;
+    let mark = |Mark { row, line: (from, to), label, text, .. }: Mark| {
+        let (top, px) = (row as f64 * ROW, |length: f64| format!("{length:.1}"));
+        html! {
+            <>
+                <text x={px(text.0)} y={px(top + 13.0)}>{ label }</text>
+                <rect class="lasts" x={px(from)} y={px(top + 17.0)} width={px(to - from)} height="5" />
+            </>
+        }
+    };
+    html! {
+        <li class="faults">
+            <div>
+                <p><b>{ words::FAULTS }</b></p>
+                <p class="soft">{ words::later_faults(comparison) }</p>
+            </div>
+            <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true">{ for marks.into_iter().map(mark) }</svg>
+            <span class="hidden">{ words::faults_described(comparison) }</span>
+        </li>
+    }
+}
+
+/// The drawing of a run: when commands were committed, when the faults began, and when its network made messages late.
+fn run(comparison: &Comparison, bar: &Bar, axis: f64) -> Html {
+    let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis);
+    let width = |from: u64, to: u64| x(to - from);
     let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
     let ends = bar.gaps.iter().map(|(from, _)| *from).chain([comparison.span]);
     let going = starts.zip(ends).filter(|(from, to)| from < to);
     let middle = BAR.0 + BAR.1 / 2.0;
-    let fault = |fault: &Fault| {
-        // The network has a line of its own, since a fault can fall into its stretch.
-        let line = if comparison.faults.contains(fault) { "12" } else { "26" };
-        let to = fault.to.max(fault.from + 40_000).min(comparison.span.max(fault.from));
+    let onset =
+        |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{}", x(fault.from), BAR.0 + BAR.1 + 4.0)} /> };
+    let late = |fault: &Fault| {
         html! {
             <>
-                <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, to)} height={HEIGHT.to_string()} />
-                <text x={x(fault.from + comparison.span / 150)} y={line}>{ words::fault(&fault.verb) }</text>
+                <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, fault.to)} height={HEIGHT.to_string()} />
+                <text x={x(fault.from + comparison.span / 150)} y="13">{ words::fault(&fault.verb) }</text>
             </>
         }
     };
@@ -122,8 +162,9 @@ fn run(comparison: &Comparison, bar: &Bar) -> Html {
         html! { <text class="second" x={x(at)} y={(HEIGHT - 2.0).to_string()}>{ words::seconds(at) }</text> }
     });
     html! {
-        <svg class="bar" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
-            { for bar.network_faults(comparison.span).iter().chain(&comparison.faults).map(fault) }
+        <svg class="bar" viewBox={format!("0 0 {axis} {HEIGHT}")} aria-hidden="true">
+            { for bar.network_faults(comparison.span).iter().map(late) }
+            { for comparison.faults.iter().filter(|fault| fault.from < comparison.span).map(onset) }
             { for going.map(|(from, to)| html! {
                 <rect class="going" x={x(from)} y={BAR.0.to_string()} width={width(from, to)} height={BAR.1.to_string()} rx="3" />
             }) }

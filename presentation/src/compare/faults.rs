@@ -2,7 +2,7 @@
 
 use super::{Fault, words};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Model, Scenario, Verb};
+use consensus_engine::scenario::{Lateness, Model, Network, Scenario, Verb};
 
 /// The end of a fault that is never mended.
 pub(super) const NEVER: u64 = u64::MAX;
@@ -17,9 +17,12 @@ fn timed(scenario: &Scenario) -> Vec<(u64, &Verb)> {
     steps.collect()
 }
 
-/// Returns the times in which the script makes the network unstable or starts the adversary. They end at `end` µs at the latest.
+/// Returns the times in which the network is unstable or the adversary is at work. They end at `end` µs at the latest.
 pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
-    let mut faults: Vec<Fault> = Vec::new();
+    // Before the scenario's own GST, any message can be late.
+    let Network { gst_us, delta_us, .. } = scenario.network;
+    let verb = Verb::Destabilize(Lateness { share_ppm: 1_000_000, min_us: delta_us, max_us: gst_us });
+    let mut faults = Vec::from_iter((gst_us > 0).then_some(Fault { from: 0, to: gst_us.min(end), verb }));
     let mut open = false;
     let unstable = scenario.network.model != Model::Asynchronous;
     for (at, verb) in timed(scenario) {

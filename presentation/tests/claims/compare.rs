@@ -62,6 +62,9 @@ fn every_fault_of_a_run_is_drawn_for_as_long_as_it_lasts() {
                 || it.kind == Slow && it.data > 0
         });
         let faults: Vec<_> = faults.collect();
+        let unstable = session.world().unstable_periods().map(|period| period.from);
+        let shaded = comparison.bars[0].network_faults(comparison.span).into_iter().map(|it| it.from);
+        assert_eq!(shaded.collect::<Vec<_>>(), unstable.collect::<Vec<_>>());
         let drawn = comparison.faults.iter().map(|it| it.from);
         assert_eq!(drawn.collect::<Vec<_>>(), faults.iter().map(|it| it.at).collect::<Vec<_>>());
         for (drawn, crash) in comparison.faults.iter().zip(faults).filter(|(_, event)| event.kind == Crash) {
