@@ -5,7 +5,7 @@ use crate::actions::{
     use_workbench,
 };
 use crate::components::{
-    branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help,
+    beats, branches, challenge, check, clients, clock, compare, deck, details, figure, focus, glossary, headline, help,
     homework, keys, lesson, lessons, links, lookahead, more, partition, practice, printed, remember, run, scenarios,
     settings, share, spacetime, stage, top, workbench,
 };
@@ -175,15 +175,19 @@ pub fn App(properties: &AppProps) -> Html {
                     }
                     if state.screen == Screen::Stage && state.course.is_some() {
                         { course(&actions, &state, by_hand, notes) }
+                        { beats::line(&actions) }
                         if let Some(notice) = &state.notice {
                             { headline::notice_line(&actions, notice) }
                         }
                     } else if state.screen == Screen::Stage && !loading && !benched {
+                        { beats::trail(&actions) }
                         <headline::Headline headline={view.headline.clone()} notice={state.notice.clone()}
                             tool={state.tool} changed={view.clock.changes > 0} {embed}
                             rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} />
                         { lookahead::line(&state.lookahead) }
                         { broken_rule(&state.scenario) }
+                    } else if runs {
+                        { beats::line(&actions) }
                     }
                     { main }
                     if runs && state.screen == Screen::Stage {
@@ -259,9 +263,10 @@ fn use_run(actions: &Actions, autoplay: bool) {
             actions.playback.play();
         }
         actions.playback.publish();
-        let listener = EventListener::new(&window(), "hashchange", move |_| {
+        let listener = EventListener::new(&window(), "hashchange", move |change| {
             // The run of a challenge opens together with it.
             if !names_course() {
+                address::restore(change);
                 open_link(&actions);
                 // The back button leads to a list of the page, too, and not only to the run beneath it.
                 if !dom::screen_in_history().is_empty() {

@@ -7,6 +7,7 @@ use crate::{address, dom, files};
 use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::scenario::{Scenario, bounds, json, library, link};
+use consensus_presentation::beats::Beat;
 use consensus_presentation::figure::{Figure, Request};
 use consensus_presentation::learning::course::{Course, Progress};
 use consensus_presentation::player::Player;
@@ -86,6 +87,7 @@ impl Remote {
             ("ms", (shown as f64 / 1000.0).into()),
             ("hash", format!("{hash:016x}").into()),
             ("playing", playing.into()),
+            ("beat", playback.query(|player| player.told().last().map(Beat::title).unwrap_or_default()).into()),
             ("ended", (!playing && playback.view().clock.over).into()),
             ("step", step.into()),
         ] {
@@ -163,6 +165,13 @@ impl Remote {
     #[wasm_bindgen(js_name = next)]
     pub fn next_stop(&self) -> bool {
         self.turn(|progress| (!progress.is_last()).then_some(progress.step + 1), Player::next_stop)
+    }
+
+    /// Does the same as `next`, but plays the messages on the way, unless the visitor has asked for less motion.
+    #[wasm_bindgen(js_name = playToNext)]
+    pub fn play_to_next_stop(&self) -> bool {
+        let in_run = if crate::dom::reduced_motion() { Player::next_stop } else { Player::play_to_next_stop };
+        self.turn(|progress| (!progress.is_last()).then_some(progress.step + 1), in_run)
     }
 
     /// Goes to the previous stop of a run, or to the previous step of a lesson. Returns false if there is none.

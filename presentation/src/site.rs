@@ -69,12 +69,12 @@ pub mod dialog {
     pub const LOOKAHEAD: &str = "Show which decisions are still possible";
     pub const KEY_LIST: [(&str, &str); 12] = [
         ("Space", "play or pause"),
-        ("←  →", "one event back or forward; on a projector, one important event"),
-        ("Shift ←  →", "to the previous or next important event"),
+        ("←  →", "one beat back or forward"),
+        (",  .", "one event back or forward"),
         ("Home  End", "to the start, or to the newest event"),
         ("↑  ↓", "on a node: to another node"),
         ("Enter", "on a node: its state, and what you can do with it"),
-        ("Page up / down", "in a lesson, one step back or forward; on a projector, one important event or slide"),
+        ("Page up / down", "one beat, step of a lesson, or slide back or forward"),
         ("c", "crash the leader"),
         ("l", "play until a node leads"),
         ("z", "undo the last change"),

@@ -18,7 +18,19 @@ const STORED: &str = "deck";
 impl Actions {
     /// Goes to the next stop of the run, or else to the next slide, or else says that there is none.
     pub fn next_stop(&self) {
-        if self.playback.change(Player::next_stop) {
+        self.go_forward(Player::next_stop);
+    }
+
+    /// Plays up to the next beat. A slide ends where its beats repeat themselves.
+    pub fn next_beat(&self) {
+        self.go_forward(if names_deck() { Player::play_to_next_stop } else { Player::next_beat });
+        if dom::reduced_motion() {
+            self.playback.pause();
+        }
+    }
+
+    fn go_forward(&self, go: fn(&mut Player) -> bool) {
+        if self.playback.change(go) {
             return self.dispatch(Action::Notice(None));
         }
         let sentence = self.playback.change(Player::closing_sentence).unwrap_or(site::NO_STOP_NEAR);

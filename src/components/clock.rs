@@ -1,7 +1,7 @@
-//! The bar at the bottom: play and pause, the story of the run, which is also the scrubber, and the ways to look closer.
+//! The bar at the bottom: play and pause, Back and Next, the story of the run, which is also the scrubber, and the ways to look closer.
 
+use super::beats;
 use crate::actions::Actions;
-use crate::dom;
 use crate::state::{Overlay, Screen, State};
 use consensus_presentation::details::Details;
 use consensus_presentation::player::Player;
@@ -52,25 +52,20 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                 onclick={move |_| actions.show(next)}>{ words::HISTORY }</button>
         }
     };
-    let next_messages = {
-        let playback = playback.clone();
-        move |_| playback.change(Player::next_messages)
-    };
     let undo = {
         let playback = playback.clone();
         move |_| playback.change(Player::undo)
     };
     html! {
         <footer class="clock" aria-label={words::LABEL}>
-            <button type="button" class="play" id="play" aria-label={label} title={label}
-                onclick={move |_| playback.change(Player::toggle)}>
-                <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true"><path d={icon} fill="currentColor" /></svg>
-            </button>
-            if dom::reduced_motion() {
-                <button type="button" class="link" id="next-messages" disabled={clock.over} onclick={next_messages}>
-                    { words::NEXT_MESSAGES }
+            <div class="transport">
+                { beats::back(actions) }
+                <button type="button" class="play" id="play" aria-label={label} title={label}
+                    onclick={move |_| playback.change(Player::toggle)}>
+                    <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true"><path d={icon} fill="currentColor" /></svg>
                 </button>
-            }
+                { beats::next(actions) }
+            </div>
             <super::curve::Curve story={state.view.story.clone()} events={clock.event} />
             <div class="pace">
                 <select id="speed" aria-label={words::SPEED} {onchange}>{ for SPEEDS.iter().enumerate().map(speed) }</select>

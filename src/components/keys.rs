@@ -9,12 +9,12 @@ use consensus_presentation::player::Player;
 use consensus_presentation::player::goal::Goal;
 use consensus_presentation::site::dialog as words;
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::document;
+use gloo::utils::{document, document_element};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-/// Reacts to keys while `on`. In a lecture, the arrow keys and a clicker go from one important event to the next. In a lesson,
+/// Reacts to keys while `on`. The arrow keys and a clicker go from one beat to the next. In a lesson,
 /// a clicker goes from step to step, and so do the arrow keys while time stands still.
 #[hook]
 pub fn use_keys(actions: &Actions, on: bool, lecture: bool, lesson: Option<Progress>) {
@@ -60,12 +60,15 @@ fn handle(actions: &Actions, event: &KeyboardEvent, lecture: bool, lesson: Optio
         (" ", _) if inside("button, a, [type=checkbox], [role=button], [role=tab]") => return,
         ("ArrowLeft" | "ArrowRight", _) if inside("[role=tablist]") => return,
         (" ", _) => playback.change(Player::toggle),
-        ("ArrowRight" | "PageDown", _) if lecture => actions.next_stop(),
-        ("ArrowLeft" | "PageUp", _) if lecture => actions.previous_stop(),
-        ("ArrowRight", false) => playback.change(Player::step),
-        ("ArrowLeft", false) => playback.change(Player::back),
-        ("ArrowRight", true) => actions.next_milestone(),
-        ("ArrowLeft", true) => actions.previous_milestone(),
+        ("ArrowRight", false) if inside("#scrub") && !lecture => playback.change(Player::step),
+        ("ArrowLeft", false) if inside("#scrub") && !lecture => playback.change(Player::back),
+        ("ArrowRight", _) => actions.next_beat(),
+        ("ArrowLeft", _) => actions.previous_stop(),
+        // Where the page is longer than the window, these keys scroll it.
+        ("PageDown", _) if lecture || !scrolls() => actions.next_beat(),
+        ("PageUp", _) if lecture || !scrolls() => actions.previous_stop(),
+        (".", _) => playback.change(Player::step),
+        (",", _) => playback.change(Player::back),
         ("Home", _) => playback.change(Player::home),
         ("End", _) => playback.change(Player::end),
         ("c", _) => {
@@ -84,6 +87,12 @@ fn handle(actions: &Actions, event: &KeyboardEvent, lecture: bool, lesson: Optio
         _ => return,
     }
     event.prevent_default();
+}
+
+/// Returns whether the page is longer than the window.
+fn scrolls() -> bool {
+    let page = document_element();
+    page.scroll_height() > page.client_height()
 }
 
 /// Returns the dialog. `on`: the page reacts to keys.

@@ -2,6 +2,7 @@
 
 mod algorithm;
 mod attempts;
+pub mod beats;
 pub mod branches;
 pub mod challenge;
 pub mod check;

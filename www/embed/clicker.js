@@ -57,7 +57,7 @@ function turnsPage({ key, target, ctrlKey, altKey, metaKey, shiftKey }) {
 async function step(forward) {
   for (const run of forward ? presentRuns() : presentRuns().reverse()) {
     if (fragmentComesFirst(run, forward)) return false;
-    if (await (forward ? run.next() : run.previous()).catch(() => false)) return true;
+    if (await (forward ? run.next({ play: true }) : run.previous()).catch(() => false)) return true;
   }
   return false;
 }

@@ -102,9 +102,12 @@ export class PlaygroundElement extends HTMLElement {
     return this.#send("step", { count });
   }
 
-  /** @returns {Promise<boolean>} Whether there was a next stop. */
-  next() {
-    return this.#send("next");
+  /**
+   * @param {{play?: boolean}} options `play`: play the messages on the way; the promise does not wait for them.
+   * @returns {Promise<boolean>} Whether there was a next stop.
+   */
+  next(options = {}) {
+    return this.#send("next", { play: options?.play === true });
   }
 
   /** @returns {Promise<boolean>} Whether there was a previous stop. */

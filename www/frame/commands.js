@@ -18,6 +18,7 @@
  * @property {(event: number) => void} seek
  * @property {(ms: number) => void} seekTime
  * @property {() => boolean} next
+ * @property {() => boolean} playToNext
  * @property {() => boolean} previous
  * @property {() => string} link
  * @property {() => string} figure
@@ -82,9 +83,10 @@ export function commands(remote, { height, forwardKeys }) {
       if (!Number.isInteger(count)) throw "step expects a whole number of events";
       seek(remote.status().event + Number(count));
     },
-    async next() {
+    async next({ play }) {
       const { ms } = remote.status();
-      const moved = ownStops.length > 0 ? stopAt(ownStops.find((stop) => stop > ms)) : remote.next();
+      const next = () => (play ? remote.playToNext() : remote.next());
+      const moved = ownStops.length > 0 ? stopAt(ownStops.find((stop) => stop > ms)) : next();
       await rendered();
       return moved;
     },

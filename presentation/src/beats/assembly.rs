@@ -1,12 +1,12 @@
 //! Joins the items that are told into beats, and folds the others.
 
-use super::beat::{Beat, Fate};
+use super::beat::{Beat, BeatMessage, Fate};
 use super::claim::{BeatClaim, Fold};
 use super::item::{Item, ThreadKind};
 use super::selection::{Choice, Outlook};
 use super::words;
 use consensus_engine::protocol::{NodeSet, Problem};
-use consensus_engine::simulation::{MessageStatus, World};
+use consensus_engine::simulation::World;
 use std::ops::Range;
 
 /// The number of beats over which an item is joined with a later one of its group.
@@ -83,8 +83,12 @@ fn earlier_part(outlook: &Outlook<'_>, joined: &[Joined], item: &Item) -> Option
             }
         }
     };
-    // The first decision has a reason of its own.
-    let alone = outlook.problem == Problem::Consensus && earlier.item.wins();
+    // The first decision has a reason of its own, and so has a delivery that had to wait.
+    let has_waited = |item: &Item| matches!(item.claim, BeatClaim::Delivered { reason: Some(_), .. });
+    let alone = match outlook.problem {
+        Problem::Consensus => earlier.item.wins(),
+        _ => has_waited(item) || has_waited(&earlier.item),
+    };
     (!alone && !between.iter().any(separates)).then(|| joined.len() - 1 - back)
 }
 
@@ -116,15 +120,12 @@ fn join(earlier: Joined, later: Joined) -> Joined {
 }
 
 fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joined) -> Beat {
-    let mut messages = item.messages.clone();
-    for message in &mut messages {
-        let record = world.trace().messages[message.id as usize];
-        message.fate = match record.status {
-            _ if record.ended >= events.end => Fate::InFlight,
-            MessageStatus::Arrived => Fate::Arrived,
-            _ => Fate::Lost,
-        };
-    }
+    let at_end = |message: &BeatMessage| {
+        let record = &world.trace().messages[message.id as usize];
+        let known = BeatMessage::new(message.id, record, message.contents.clone());
+        if record.ended < events.end { known } else { BeatMessage { fate: Fate::InFlight, ..known } }
+    };
+    let messages = item.messages.iter().map(at_end).collect();
     let nodes = match &item.claim {
         BeatClaim::Faults(faults) => faults.iter().filter(|it| it.event.kind.local()).map(|it| it.event.node).collect(),
         BeatClaim::Violated { .. } => NodeSet::default(),

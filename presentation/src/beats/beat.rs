@@ -1,7 +1,9 @@
 //! One step of the story of a run.
 
 use super::claim::BeatClaim;
+use crate::english;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet};
+use consensus_engine::simulation::{MessageRecord, MessageStatus};
 use std::ops::Range;
 
 /// One step of the story of a run: a fault, a timeout, a round of messages, or a result.
@@ -26,6 +28,18 @@ pub struct Beat {
     pub repeats: bool,
 }
 
+impl Beat {
+    /// Returns its name as a sentence.
+    pub fn title(&self) -> String {
+        format!("{}.", english::upper(&self.name))
+    }
+
+    /// Returns what its sentence adds to its title.
+    pub fn details(&self) -> &str {
+        self.sentence.strip_prefix(&self.title()).unwrap_or(&self.sentence).trim_start()
+    }
+}
+
 /// A message of which a beat tells.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -41,6 +55,19 @@ pub struct BeatMessage {
     pub fate: Fate,
     /// What it says, in a few words: "votes for n1". The messages of one broadcast have the same label.
     pub label: String,
+}
+
+impl BeatMessage {
+    /// Returns a message without a label, with the fate that `record` knows.
+    pub(super) fn new(id: u32, record: &MessageRecord, contents: Contents) -> BeatMessage {
+        let MessageRecord { from, to, kind, status, .. } = *record;
+        let fate = match status {
+            MessageStatus::InFlight => Fate::InFlight,
+            MessageStatus::Arrived => Fate::Arrived,
+            MessageStatus::Lost | MessageStatus::LostAtOnce => Fate::Lost,
+        };
+        BeatMessage { id, from, to, kind, contents, fate, label: String::new() }
+    }
 }
 
 /// What has become of a message.

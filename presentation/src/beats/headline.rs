@@ -1,7 +1,6 @@
 //! The headline while a beat is told.
 
 use super::{Beat, BeatClaim};
-use crate::english::upper;
 use crate::headline::Headline;
 use consensus_engine::scenario::Scenario;
 
@@ -11,14 +10,16 @@ pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     if matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some() {
         return;
     }
-    let title = std::mem::replace(&mut headline.title, format!("{}.", upper(&beat.name)));
+    let title = std::mem::replace(&mut headline.title, beat.title());
     let (stress, body) = std::mem::take(&mut headline.lead);
     // Where the story sums up, the state of the run says why it goes no further.
     let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
+    let more = beat.details();
     headline.lead = match &beat.claim {
         BeatClaim::Ended if !state.0.is_empty() => state,
         BeatClaim::Folded(fold) if fold.committed == 0 && headline.stalled.is_some() => state,
-        _ => (String::new(), beat.sentence.clone()),
+        _ if more.is_empty() && beat.messages.is_empty() => state,
+        _ => (String::new(), more.to_owned()),
     };
-    headline.announcement = format!("{} {}", headline.title, beat.sentence);
+    headline.announcement = format!("{} {more}", headline.title);
 }

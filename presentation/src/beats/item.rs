@@ -9,7 +9,7 @@ use consensus_engine::protocol::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Thread {
     pub kind: ThreadKind,
-    /// The event in which it began; for a round, its number.
+    /// The event in which it began; for a round or a repair, the epoch.
     pub number: u32,
     /// The node that began it.
     pub node: NodeId,
@@ -21,9 +21,17 @@ pub enum ThreadKind {
     /// An election, a view change or a ballot.
     Attempt,
     Command,
+    /// All that a leader sends to bring logs up to date.
+    Repair,
     Round,
     /// A recovery, or what a protocol without phrases does by itself.
     Other,
+}
+
+impl ThreadKind {
+    pub fn spreads_commands(self) -> bool {
+        matches!(self, ThreadKind::Command | ThreadKind::Repair)
+    }
 }
 
 /// A part of a beat.

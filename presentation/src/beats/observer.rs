@@ -1,8 +1,9 @@
 //! Plays a copy of a run, and reports what the trace does not keep: what messages carry, and which handler has sent them.
 
+use super::beat::{BeatMessage, Fate};
 use consensus_engine::protocol::pseudocode::AppliedRule;
-use consensus_engine::protocol::{Command, Contents, Effect, NodeId, NodeRole, TimerPurpose};
-use consensus_engine::simulation::{Event, EventKind, MessageRecord, MessageStatus, MilestoneKind, Trace, World};
+use consensus_engine::protocol::{Contents, Effect, LogEntry, NodeId, NodeRole, TimerPurpose};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind, Trace, World};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -16,9 +17,9 @@ pub struct NodeState {
     pub role: Option<NodeRole>,
     pub leads: bool,
     pub leader: Option<NodeId>,
-    /// The last position of its log, and the commands at the end of the log.
+    /// The last position of its log, and the entries at the end of the log.
     pub last: u64,
-    pub tail: Vec<(u64, Command)>,
+    pub tail: Vec<(u64, LogEntry)>,
     /// The timers that would only repeat messages.
     repeaters: Vec<u8>,
 }
@@ -34,7 +35,7 @@ impl NodeState {
             leads: summary.leads,
             leader: summary.leader,
             last: summary.last,
-            tail: positions.filter_map(|at| Some((at, cluster.log_entry(node, at)?.command))).collect(),
+            tail: positions.filter_map(|at| Some((at, cluster.log_entry(node, at)?))).collect(),
             repeaters: timers.filter(|timer| cluster.timer_purpose(node, *timer) == TimerPurpose::Retransmit).collect(),
         }
     }
@@ -46,6 +47,8 @@ pub struct Handler {
     pub event: Event,
     /// The message that has arrived; of a copy, the original.
     pub message: Option<u32>,
+    /// The message between two nodes that has arrived, or that the event drops, delays or copies.
+    pub about: Option<BeatMessage>,
     pub rules: Vec<AppliedRule>,
     /// The node before the event.
     pub before: NodeState,
@@ -60,9 +63,7 @@ impl Handler {
 
 /// A message that has just been sent.
 pub struct Sent {
-    pub id: u32,
-    pub record: MessageRecord,
-    pub contents: Contents,
+    pub message: BeatMessage,
     /// An earlier event, if the message has waited for the disk.
     pub handler: Rc<Handler>,
 }
@@ -84,9 +85,8 @@ pub struct Observer {
     unsent: Vec<VecDeque<Rc<Handler>>>,
     /// The handlers of all effects that wait for a disk, by their events.
     writers: BTreeMap<u32, Rc<Handler>>,
-    /// The contents of the messages in flight, and of the one that the last event has ended.
+    /// The contents of the messages in flight.
     contents: BTreeMap<u32, Contents>,
-    ended: Option<u32>,
 }
 
 impl Observer {
@@ -95,12 +95,7 @@ impl Observer {
         let nodes = all.clone().map(|node| NodeState::of(&world, node)).collect();
         let contents = world.in_flight().map(|(slot, flight)| (flight.id, world.message_contents(slot))).collect();
         let unsent = all.map(|_| VecDeque::new()).collect();
-        Observer { world, nodes, unsent, writers: BTreeMap::new(), contents, ended: None }
-    }
-
-    /// Returns the contents of a message that is in flight, or that the last event has ended.
-    pub fn contents(&self, id: u32) -> Option<&Contents> {
-        self.contents.get(&id)
+        Observer { world, nodes, unsent, writers: BTreeMap::new(), contents }
     }
 
     /// Returns the world after the last event.
@@ -116,22 +111,25 @@ impl Observer {
         let event = *self.world.trace().events.get(number as usize)?;
         let before = std::mem::replace(&mut self.nodes[event.node.index()], NodeState::of(&self.world, event.node));
         let message = (event.kind == EventKind::Arrive).then(|| original(self.world.trace(), event.data));
-        let handler = Rc::new(Handler { number, event, message, rules, before });
+        let about = self.about(&event);
+        let handler = Rc::new(Handler { number, event, message, about, rules, before });
         let sent = self.read_sent(&handler);
         self.read_unsent(&handler);
         let milestones = self.world.trace().milestones.from(milestones).map(|mark| mark.kind).collect();
-        self.keep_contents(&event, &sent);
+        let travelling = sent.iter().map(|sent| &sent.message).filter(|it| it.fate == Fate::InFlight);
+        self.contents.extend(travelling.map(|it| (it.id, it.contents.clone())));
         let written = (event.kind == EventKind::Write).then(|| self.writers.remove(&event.cause)).flatten();
         Some(Observation { cause: written.unwrap_or_else(|| handler.clone()), handler, sent, milestones })
     }
 
-    fn keep_contents(&mut self, event: &Event, sent: &[Sent]) {
-        let ends = matches!(event.kind, EventKind::Arrive | EventKind::Lose | EventKind::Drop);
-        if let Some(ended) = std::mem::replace(&mut self.ended, ends.then_some(event.data)) {
-            self.contents.remove(&ended);
-        }
-        let travelling = sent.iter().filter(|sent| sent.record.status == MessageStatus::InFlight);
-        self.contents.extend(travelling.map(|sent| (sent.id, sent.contents.clone())));
+    fn about(&mut self, event: &Event) -> Option<BeatMessage> {
+        let contents = match event.kind {
+            EventKind::Arrive | EventKind::Lose | EventKind::Drop => self.contents.remove(&event.data)?,
+            EventKind::Delay | EventKind::Duplicate => self.contents.get(&event.data)?.clone(),
+            _ => return None,
+        };
+        let record = self.world.trace().messages[event.data as usize];
+        (record.from != record.to).then(|| BeatMessage::new(event.data, &record, contents))
     }
 
     fn read_sent(&mut self, handler: &Rc<Handler>) -> Vec<Sent> {
@@ -139,7 +137,10 @@ impl Observer {
         let read = |(id, contents): &(u32, Contents)| {
             let record = world.trace().messages[*id as usize];
             let waited = if handler.event.runs_handler() { None } else { unsent[record.from.index()].pop_front() };
-            Sent { id: *id, record, contents: contents.clone(), handler: waited.unwrap_or_else(|| handler.clone()) }
+            Sent {
+                message: BeatMessage::new(*id, &record, contents.clone()),
+                handler: waited.unwrap_or_else(|| handler.clone()),
+            }
         };
         world.sent_contents().iter().map(read).collect()
     }

@@ -44,7 +44,7 @@ const ANSWER: Phrase = phrase(Part::Answer, "{kind}", "", "");
 const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
 const PROMISES: &str = "promise{s} {epoch}";
 const LOG: Phrase =
-    phrase(Part::Command, "{from} sends {what}", "{from} sends {what} to {to} in {a kind} message.", ACKNOWLEDGES);
+    phrase(Part::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
 const BROADCAST: Phrase = phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
 
 /// The phrases by protocol and kind of message. In these protocols, any other kind is an answer or routine.
@@ -76,7 +76,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Election,
             "{from} asks for promises",
-            "{from} sends Prepare to {to}: it asks for a promise to refuse all ballots below {epoch}.",
+            "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}.",
             PROMISES,
         ),
     ),
@@ -87,7 +87,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Election,
             "{from} asks for promises",
-            "{from} sends Prepare to {to}: it asks for a promise to refuse all ballots below {epoch}.",
+            "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}.",
             PROMISES,
         ),
     ),
@@ -108,7 +108,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
             Part::Call,
             "{from} looks for a leader",
             "{from} sends its vote to {to}. A node changes its vote when it hears of a better candidate.",
-            "send{s} {its} own vote{plural}",
+            "send{s} {its} vote{plural}",
         ),
     ),
     (
@@ -176,7 +176,12 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
     (
         "floodset",
         "Flood",
-        phrase(Part::Round, "the messages of {epoch}", "Each node floods its set of values.", "send{s} {what}"),
+        phrase(
+            Part::Round,
+            "the messages of {epoch}",
+            "Each node sends all the values that it knows.",
+            "send{s} {what}",
+        ),
     ),
     (
         "ben-or",

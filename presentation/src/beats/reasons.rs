@@ -3,7 +3,10 @@
 
 use super::claim::Reason;
 use super::observer::Handler;
+use super::template;
+use crate::english;
 use consensus_engine::protocol::pseudocode::Operand;
+use consensus_engine::protocol::{Command, Value};
 use consensus_engine::simulation::World;
 
 /// Where a story uses a rule.
@@ -68,7 +71,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ("multi-paxos", "GIVE_UP", Use::StepDown, "it has heard of the higher ballot {1}"),
     ("multi-paxos", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
     ("multi-paxos", "FILL_GAP", Use::Remark, "No promise reports a command for slot {0}, so it gets a no-op."),
-    ("multi-paxos", "PROPOSE_AGAIN", Use::Remark, "It must propose {1} again for slot {0}, as a promise reports it."),
+    ("multi-paxos", "PROPOSE_AGAIN", Use::Remark, "It proposes again what was accepted for slot {0} in ballot {2}."),
     ("paxos", "REFUSE_PREPARE", Use::Refusal, HIGHER_BALLOT),
     ("paxos", "REFUSE_ACCEPT", Use::Refusal, HIGHER_BALLOT),
     ("paxos", "REPORT_ACCEPTED", Use::Addition, "report{s} {0} from ballot {1}"),
@@ -80,7 +83,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ("zab", "PROMISED_ELSEWHERE", Use::Refusal, "{it} {has} promised epoch {0} to {1}"),
     ("zab", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
     ("zab", "LATER_PROMISE", Use::StepDown, "{0} has promised the later epoch {1}"),
-    ("zab", "CHOOSE_HISTORY", Use::Remark, "It has chosen the history of {0}."),
+    ("zab", "CHOOSE_HISTORY", Use::Remark, "It has chosen that of {0}."),
     ("vr", "PRIMARY_STALLED", Use::StepDown, "it has been unable to commit for {1} ms"),
     ("vr", "START_VIEW_CHANGE", Use::StepDown, "it leaves for view {1}"),
     ("vr", "START_VIEW", Use::Remark, "The view starts with the log of {1}."),
@@ -90,12 +93,12 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
         Use::Beat("a message comes too late"),
         "{from} ignore{s} the set that {1} sent in round {0}, because that round is over.",
     ),
-    ("floodset", "DECIDE", Use::Delivery, "it is the least value of {its} set, {1}"),
+    ("floodset", "DECIDE", Use::Delivery, "that is the least of the values that {it} know{s}"),
     (
         "ben-or",
         "TOSS",
         Use::Beat("{from} toss{es} a coin"),
-        "{from} {has} seen no value among the proposals, and toss{es} a coin: it shows {0}.",
+        "{from} {has} seen no value among the proposals. So a coin picks {its} value{plural} for the next round.",
     ),
     ("ben-or", "DECIDE", Use::Delivery, "{it} {has} received it in the proposals of {1}"),
     ("ben-or", "LEARN", Use::Delivery, "{1} has told {them} the decision"),
@@ -141,12 +144,15 @@ pub fn applied<'a>(
 ) -> impl Iterator<Item = Reason> + 'a {
     let protocol = world.scenario().protocol.id;
     let table = if handler.rules.is_empty() { &[] } else { REASONS };
-    let rules = table.iter().filter(move |(id, _, used, _)| wanted(*used) && *id == protocol);
-    let applied = rules.flat_map(|(_, name, ..)| handler.rules.iter().filter(|applied| applied.rule.name == *name));
-    applied.map(|applied| Reason {
-        event: handler.number,
-        rule: applied.rule.name,
-        operands: applied.operands.iter().map(|operand| show(world, operand)).collect(),
+    let entries = table.iter().filter(move |(id, _, used, _)| wanted(*used) && *id == protocol);
+    entries.flat_map(move |(_, name, _, words)| {
+        // Words without operands are true of every node that has applied the rule.
+        let has_operands = words.bytes().any(|byte| byte.is_ascii_digit());
+        handler.rules.iter().filter(|applied| applied.rule.name == *name).map(move |applied| Reason {
+            event: handler.number,
+            rule: applied.rule.name,
+            operands: applied.operands.iter().filter(|_| has_operands).map(|operand| show(world, operand)).collect(),
+        })
     })
 }
 
@@ -156,8 +162,14 @@ pub fn first(world: &World, handler: &Handler, wanted: Use) -> Option<Reason> {
 }
 
 fn show(world: &World, operand: &Operand) -> String {
+    let text = |value: &Value| match *value == Command::NOOP.value {
+        true => template::NO_OP.to_owned(),
+        false => template::quoted(world.values().show(*value)),
+    };
     match operand {
-        Operand::Nodes(nodes) => super::template::nodes(*nodes),
+        Operand::Nodes(nodes) => template::nodes(*nodes),
+        Operand::Value(value) => text(value),
+        Operand::Values(values) => english::joined(&values.iter().map(text).collect::<Vec<_>>()),
         _ => operand.show(&|value| world.values().show(value)),
     }
 }

@@ -14,6 +14,7 @@ enum Routine {
     /// The commands of one leader, or all broadcasts.
     Command(Option<NodeId>),
     Commit,
+    Repair,
     Round,
     Other(NodeId),
     StepDown,
@@ -41,7 +42,7 @@ impl Outlook<'_> {
             Routine::Failure if self.problem == Problem::Consensus => 2,
             Routine::Command(_) if self.manual => 2 + usize::from(self.problem == Problem::Broadcast),
             Routine::Command(_) if self.problem == Problem::Broadcast => 2,
-            Routine::Success if self.manual => 2,
+            Routine::Success | Routine::Repair if self.manual => 2,
             Routine::Round | Routine::Other(_) | Routine::StepDown => 2,
             Routine::Rule(_) | Routine::Disturbance | Routine::Removal => 3,
             _ => 1,
@@ -77,7 +78,7 @@ impl Selection {
         let part = outlook.part();
         let threads =
             |wanted: fn(&Item) -> bool| outlook.items.iter().filter(move |it| wanted(it)).filter_map(|it| it.thread);
-        let winners: BTreeSet<Thread> = threads(Item::wins).filter(|it| it.kind != ThreadKind::Command).collect();
+        let winners: BTreeSet<Thread> = threads(Item::wins).filter(|it| !it.kind.spreads_commands()).collect();
         let ends: BTreeMap<Thread, u32> = part.iter().filter_map(|it| Some((it.thread?, it.event))).collect();
         let decisive = decisive(outlook);
         // Behind this event, there is nothing but commands.
@@ -90,6 +91,7 @@ impl Selection {
             !outlook.leads_somewhere && part.iter().filter(|it| it.opens && it.event >= calm_from).count() > 2;
         // The last event of the commands that are being told.
         let mut busy: BTreeMap<Routine, u32> = BTreeMap::new();
+        let mut folded_attempts = 0;
         let mut choose = |item: &Item| {
             let Some(thread) = item.thread else { return self.choose_single(outlook, item) };
             let routine = match thread.kind {
@@ -98,6 +100,7 @@ impl Selection {
                 ThreadKind::Command => {
                     Routine::Command((outlook.problem == Problem::Replication).then_some(thread.node))
                 }
+                ThreadKind::Repair => Routine::Repair,
                 ThreadKind::Round => Routine::Round,
                 ThreadKind::Other => Routine::Other(thread.node),
             };
@@ -108,6 +111,8 @@ impl Selection {
                 let choice = match () {
                     () if decisive.contains(&thread) => Choice::Told,
                     () if is_command && !in_turn => Choice::Folded,
+                    // The rest of a thread that began before the story uses up no quota.
+                    () if !item.opens && thread.kind == ThreadKind::Attempt && self.told.is_empty() => Choice::Told,
                     () if self.count(outlook, routine) => Choice::Told,
                     () if is_command && is_calm && item.event >= calm_from => Choice::Again,
                     () => Choice::Folded,
@@ -117,7 +122,14 @@ impl Selection {
                 }
                 self.threads.insert(thread, choice);
             }
+            if item.opens && thread.kind == ThreadKind::Attempt {
+                folded_attempts = if self.threads[&thread] == Choice::Folded { folded_attempts + 1 } else { 0 };
+            }
             match (self.threads[&thread], &item.claim) {
+                // A late answer would lead back to before a fold.
+                (Choice::Told, BeatClaim::Answered { .. }) if folded_attempts > 1 && !decisive.contains(&thread) => {
+                    Choice::Folded
+                }
                 // A thread may win long after it was taken for a failure.
                 (Choice::Folded, _) if item.wins() && decisive.contains(&thread) => {
                     self.threads.insert(thread, Choice::Told);

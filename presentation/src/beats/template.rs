@@ -4,12 +4,14 @@
 //! |---|---|
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
 //! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{plural}` | the forms that agree with the subject |
-//! | `{epoch}`, `{what}` | "term 3", and the commands |
-//! | `{kind}`, `{a kind}`, `{reply}` | the names of the message and of its answer |
+//! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
+//! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
 use crate::english;
 use consensus_engine::protocol::NodeSet;
 
+/// The command without effect.
+pub const NO_OP: &str = "a no-op";
 /// The most nodes that a sentence names one by one.
 const NAMED: usize = 5;
 
@@ -42,9 +44,10 @@ impl Blanks<'_> {
             "from" => nodes(self.from),
             "to" => self.to.clone(),
             "epoch" => self.epoch.clone(),
+            "number" => self.epoch.rsplit(' ').next().unwrap_or_default().to_owned(),
             "what" => self.what.clone(),
             "kind" => self.kind.to_owned(),
-            "a kind" => format!("{} {}", if self.kind.starts_with('A') { "an" } else { "a" }, self.kind),
+
             "reply" => self.reply.to_owned(),
             "s" | "es" => form(name, ""),
             "plural" => form("", "s"),
@@ -61,4 +64,10 @@ impl Blanks<'_> {
 /// Returns the names of a few nodes, or the number of many.
 pub fn nodes(nodes: NodeSet) -> String {
     if nodes.len() > NAMED { english::count(nodes.len(), "node", "nodes") } else { english::nodes(nodes) }
+}
+
+/// Returns a value for a sentence. A word stands in quotes; "B2" and "1" do not.
+pub fn quoted(name: String) -> String {
+    let is_plain = name.chars().all(|letter| letter.is_ascii_uppercase() || letter.is_ascii_digit());
+    if is_plain && !name.is_empty() { name } else { format!("“{name}”") }
 }

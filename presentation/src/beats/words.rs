@@ -4,7 +4,7 @@ use super::beat::{Beat, BeatMessage, Fate};
 use super::claim::{Answer, BeatClaim, Fault, Fold, Reason, Silence, Tally};
 use super::phrases::{self, Part};
 use super::reasons::{self, Use};
-use super::template::{Blanks, nodes};
+use super::template::{self, Blanks, nodes};
 use crate::colour;
 use crate::english::{count, joined, number, short_seconds, upper};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
@@ -29,7 +29,7 @@ pub(super) fn beat(world: &World, events: Range<u32>, claim: BeatClaim, mut mess
     let (name, sentence) = words.claim(&claim);
     let labels: Vec<String> = messages.iter().map(|message| words.label(&claim, &name, message)).collect();
     messages.iter_mut().zip(labels).for_each(|(message, label)| message.label = label);
-    let (nodes, sentence) = (NodeSet::default(), upper(sentence.trim()));
+    let (nodes, sentence) = (NodeSet::default(), upper(&sentence.split_whitespace().collect::<Vec<_>>().join(" ")));
     Beat { events, name, sentence, nodes, messages, folded: false, claim, repeats: false }
 }
 
@@ -81,10 +81,10 @@ impl Words<'_> {
             BeatClaim::Removed { nodes, commands } => {
                 let blanks = Blanks { from: *nodes, what: self.commands(commands), ..Blanks::default() };
                 let sentence = match nodes.len() {
-                    1 => "{from} had {what} in its log. What it has just received takes that place away.",
-                    _ => "{from} remove entries from their logs: {what} in all.",
+                    1 => "{from} removes {what} from its log, to match the log that it has been sent.",
+                    _ => "{from} make their logs match what they have been sent. This removes {what}.",
                 };
-                (blanks.fill("{from} drop{s} {what}"), blanks.fill(sentence))
+                (blanks.fill("{from} remove{s} entries"), blanks.fill(sentence))
             }
             BeatClaim::CaughtUp { nodes } => {
                 let blanks = Blanks { from: *nodes, ..Blanks::default() };
@@ -196,7 +196,7 @@ impl Words<'_> {
             Silence::Election => {
                 format!("The election in which {node} took part has not ended in time, so {node} tries again.")
             }
-            Silence::OwnQuorum => format!("{node} has waited in vain for a quorum, and gives up."),
+            Silence::OwnQuorum => format!("{node} has not heard from a quorum in time, and gives up."),
             Silence::Unknown if protocol.problem == Problem::Replication => {
                 format!("{node} follows no {}, and its timer runs out.", protocol.leader_word())
             }
@@ -293,10 +293,14 @@ impl Words<'_> {
         };
         let mut sentences: Vec<String> = alike.iter().map(clause).collect();
         sentences.extend(tally.map(|Tally { have, need }| {
-            let (own, are) =
-                (if have.contains(asker) { format!(", {asker} included") } else { String::new() }, number(have.len()));
-            let verdict = if have.len() >= need { "enough" } else { "too few so far" };
-            format!("That makes {are}{own}: {verdict}, since a quorum is {}.", number(need))
+            let only = if have.len() < need { "only " } else { "" };
+            let makes = match (have.contains(asker), have.len()) {
+                (_, 0) => "No node has agreed so far".to_owned(),
+                (true, 1) => format!("So far, {asker} has only itself"),
+                (true, all) => format!("With {asker} itself, that makes {only}{}", number(all)),
+                (false, all) => format!("That makes {only}{}", number(all)),
+            };
+            format!("{makes}; a quorum is {}.", number(need))
         }));
         sentences.push(self.losses());
         let of = |yes: bool| answers.iter().filter(|it| it.yes == yes).map(|it| it.from).collect::<NodeSet>();
@@ -322,7 +326,7 @@ impl Words<'_> {
                 format!(
                     "{} from {}, and {} it.",
                     blanks.fill("{from} receive{s} {what}"),
-                    super::template::nodes(senders),
+                    template::nodes(senders),
                     blanks.fill("deliver{s}")
                 )
             }
@@ -354,9 +358,14 @@ impl Words<'_> {
         (clauses[0].clone(), format!("{}.{last}{nothing}", joined(&clauses)))
     }
 
-    /// Says which of the beat's messages are lost already.
+    /// Says which of the beat's messages the network has lost already. One that has come to a crashed node is no news.
     fn losses(&self) -> String {
-        let lost: Vec<&BeatMessage> = self.messages.iter().filter(|message| message.fate == Fate::Lost).collect();
+        let trace = self.world.trace();
+        let is_lost = |message: &&BeatMessage| {
+            let ended = trace.events.get(trace.messages[message.id as usize].ended as usize);
+            message.fate == Fate::Lost && ended.is_some_and(|event| event.kind != EventKind::Lose)
+        };
+        let lost: Vec<&BeatMessage> = self.messages.iter().filter(is_lost).collect();
         let ends = |end: fn(&BeatMessage) -> NodeId| lost.iter().map(|message| end(message)).collect::<NodeSet>();
         let (from, to) = (ends(|it| it.from), ends(|it| it.to));
         match lost.len() {
@@ -385,14 +394,14 @@ impl Words<'_> {
 
     /// Returns a few commands by their names, or the number of many.
     fn commands(&self, commands: &[Command]) -> String {
-        let name = |command: &Command| match colour::name(*command, self.world.values()) {
-            _ if command.is_noop() => "a no-op".to_owned(),
-            name if name.starts_with(|letter: char| letter.is_ascii_uppercase() || letter.is_ascii_digit()) => name,
-            name => format!("“{name}”"),
+        let name = |command: &Command| match command.is_noop() {
+            true => template::NO_OP.to_owned(),
+            false => template::quoted(colour::name(*command, self.world.values())),
         };
         let names: Vec<String> = commands.iter().map(name).collect::<IndexSet<_>>().into_iter().collect();
         match self.world.scenario().protocol.problem {
             _ if names.len() <= NAMED => joined(&names),
+            Problem::Consensus if names.len() <= NAMED + 2 => joined(&names),
             Problem::Consensus => count(names.len(), "value", "values"),
             _ => count(commands.len(), "entry", "entries"),
         }

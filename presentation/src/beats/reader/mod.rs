@@ -40,6 +40,10 @@ pub struct Reader {
     next_group: u32,
     /// When a message last arrived, by receiver and sender, µs.
     heard: IndexMap<(NodeId, NodeId), u64>,
+    /// The handler in which the last leader of a log was elected, and the group of that item. Its messages announce it.
+    election: Option<(u32, u32)>,
+    /// How often a leader has sent entries to a node without being asked by a client, by epoch and receiver.
+    repairs: IndexMap<(u64, NodeId), u32>,
     /// The nodes that a fault may have left behind.
     lagging: NodeSet,
     /// The event of the last violation that was found, and whether nodes disagree because of it.
@@ -62,6 +66,8 @@ impl Reader {
             heard: IndexMap::new(),
             lagging: nodes.filter(|node| world.application(*node).position + 2 < world.frontier()).collect(),
             violation: None,
+            election: None,
+            repairs: IndexMap::new(),
             observer: Observer::new(world),
         }
     }
@@ -77,9 +83,8 @@ impl Reader {
         let event = seen.handler.event;
         self.read_fault(&seen);
         self.read_changes(&seen);
-        // A node that is elected in this event announces it with the event's messages.
-        let announced = self.read_election(&seen);
-        self.read_messages(&seen, announced);
+        self.read_election(&seen);
+        self.read_messages(&seen);
         self.read_deliveries(&seen);
         self.read_violation(&seen);
         if event.kind == EventKind::Arrive {

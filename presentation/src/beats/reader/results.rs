@@ -1,7 +1,7 @@
 //! Finds faults, and what the messages have brought about: elections, commits, deliveries, changed logs and violations.
 
 use super::{Reader, Topic};
-use crate::beats::beat::{BeatMessage, Fate};
+use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Fault};
 use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::observer::{Handler, Observation};
@@ -9,8 +9,8 @@ use crate::beats::reasons::{self, Use};
 use crate::perspective::Perspective;
 use crate::stage::cluster::Cluster;
 use crate::stage::violation::BrokenGuarantee;
-use crate::workbench;
-use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem};
+use crate::{protocols, workbench};
+use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind};
 
 /// The number of events after a violation within which two nodes are expected to disagree because of it.
@@ -18,13 +18,13 @@ const CONSEQUENCE_EVENTS: u32 = 1000;
 
 impl Reader {
     pub(super) fn read_fault(&mut self, seen: &Observation) {
-        let Handler { number, event, before, .. } = &*seen.handler;
+        let Handler { number, event, about, before, .. } = &*seen.handler;
         let mut fault = Fault { number: *number, event: *event, led: before.leads, sides: Vec::new() };
         let mut messages = Vec::new();
         let topic = match event.kind {
             EventKind::Drop | EventKind::Duplicate | EventKind::Delay => {
                 // A lost heartbeat is no news.
-                let Some(message) = self.told(event.data).filter(|_| self.by_message.contains_key(&event.data)) else {
+                let Some(message) = about.clone().filter(|it| self.by_message.contains_key(&it.id)) else {
                     return;
                 };
                 messages.push(message);
@@ -60,11 +60,13 @@ impl Reader {
             claims.push((None, BeatClaim::StepsDown { node, reason: reasons::first(world, handler, Use::StepDown) }));
         }
         let nodes = NodeSet::from_iter([node]);
-        let is_gone = |(position, command): &&(u64, Command)| {
-            let entry = world.cluster().log_entry(node, *position);
-            *position >= summary.first && entry.is_none_or(|entry| entry.command != *command)
+        // Where each position is decided by itself, the same command in a later ballot is the same entry.
+        let by_position = protocols::find(world.scenario().protocol).decides_by_position;
+        let is_gone = |(position, old): &&(u64, LogEntry)| {
+            let stays = |new: LogEntry| new.command == old.command && (by_position || new.epoch == old.epoch);
+            *position >= summary.first && !world.cluster().log_entry(node, *position).is_some_and(stays)
         };
-        let commands: Vec<Command> = before.tail.iter().filter(is_gone).map(|(_, command)| *command).collect();
+        let commands: Vec<Command> = before.tail.iter().filter(is_gone).map(|(_, entry)| entry.command).collect();
         let recovered = before.role == Some(NodeRole::Recovering) && !world.cluster().recovering(node);
         let gains = handler.message.is_some()
             && !summary.leads
@@ -92,18 +94,18 @@ impl Reader {
             }
             // A toss belongs to its round, and a message that is held back to its broadcast.
             let thread = self.cause(handler).map(|round| self.rounds[round].thread).filter(|_| !self.is_log());
-            let tosses = thread.is_some_and(|thread| thread.kind == ThreadKind::Round) && handler.rules.len() > 1;
-            let messages = handler.message.filter(|_| !tosses).and_then(|id| self.told(id)).into_iter().collect();
+            let tosses = matches!(&claim, BeatClaim::Applied { reason, .. } if reason.operands.is_empty());
+            let messages = handler.about.clone().filter(|_| !tosses).into_iter().collect();
             let group = topic.and_then(|topic| self.group(topic));
             self.items.push(Item { thread, group, messages, ..Item::new(number, node, claim) });
         }
     }
 
-    /// Returns whether a node has become the leader of a log.
-    pub(super) fn read_election(&mut self, seen: &Observation) -> bool {
+    /// Finds a node that has become the leader of a log.
+    pub(super) fn read_election(&mut self, seen: &Observation) {
         let elected =
             |kind: &MilestoneKind| if let MilestoneKind::Elected { epoch } = kind { Some(*epoch) } else { None };
-        let Some(epoch) = seen.milestones.iter().find_map(elected).filter(|_| self.is_log()) else { return false };
+        let Some(epoch) = seen.milestones.iter().find_map(elected).filter(|_| self.is_log()) else { return };
         let (handler, world) = (&*seen.cause, self.world());
         let node = handler.event.node;
         let claim = BeatClaim::Leads {
@@ -115,8 +117,9 @@ impl Reader {
         let round = self.cause(handler).or(self.last_round[node.index()]);
         let thread = round.map(|round| self.rounds[round].thread).filter(|thread| thread.kind == ThreadKind::Attempt);
         self.rounds.iter_mut().rev().take(64).filter(|it| Some(it.thread) == thread).for_each(|it| it.settled = true);
-        self.items.push(Item { thread, ..Item::new(seen.handler.number, node, claim) });
-        true
+        let group = self.new_group();
+        self.election = Some((handler.number, group));
+        self.items.push(Item { thread, group: Some(group), ..Item::new(seen.handler.number, node, claim) });
     }
 
     pub(super) fn read_deliveries(&mut self, seen: &Observation) {
@@ -154,7 +157,7 @@ impl Reader {
             };
             let brings = |it: &BeatMessage| it.contents.commands.iter().any(|(_, it)| *it == command);
             let by_quorum = decides && self.cause(handler).is_some();
-            let arrived = handler.message.filter(|_| !by_quorum).and_then(|id| self.told(id));
+            let arrived = handler.about.clone().filter(|_| !by_quorum);
             let nodes = NodeSet::from_iter([node]);
             let claim = BeatClaim::Delivered {
                 nodes,
@@ -198,12 +201,5 @@ impl Reader {
         if broken.event == number {
             self.items.push(Item::new(number, node, BeatClaim::Violated { property: broken.name, why: broken.why }));
         }
-    }
-
-    /// Returns the message of the last event, or one that is in flight.
-    fn told(&self, id: u32) -> Option<BeatMessage> {
-        let record = self.world().trace().messages.get(id as usize).filter(|it| it.from != it.to)?;
-        let (from, to, kind, contents) = (record.from, record.to, record.kind, self.observer.contents(id)?.clone());
-        Some(BeatMessage { id, from, to, kind, contents, fate: Fate::InFlight, label: String::new() })
     }
 }

@@ -1,7 +1,7 @@
 //! Sorts messages into rounds: a request to several nodes, the answers to it, or what all nodes send in one phase.
 
 use super::Reader;
-use crate::beats::beat::{BeatMessage, Fate};
+use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{Answer, BeatClaim, Silence, Tally};
 use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::observer::{Handler, Observation, Sent};
@@ -37,28 +37,36 @@ pub struct Round {
 }
 
 impl Reader {
-    /// Reads the messages of an event. `announced`: they belong to the election in the last item.
-    pub(super) fn read_messages(&mut self, seen: &Observation, announced: bool) {
+    pub(super) fn read_messages(&mut self, seen: &Observation) {
+        let event = seen.handler.number;
         if let Some(round) = self.cause(&seen.handler).filter(|round| self.is_election(*round)) {
             self.last_round[seen.handler.event.node.index()] = Some(round);
         }
-        let together = |a: &Sent, b: &Sent| a.record.kind == b.record.kind && Rc::ptr_eq(&a.handler, &b.handler);
-        let election = announced.then(|| self.items.len() - 1);
+        let together = |a: &Sent, b: &Sent| a.message.kind == b.message.kind && Rc::ptr_eq(&a.handler, &b.handler);
         for sent in seen.sent.chunk_by(together) {
-            let messages: Vec<BeatMessage> = sent.iter().map(message).collect();
-            let part = part(self.world(), &messages[0]);
-            if let Some(election) = election.filter(|_| part != Part::Answer) {
-                let told = &mut self.items[election].messages;
-                let new: Vec<_> =
-                    messages.iter().filter(|it| told.iter().all(|old| old.to != it.to)).cloned().collect();
-                told.extend(new);
-            }
+            let (handler, messages) = (&*sent[0].handler, sent.iter().map(|it| it.message.clone()).collect::<Vec<_>>());
+            let part =
+                phrases::of(self.world().scenario().protocol, messages[0].kind, messages[0].contents.purpose).part;
+            let announced = part != Part::Answer && self.announce(event, handler, &messages);
             match part {
                 Part::Routine => {}
-                Part::Answer => self.read_answers(seen.handler.number, &sent[0].handler, messages),
-                _ => self.read_request(seen.handler.number, &sent[0].handler, part, messages, announced),
+                Part::Answer => self.read_answers(event, handler, messages),
+                _ => self.read_request(event, handler, part, messages, announced),
             }
         }
+    }
+
+    /// Adds the messages to an election, if its handler has sent them. Returns whether it has.
+    fn announce(&mut self, event: u32, handler: &Handler, messages: &[BeatMessage]) -> bool {
+        let Some((_, group)) = self.election.filter(|(of, _)| *of == handler.number) else { return false };
+        // The messages may have waited for the disk. If something else has happened meanwhile, the election goes without them.
+        let Some(election) = self.items.last_mut().filter(|last| last.group == Some(group)) else { return true };
+        // One message for each node says it.
+        let is_new = |it: &&BeatMessage| election.messages.iter().all(|old| old.to != it.to);
+        let messages: Vec<BeatMessage> = messages.iter().filter(is_new).cloned().collect();
+        election.messages.extend(messages);
+        election.event = event;
+        true
     }
 
     /// Returns the round of the message that a handler has received.
@@ -71,11 +79,22 @@ impl Reader {
     }
 
     fn read_request(&mut self, event: u32, handler: &Handler, part: Part, mut sent: Vec<BeatMessage>, silent: bool) {
-        sent.retain(|message| self.is_news(handler, part, message));
+        // The refusals of a new leader's first messages show where logs differ.
+        let probes = silent && self.is_manual();
+        sent.retain(|message| probes || self.is_news(handler, part, message));
         let Some(first) = sent.first().cloned() else { return };
         let Some((thread, parent)) = self.thread(event, handler, part, &first) else { return };
         let (node, known) = (first.from, self.rounds.len());
-        let depth = parent.filter(|_| part == Part::Command).map_or(0, |parent| self.rounds[parent].depth + 1);
+        let depth = if self.repairs_logs(handler, part) {
+            let sends = |message: &BeatMessage| {
+                let sends = self.repairs.entry((message.contents.epoch, message.to)).or_default();
+                *sends += 1;
+                *sends
+            };
+            sent.iter().map(sends).max().unwrap_or(0)
+        } else {
+            parent.filter(|_| part == Part::Command).map_or(0, |parent| self.rounds[parent].depth + 1)
+        };
         let owner = match part {
             Part::Call | Part::Round => None,
             Part::Report => Some(first.to),
@@ -87,7 +106,7 @@ impl Reader {
             self.open(thread, part, &sent, depth, parent);
         }
         self.by_message.extend(sent.iter().map(|message| (message.id, place)));
-        if thread.kind != ThreadKind::Command {
+        if !thread.kind.spreads_commands() {
             self.last_round[node.index()] = Some(place);
         }
         let opens = match thread.kind {
@@ -95,6 +114,8 @@ impl Reader {
             _ => place == known && (thread.number, thread.node) == (event, node) && parent.is_none(),
         };
         let parent = parent.filter(|parent| *parent != place).map(|parent| self.rounds[parent].replies);
+        // What follows the first decision only spreads it.
+        let is_over = self.world().scenario().protocol.problem == Problem::Consensus && self.world().frontier() > 0;
         let round = &mut self.rounds[place];
         let many = matches!(part, Part::Call | Part::Report | Part::Round);
         sent.retain(|it| {
@@ -102,7 +123,7 @@ impl Reader {
         });
         round.senders.insert(node);
         round.receivers.0 |= sent.iter().map(|message| message.to).collect::<NodeSet>().0;
-        if round.settled || silent || sent.is_empty() {
+        if round.settled || silent || sent.is_empty() || is_over {
             return;
         }
         let joins = part == Part::Call && place != known;
@@ -146,6 +167,15 @@ impl Reader {
         }
     }
 
+    /// Returns whether a leader sends entries for another reason than a client's request, where single messages are told.
+    fn repairs_logs(&self, handler: &Handler, part: Part) -> bool {
+        part == Part::Command
+            && self.is_log()
+            && self.has_phrases()
+            && self.is_manual()
+            && handler.event.kind != EventKind::Ask
+    }
+
     pub(super) fn has_phrases(&self) -> bool {
         phrases::exist(self.world().scenario().protocol)
     }
@@ -168,6 +198,9 @@ impl Reader {
             Part::Round => {
                 let thread = Thread { kind: ThreadKind::Round, number: first.contents.epoch as u32, node: NodeId(0) };
                 Some((thread, own))
+            }
+            Part::Command if self.repairs_logs(handler, part) => {
+                Some((Thread { kind: ThreadKind::Repair, number: first.contents.epoch as u32, node }, cause))
             }
             Part::Command => {
                 let spreads = |round: &usize| !self.is_election(*round) || !self.is_log();
@@ -209,7 +242,7 @@ impl Reader {
     /// Adds the round of these messages. It settles the one that has caused it, and the sender's last request.
     fn open(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], depth: u32, parent: Option<usize>) {
         let BeatMessage { from, kind, contents, .. } = &sent[0];
-        if thread.kind != ThreadKind::Command {
+        if !thread.kind.spreads_commands() {
             let own =
                 self.last_round[from.index()].filter(|own| self.rounds[*own].from == *from && part == Part::Election);
             parent.into_iter().chain(own).for_each(|earlier| self.rounds[earlier].settled = true);
@@ -245,19 +278,23 @@ impl Reader {
         let yes = message.contents.purpose != Purpose::Refuse;
         let reason = reasons::first(self.world(), handler, if yes { Use::Addition } else { Use::Refusal });
         let (frontier, is_log) = (self.world().frontier(), self.is_log());
+        let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
+        let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[place].epoch));
         let round = &mut self.rounds[place];
         let position = round.commands.last().map_or(0, |(position, _)| *position);
         let decided =
             if is_log { round.part == Part::Command && (1..=frontier).contains(&position) } else { frontier > 0 };
         // A Raft follower that answers with an older index has not got these entries.
-        let partial = yes && round.part == Part::Command && (1..position).contains(&message.contents.stored);
+        let partial = yes
+            && round.part == Part::Command
+            && (round.commands.is_empty() && is_log || (1..position).contains(&message.contents.stored));
         if partial || handler.event.peer != asker || !round.answered.insert(node) {
             return;
         }
         if let Some(tally) = round.tally.as_mut().filter(|_| yes) {
             tally.have.insert(node);
         }
-        if node == asker || round.settled || decided && yes {
+        if node == asker || round.settled || has_moved_on || decided && yes {
             return;
         }
         let claim = BeatClaim::Answered {
@@ -289,10 +326,6 @@ impl Reader {
     }
 }
 
-fn part(world: &World, message: &BeatMessage) -> Part {
-    phrases::of(world.scenario().protocol, message.kind, message.contents.purpose).part
-}
-
 /// Returns the first entry of a tally for a request, if the engine tells how many answers its sender needs.
 fn tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
     let (cluster, node) = (world.cluster(), sent[0].from);
@@ -311,9 +344,4 @@ fn tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
         Wait::Quorum { need, .. } if !established => Some(Tally { have: own, need }),
         _ => None,
     })
-}
-
-fn message(Sent { id, record, contents, .. }: &Sent) -> BeatMessage {
-    let (from, to, kind, contents) = (record.from, record.to, record.kind, contents.clone());
-    BeatMessage { id: *id, from, to, kind, contents, fate: Fate::InFlight, label: String::new() }
 }

@@ -1,0 +1,59 @@
+//! The beats of a run on the page: the buttons that move by them, and the story so far.
+
+use crate::actions::Actions;
+use consensus_presentation::beats::words;
+use yew::prelude::*;
+
+/// The number of beats that the trail names.
+const TRAIL: usize = 6;
+
+/// Returns the button that goes to the previous beat.
+pub fn back(actions: &Actions) -> Html {
+    let onclick = actions.on(Actions::previous_stop);
+    html! {
+        <button type="button" class="beat-step" id="previous-beat" title={words::BACK_HINT} {onclick}>
+            { arrow("M10 2 4 8l6 6") }<span>{ words::BACK }</span>
+        </button>
+    }
+}
+
+/// Returns the button that plays up to the next beat.
+pub fn next(actions: &Actions) -> Html {
+    let onclick = actions.on(Actions::next_beat);
+    html! {
+        <button type="button" class="beat-step" id="next-beat" title={words::NEXT_HINT} {onclick}>
+            <span>{ words::NEXT }</span>{ arrow("M6 2l6 6-6 6") }
+        </button>
+    }
+}
+
+fn arrow(path: &'static str) -> Html {
+    html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
+}
+
+/// Returns the names of the last beats. Those that follow are left out, so that a class can guess them.
+pub fn trail(actions: &Actions) -> Html {
+    actions.playback.query(|player| {
+        let told = player.told();
+        // The newest one comes first: the style sheet turns the line round, and cuts off its old end.
+        let beat = |(back, beat): (usize, &consensus_presentation::beats::Beat)| {
+            html! { <li aria-current={(back == 0).then_some("step")}>{ beat.name.clone() }</li> }
+        };
+        html! {
+            if !told.is_empty() {
+                <ol class="trail" reversed=true aria-label={words::TRAIL}>{ for told.iter().rev().take(TRAIL).enumerate().map(beat) }</ol>
+            }
+        }
+    })
+}
+
+/// Returns the present beat, for a screen that has no headline.
+pub fn line(actions: &Actions) -> Html {
+    actions.playback.query(|player| {
+        html! {
+            if let Some(beat) = player.told().last() {
+                <p class="beat" id="beat"><b>{ beat.title() }</b>{ " " }{ beat.details().to_owned() }</p>
+            }
+        }
+    })
+}
