@@ -16,30 +16,22 @@ use yew::prelude::*;
 const STORED: &str = "deck";
 
 impl Actions {
-    /// Goes to the next stop of the run, or else to the next slide, or else says that there is none.
-    pub fn next_stop(&self) {
-        self.go_forward(Player::next_stop);
-    }
-
-    /// Plays up to the next beat. A slide ends where its beats repeat themselves.
+    /// Plays up to the next beat, or else goes to the next slide, or else says that there is none. A slide ends where its beats
+    /// repeat themselves.
     pub fn next_beat(&self) {
-        self.go_forward(if names_deck() { Player::play_to_next_stop } else { Player::next_beat });
-        if dom::reduced_motion() {
-            self.playback.pause();
-        }
-    }
-
-    fn go_forward(&self, go: fn(&mut Player) -> bool) {
-        if self.playback.change(go) {
+        if self.playback.change(if names_deck() { Player::play_to_next_stop } else { Player::next_beat }) {
+            if dom::reduced_motion() {
+                self.playback.pause();
+            }
             return self.dispatch(Action::Notice(None));
         }
         let sentence = self.playback.change(Player::closing_sentence).unwrap_or(site::NO_STOP_NEAR);
         self.dispatch(Action::Turn(Direction::Forward, sentence));
     }
 
-    /// Goes to the previous stop of the run, or else to the end of the previous slide, or else says that there is none.
-    pub fn previous_stop(&self) {
-        let moved = self.playback.change(Player::previous_stop);
+    /// Goes to the previous beat, or else to the end of the previous slide, or else says that there is none.
+    pub fn previous_beat(&self) {
+        let moved = self.playback.change(Player::previous_beat);
         self.dispatch(if moved { Action::Notice(None) } else { Action::Turn(Direction::Back, site::AT_START) });
     }
 

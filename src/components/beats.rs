@@ -9,7 +9,7 @@ const TRAIL: usize = 6;
 
 /// Returns the button that goes to the previous beat.
 pub fn back(actions: &Actions) -> Html {
-    let onclick = actions.on(Actions::previous_stop);
+    let onclick = actions.on(Actions::previous_beat);
     html! {
         <button type="button" class="beat-step" id="previous-beat" title={words::BACK_HINT} {onclick}>
             { arrow("M10 2 4 8l6 6") }<span>{ words::BACK }</span>

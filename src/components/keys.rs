@@ -63,10 +63,10 @@ fn handle(actions: &Actions, event: &KeyboardEvent, lecture: bool, lesson: Optio
         ("ArrowRight", false) if inside("#scrub") && !lecture => playback.change(Player::step),
         ("ArrowLeft", false) if inside("#scrub") && !lecture => playback.change(Player::back),
         ("ArrowRight", _) => actions.next_beat(),
-        ("ArrowLeft", _) => actions.previous_stop(),
+        ("ArrowLeft", _) => actions.previous_beat(),
         // Where the page is longer than the window, these keys scroll it.
         ("PageDown", _) if lecture || !scrolls() => actions.next_beat(),
-        ("PageUp", _) if lecture || !scrolls() => actions.previous_stop(),
+        ("PageUp", _) if lecture || !scrolls() => actions.previous_beat(),
         (".", _) => playback.change(Player::step),
         (",", _) => playback.change(Player::back),
         ("Home", _) => playback.change(Player::home),

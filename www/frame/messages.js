@@ -9,6 +9,7 @@
  * @property {number} ms The virtual time.
  * @property {string} hash The hash of the trace up to the cursor.
  * @property {boolean} playing
+ * @property {string} beat The title of the beat that is being told; otherwise empty.
  * @property {boolean} ended Whether the run rests at its end.
  * @property {number} step The step of a lesson, from 1; otherwise 0.
  */

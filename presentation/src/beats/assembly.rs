@@ -100,7 +100,18 @@ fn join(earlier: Joined, later: Joined) -> Joined {
         (BeatClaim::Sent { from, to, .. }, BeatClaim::Sent { from: senders, to: receivers, .. }) => {
             (from.0, to.0) = (from.0 | senders.0, to.0 | receivers.0);
         }
-        (BeatClaim::Answered { answers, tally, .. }, BeatClaim::Answered { answers: more, tally: newer, .. }) => {
+        (
+            BeatClaim::Answered { answers, tally, commands, .. },
+            BeatClaim::Answered { answers: more, tally: newer, commands: others, .. },
+        ) => {
+            if *commands != others {
+                commands.clear();
+            }
+            // A node that has refused may agree when it is asked again.
+            if let Some(place) = answers.iter().position(|answer| answer.from == later.item.node) {
+                answers.remove(place);
+                item.messages.remove(place);
+            }
             answers.extend(more);
             *tally = newer;
         }
@@ -155,7 +166,8 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
         }
     }
     let (attempts, commands) = (fold.failed.len() + fold.leaders.len() + fold.rounds, fold.committed + fold.broadcast);
-    let worth = if interrupts { attempts >= FEW || commands >= MANY } else { attempts > 0 || commands >= FEW };
+    let worth =
+        attempts >= FEW || commands >= if interrupts { MANY } else { FEW } || attempts > 0 && events.end == u32::MAX;
     let last = items.last().filter(|_| worth || !fold.leaders.is_empty())?;
     Some((events.start..last.event + 1, fold))
 }

@@ -49,7 +49,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ("raft", "PRE_VOTE_LOG_BEHIND", Use::Refusal, NEWER_LOG),
     ("raft", "STALE_LEADER", Use::Refusal, "{it} {is} already in term {1}"),
     ("raft", "MISSING_PREVIOUS", Use::Refusal, "{it} lack{s} earlier entries"),
-    ("raft", "DIFFERENT_PREVIOUS", Use::Refusal, "{its} entry at index {0} is not {to}’s"),
+    ("raft", "DIFFERENT_PREVIOUS", Use::Refusal, "{its} log{plural} differ{s} from {to}’s at index {0}"),
     ("raft", "NEWER_TERM", Use::StepDown, "it has heard of term {0}, which is newer than its own"),
     ("raft", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
     ("raft", "REMOVED_LEADER", Use::StepDown, "it is no longer a member"),

@@ -6,6 +6,9 @@ use super::item::{Item, Thread, ThreadKind};
 use consensus_engine::protocol::{NodeId, Problem};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The most commands that are passed over before the first fault of a story.
+const PRELUDE: usize = 4;
+
 /// What repeats itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Routine {
@@ -13,7 +16,6 @@ enum Routine {
     Success,
     /// The commands of one leader, or all broadcasts.
     Command(Option<NodeId>),
-    Commit,
     Repair,
     Round,
     Other(NodeId),
@@ -70,6 +72,8 @@ pub struct Selection {
     groups: BTreeSet<u32>,
     /// Since the last fault.
     told: BTreeMap<Routine, usize>,
+    /// Whether a leader has been elected, and nothing has been committed since.
+    awaits_commit: bool,
 }
 
 impl Selection {
@@ -89,9 +93,14 @@ impl Selection {
         let calm_from = part.iter().rfind(|it| !is_routine(it)).map_or(0, |it| it.event + 1);
         let is_calm =
             !outlook.leads_somewhere && part.iter().filter(|it| it.opens && it.event >= calm_from).count() > 2;
+        // A story that begins shortly before a fault begins with that fault.
+        let is_prelude = self.threads.is_empty()
+            && !outlook.manual
+            && part.iter().filter(|it| it.opens).count() <= PRELUDE
+            && part.iter().find(|it| !is_routine(it)).is_some_and(|it| matches!(it.claim, BeatClaim::Faults(_)));
         // The last event of the commands that are being told.
         let mut busy: BTreeMap<Routine, u32> = BTreeMap::new();
-        let mut folded_attempts = 0;
+        let (mut folded_attempts, late) = (0, usize::from(outlook.problem != Problem::Consensus));
         let mut choose = |item: &Item| {
             let Some(thread) = item.thread else { return self.choose_single(outlook, item) };
             let routine = match thread.kind {
@@ -110,7 +119,7 @@ impl Selection {
                     outlook.manual || item.opens && busy.get(&routine).is_none_or(|until| *until < item.event);
                 let choice = match () {
                     () if decisive.contains(&thread) => Choice::Told,
-                    () if is_command && !in_turn => Choice::Folded,
+                    () if is_command && (is_prelude || !in_turn) => Choice::Folded,
                     // The rest of a thread that began before the story uses up no quota.
                     () if !item.opens && thread.kind == ThreadKind::Attempt && self.told.is_empty() => Choice::Told,
                     () if self.count(outlook, routine) => Choice::Told,
@@ -127,7 +136,7 @@ impl Selection {
             }
             match (self.threads[&thread], &item.claim) {
                 // A late answer would lead back to before a fold.
-                (Choice::Told, BeatClaim::Answered { .. }) if folded_attempts > 1 && !decisive.contains(&thread) => {
+                (Choice::Told, BeatClaim::Answered { .. }) if folded_attempts > late && !decisive.contains(&thread) => {
                     Choice::Folded
                 }
                 // A thread may win long after it was taken for a failure.
@@ -139,7 +148,7 @@ impl Selection {
                     self.choose_single(outlook, item)
                 }
                 (Choice::Told, BeatClaim::Committed { .. }) => {
-                    self.count(outlook, Routine::Commit);
+                    self.awaits_commit = false;
                     Choice::Told
                 }
                 (choice, _) => choice,
@@ -157,10 +166,14 @@ impl Selection {
         let routine = match &item.claim {
             BeatClaim::Leads { .. } => {
                 // The new leader's first command is news.
-                self.told.retain(|routine, _| !matches!(routine, Routine::Command(_) | Routine::Commit));
+                self.told.retain(|routine, _| !matches!(routine, Routine::Command(_)));
+                self.awaits_commit = true;
                 return Choice::Told;
             }
-            BeatClaim::Committed { .. } => Routine::Commit,
+            BeatClaim::Committed { .. } if std::mem::take(&mut self.awaits_commit) || outlook.manual => {
+                return Choice::Told;
+            }
+            BeatClaim::Committed { .. } => return Choice::Folded,
             BeatClaim::StepsDown { .. } => Routine::StepDown,
             BeatClaim::Applied { reason, .. } => Routine::Rule(reason.rule),
             BeatClaim::Removed { .. } => Routine::Removal,

@@ -188,15 +188,18 @@ pub fn point(session: &Session) -> Range<u32> {
     story.get(3 * POINT);
     let beats = story.known();
     let violation = beats.iter().take(3 * POINT).find(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
-    let early = &beats[..beats.iter().take(POINT).take_while(|beat| !beat.repeats).count()];
-    let is_result = |beat: &Beat| match beat.claim {
+    let news = &beats[..beats.iter().take_while(|beat| !beat.repeats).count()];
+    let is_result = |beat: &Beat| match &beat.claim {
         BeatClaim::Delivered { .. } | BeatClaim::Committed { .. } | BeatClaim::Removed { .. } => true,
         BeatClaim::Leads { .. } | BeatClaim::CaughtUp { .. } | BeatClaim::Recovered { .. } => true,
+        BeatClaim::Answered { answers, .. } => answers.iter().all(|answer| !answer.yes),
         _ => false,
     };
-    // What follows a long fold is another episode.
+    let leads = news.iter().take(POINT + 5).position(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
+    let early = &news[..news.len().min(POINT.max(leads.map_or(0, |place| place + 1)))];
+    // What follows a fold behind the first result is another episode.
     let is_log = session.scenario().protocol.problem == Problem::Replication;
-    let episode = match early.iter().position(is_result) {
+    let episode = match leads.or_else(|| early.iter().position(is_result)) {
         Some(first) if is_log => first + early[first..].iter().take_while(|beat| !beat.folded).count(),
         _ => early.len(),
     };

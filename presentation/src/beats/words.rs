@@ -149,7 +149,7 @@ impl Words<'_> {
             [Fault { event, .. }] if event.kind == EventKind::Heal => {
                 (listed, "Every link carries messages again.".to_owned())
             }
-            _ if all(EventKind::Cut) => {
+            _ if all(EventKind::Cut) || all(EventKind::Join) => {
                 let links: IndexSet<NodeSet> =
                     faults.iter().map(|it| NodeSet::from_iter([it.event.node, it.event.peer])).collect();
                 let both = faults.len() == 2 * links.len();
@@ -157,9 +157,14 @@ impl Words<'_> {
                     true => links.iter().map(|link| format!("between {}", nodes(*link))).collect(),
                     false => faults.iter().map(|it| format!("from {} to {}", it.event.node, it.event.peer)).collect(),
                 };
-                let name = count(pairs.len(), "link is cut", "links are cut");
+                let (name, passes, and) = match all(EventKind::Cut) {
+                    true => (count(pairs.len(), "link is cut", "links are cut"), "No message passes", ", or "),
+                    false => {
+                        (count(pairs.len(), "link is restored", "links are restored"), "Messages pass again", ", and ")
+                    }
+                };
                 let more = if pairs.len() > NAMED { ", among others" } else { "" };
-                (name, format!("No message passes {}{more}.", pairs[..pairs.len().min(NAMED)].join(", or ")))
+                (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(NAMED)].join(and)))
             }
             _ if all(EventKind::Drop) => {
                 (count(faults.len(), "message is dropped", "messages are dropped"), format!("{listed}."))
@@ -256,7 +261,7 @@ impl Words<'_> {
             from,
             to: asker.to_string(),
             epoch: self.epoch(*epoch).unwrap_or_default(),
-            what: if commands.is_empty() || self.differ() { "the entries".to_owned() } else { self.commands(commands) },
+            what: if commands.is_empty() { "the entries".to_owned() } else { self.commands(commands) },
             reply: reply.map_or("", |message| phrases::kind_name(protocol, message.kind)),
             ..Blanks::default()
         };
@@ -266,13 +271,6 @@ impl Words<'_> {
             words => words,
         };
         format!("{} {}", nodes(from), blanks.fill(words))
-    }
-
-    /// Returns whether the beat's answers acknowledge different positions.
-    fn differ(&self) -> bool {
-        let stored =
-            self.messages.iter().filter(|it| it.contents.purpose == Purpose::Stored).map(|it| it.contents.stored);
-        stored.collect::<IndexSet<u64>>().len() > 1
     }
 
     fn answers(&self, claim: &BeatClaim, asker: NodeId, answers: &[Answer], tally: Option<Tally>) -> (String, String) {
@@ -345,7 +343,10 @@ impl Words<'_> {
             _ => more(fold.failed.len(), "attempt fails", "attempts fail"),
         };
         let clauses = [
-            more(fold.leaders.len(), "election is won", "elections are won"),
+            match fold.leaders[..] {
+                [node] => Some(format!("{node} wins another election")),
+                _ => more(fold.leaders.len(), "election is won", "elections are won"),
+            },
             failed,
             more(fold.rounds, "round begins", "rounds begin"),
             more(fold.committed, "command is committed", "commands are committed"),
@@ -353,9 +354,15 @@ impl Words<'_> {
         ];
         let clauses: Vec<String> = clauses.into_iter().flatten().collect();
         let stalls = protocol.problem == Problem::Replication && fold.committed == 0;
-        let last = fold.leaders.last().map_or(String::new(), |node| format!(" The last winner is {node}."));
-        let nothing = if stalls { " No command is committed meanwhile." } else { "" };
-        (clauses[0].clone(), format!("{}.{last}{nothing}", joined(&clauses)))
+        let last = fold
+            .leaders
+            .last()
+            .filter(|_| fold.leaders.len() > 1)
+            .map_or(String::new(), |node| format!(" The last winner is {node}."));
+        let nothing = if stalls { " No command is committed in this time." } else { "" };
+        let meanwhile =
+            if clauses.len() > 1 { format!(" Meanwhile, {}.", joined(&clauses[1..])) } else { String::new() };
+        (clauses[0].clone(), format!("{}.{last}{meanwhile}{nothing}", clauses[0]))
     }
 
     /// Says which of the beat's messages the network has lost already. One that has come to a crashed node is no news.

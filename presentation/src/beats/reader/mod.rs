@@ -8,7 +8,7 @@ use super::observer::Observer;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, World};
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use rounds::{Round, RoundKey};
 
 /// What an item of a group is about, apart from the rounds of messages.
@@ -38,6 +38,8 @@ pub struct Reader {
     by_command: IndexMap<Command, Thread>,
     groups: IndexMap<Topic, u32>,
     next_group: u32,
+    /// The rules that nodes have applied, with their operands.
+    applied: IndexSet<(NodeId, &'static str, Vec<String>)>,
     /// When a message last arrived, by receiver and sender, µs.
     heard: IndexMap<(NodeId, NodeId), u64>,
     /// The handler in which the last leader of a log was elected, and the group of that item. Its messages announce it.
@@ -63,6 +65,7 @@ impl Reader {
             by_command: IndexMap::new(),
             groups: IndexMap::new(),
             next_group: 0,
+            applied: IndexSet::new(),
             heard: IndexMap::new(),
             lagging: nodes.filter(|node| world.application(*node).position + 2 < world.frontier()).collect(),
             violation: None,

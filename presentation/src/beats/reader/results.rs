@@ -79,7 +79,12 @@ impl Reader {
         } else if self.is_log() && gains && self.lagging.contains(node) {
             claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
         }
-        for reason in reasons::applied(world, handler, |used| matches!(used, Use::Beat(_))) {
+        let rules: Vec<_> = reasons::applied(world, handler, |used| matches!(used, Use::Beat(_))).collect();
+        // With the same values, a rule is news once.
+        for reason in rules
+            .into_iter()
+            .filter(|it| it.operands.is_empty() || self.applied.insert((node, it.rule, it.operands.clone())))
+        {
             claims.push((
                 Some(Topic::Applied(reason.rule, reason.operands.clone())),
                 BeatClaim::Applied { nodes, reason },

@@ -15,6 +15,9 @@ use std::rc::Rc;
 /// distance from the beginning of the thread.
 pub type RoundKey = (ThreadKind, u32, u8, u64, Option<NodeId>, u32);
 
+/// The number of rounds, or of entries of a log, among which a repetition is recognised.
+const RECENT: usize = 16;
+
 /// A round of messages.
 pub struct Round {
     pub thread: Thread,
@@ -30,7 +33,8 @@ pub struct Round {
     /// The group of its messages, and that of their answers or of the nodes that join.
     group: u32,
     replies: u32,
-    answered: NodeSet,
+    /// The nodes that have answered, each with whether it has said yes.
+    answered: Vec<(NodeId, bool)>,
     tally: Option<Tally>,
     /// Whether it has had its effect, or has been given up. Further messages of it are no news.
     pub settled: bool,
@@ -78,10 +82,12 @@ impl Reader {
         self.rounds[round].thread.kind == ThreadKind::Attempt
     }
 
-    fn read_request(&mut self, event: u32, handler: &Handler, part: Part, mut sent: Vec<BeatMessage>, silent: bool) {
+    fn read_request(&mut self, event: u32, handler: &Handler, part: Part, sent: Vec<BeatMessage>, silent: bool) {
         // The refusals of a new leader's first messages show where logs differ.
         let probes = silent && self.is_manual();
-        sent.retain(|message| probes || self.is_news(handler, part, message));
+        let (mut sent, repeated): (Vec<_>, Vec<_>) =
+            sent.into_iter().partition(|it| probes || self.is_news(handler, part, it));
+        repeated.iter().filter(|_| part == Part::Command).for_each(|message| self.repeat(message));
         let Some(first) = sent.first().cloned() else { return };
         let Some((thread, parent)) = self.thread(event, handler, part, &first) else { return };
         let (node, known) = (first.from, self.rounds.len());
@@ -145,6 +151,19 @@ impl Reader {
         self.items.push(Item { thread, opens, group, parent, messages: sent, ..Item::new(event, node, claim) });
     }
 
+    /// Lets the answer to a message that brings commands once more count for the round that first brought one of them.
+    fn repeat(&mut self, message: &BeatMessage) {
+        let Contents { epoch, commands, .. } = &message.contents;
+        let repeats = |round: &Round| {
+            (round.from, round.epoch) == (message.from, *epoch)
+                && round.commands.last().is_some_and(|last| commands.contains(last))
+        };
+        let recent = self.rounds.len().saturating_sub(RECENT);
+        if let Some(round) = self.rounds[recent..].iter().position(repeats) {
+            self.by_message.insert(message.id, recent + round);
+        }
+    }
+
     /// Returns whether a message is more than a heartbeat or a repetition.
     fn is_news(&self, handler: &Handler, part: Part, message: &BeatMessage) -> bool {
         let Contents { purpose, commands, .. } = &message.contents;
@@ -156,10 +175,12 @@ impl Reader {
                 if self.by_command.contains_key(command) || command.is_noop() =>
             {
                 let has = cluster.log_entry(message.to, *position).is_some_and(|entry| entry.command == *command);
+                let earlier = (1..*position).rev().take(RECENT).filter_map(|at| cluster.log_entry(message.from, at));
+                let is_retry = self.world().application(message.from).knows(*command)
+                    || earlier.into_iter().any(|it| it.command == *command);
                 match self.world().scenario().protocol.problem {
-                    Problem::Replication if self.has_phrases() => {
-                        handler.event.kind == EventKind::Ask || self.is_manual() && !has
-                    }
+                    Problem::Replication if self.has_phrases() && self.is_manual() => !has,
+                    Problem::Replication if self.has_phrases() => handler.event.kind == EventKind::Ask && !is_retry,
                     _ => handler.event.kind != EventKind::Fire,
                 }
             }
@@ -262,7 +283,7 @@ impl Reader {
             depth,
             group: self.new_group(),
             replies: self.new_group(),
-            answered: NodeSet::default(),
+            answered: Vec::new(),
             tally: tally(self.world(), part, sent),
             settled: false,
         };
@@ -281,17 +302,23 @@ impl Reader {
         let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
         let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[place].epoch));
         let round = &mut self.rounds[place];
-        let position = round.commands.last().map_or(0, |(position, _)| *position);
+        // In a repair, each node gets the entries that it lacks.
+        let own =
+            handler.about.as_ref().filter(|_| round.thread.kind == ThreadKind::Repair).map(|it| &it.contents.commands);
+        let commands = own.unwrap_or(&round.commands).clone();
+        let position = commands.last().map_or(0, |(position, _)| *position);
         let decided =
             if is_log { round.part == Part::Command && (1..=frontier).contains(&position) } else { frontier > 0 };
         // A Raft follower that answers with an older index has not got these entries.
         let partial = yes
             && round.part == Part::Command
-            && (round.commands.is_empty() && is_log || (1..position).contains(&message.contents.stored));
-        if partial || handler.event.peer != asker || !round.answered.insert(node) {
+            && (commands.is_empty() && is_log || (1..position).contains(&message.contents.stored));
+        if partial || handler.event.peer != asker || round.answered.contains(&(node, yes)) {
             return;
         }
-        if let Some(tally) = round.tally.as_mut().filter(|_| yes) {
+        round.answered.push((node, yes));
+        let counts = commands.last() == round.commands.last();
+        if let Some(tally) = round.tally.as_mut().filter(|_| yes && counts) {
             tally.have.insert(node);
         }
         if node == asker || round.settled || has_moved_on || decided && yes {
@@ -301,9 +328,9 @@ impl Reader {
             kind: round.kind,
             asker,
             epoch: round.epoch,
-            commands: round.commands.iter().map(|(_, command)| *command).collect(),
+            commands: commands.iter().map(|(_, command)| *command).collect(),
             answers: vec![Answer { from: node, yes, reason }],
-            tally: round.tally.filter(|_| !decided),
+            tally: round.tally.filter(|_| !decided && counts),
         };
         let (thread, group, parent) = (Some(round.thread), Some(round.replies), Some(round.group));
         self.items.push(Item { thread, group, parent, messages: vec![message], ..Item::new(event, node, claim) });

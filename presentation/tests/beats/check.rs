@@ -1,0 +1,313 @@
+//! Checks one beat against the run.
+
+use crate::witness::Witness;
+use consensus_engine::properties::Status;
+use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, majority};
+use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
+use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
+
+type Checked = Result<(), String>;
+
+macro_rules! ensure {
+    ($condition:expr) => {
+        if !$condition {
+            return Err(format!("not {}", stringify!($condition)));
+        }
+    };
+}
+
+/// Checks what holds for every beat: it follows the previous one, shows something new, and is a proper sentence.
+pub fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {
+    ensure!(beat.events.start == start && beat.events.end >= start);
+    ensure!(
+        previous
+            .is_none_or(|it| it.sentence != beat.sentence || it.messages != beat.messages || !beat.events.is_empty())
+    );
+    ensure!(!beat.name.is_empty() && beat.name.chars().count() <= 60);
+    ensure!(beat.sentence.ends_with('.'));
+    let text = format!("{} {}", beat.title(), beat.sentence);
+    ensure!(
+        ["{", "  ", " .", " ,", "..", "none"].iter().all(|flaw| !text.contains(flaw))
+            || matches!(beat.claim, BeatClaim::Violated { .. })
+    );
+    Ok(())
+}
+
+pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
+    let (end, last) = (beat.events.end, beat.events.end.saturating_sub(1));
+    let world = &witness.worlds[end as usize];
+    for message in &beat.messages {
+        let record = world.trace().messages[message.id as usize];
+        ensure!(
+            (record.from, record.to, record.kind) == (message.from, message.to, message.kind)
+                && record.from != record.to
+        );
+        ensure!((record.status == MessageStatus::InFlight) == (message.fate == Fate::InFlight));
+        ensure!((record.status == MessageStatus::Arrived) == (message.fate == Fate::Arrived));
+        ensure!(!message.label.is_empty());
+    }
+    let ends = |end: fn(&consensus_presentation::beats::BeatMessage) -> NodeId| {
+        beat.messages.iter().map(end).collect::<NodeSet>()
+    };
+    match &beat.claim {
+        BeatClaim::Faults(faults) => faults.iter().try_for_each(|it| fault(witness, it, end))?,
+        BeatClaim::TimedOut { node, event, silence } => timeout(witness, *node, *event, *silence)?,
+        BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
+            ensure!((*from, *to) == (ends(|it| it.from), ends(|it| it.to)));
+            for message in &beat.messages {
+                ensure!(message.kind == *kind && message.contents == witness.contents[&message.id]);
+                ensure!(message.contents.epoch == *epoch);
+                ensure!(!world.scenario().protocol.message_kinds()[usize::from(*kind)].heartbeat);
+            }
+            let first = world.trace().messages[beat.messages[0].id as usize];
+            ensure!(!joins || witness.messages(first.sent).any(|(it, _)| it.kind == *kind && it.from != first.from));
+            applied(witness, reason, *from)?;
+        }
+        BeatClaim::Answered { kind, asker, epoch, commands, answers, tally } => {
+            ensure!(answers.len() == beat.messages.len() && ends(|it| it.to) == NodeSet::from_iter([*asker]));
+            for (answer, message) in answers.iter().zip(&beat.messages) {
+                let Answer { from, yes, reason, .. } = answer;
+                let record = world.trace().messages[message.id as usize];
+                ensure!(record.from == *from && *yes == (witness.contents[&message.id].purpose != Purpose::Refuse));
+                let asked = |it: &consensus_engine::simulation::Event| {
+                    (it.peer, it.aux) == (*asker, *kind)
+                        && witness.contents.get(&it.data).is_none_or(|it| it.epoch == *epoch)
+                };
+                ensure!(witness.arrivals(*from, record.sent + 1).any(|it| asked(&it)));
+                applied(witness, reason, NodeSet::from_iter([*from]))?;
+                let acknowledges =
+                    *yes && message.contents.purpose == Purpose::Stored && beat.sentence.contains("acknowledge");
+                if acknowledges && world.scenario().variant == "correct" && !beat.sentence.contains("the entries") {
+                    ensure!(commands.iter().all(|command| has_had(witness, *from, *command, end)));
+                }
+            }
+            tally.map_or(Ok(()), |tally| count(witness, beat, tally))?;
+        }
+        BeatClaim::Leads { node, epoch, elected, reason } => {
+            ensure!(world.leadership(*node).is_some_and(|it| it.epoch == *epoch));
+            let answered: NodeSet = witness.arrivals(*node, end).map(|it| it.peer).chain([*node]).collect();
+            ensure!(
+                !elected || answered.len() >= majority(world.members().len()).min(world.scenario().nodes as usize / 2)
+            );
+            applied(witness, reason, NodeSet::from_iter([*node]))?;
+        }
+        BeatClaim::StepsDown { node, reason } => {
+            let leads = |world: &World| world.cluster().summary(*node).map(|it| it.leads);
+            let (before, after) = witness.around(last);
+            ensure!((leads(before), leads(after)) == (Some(true), Some(false)));
+            applied(witness, reason, NodeSet::from_iter([*node]))?;
+        }
+        BeatClaim::Committed { node, commands, stored } => {
+            let (before, after) = witness.around(last);
+            ensure!(after.frontier() > before.frontier() && !commands.is_empty());
+            for command in commands {
+                ensure!(after.application(*node).knows(*command) && !before.application(*node).knows(*command));
+                let holders = all(world).filter(|node| has_had(witness, *node, *command, end)).count();
+                ensure!(
+                    !stored
+                        || holders
+                            >= majority(before.members().len().min(after.members().len()))
+                                .saturating_sub(usize::from(world.members().len() != all(world).count()))
+                );
+            }
+        }
+        BeatClaim::Delivered { nodes, command, before, reason } => {
+            let has = |node: NodeId, end: u32| {
+                let delivers = |number: &u32| {
+                    witness.around(*number).1.application(node).delivered.last().is_some_and(|it| it.event == *number)
+                };
+                let delivered = |number: u32| {
+                    witness
+                        .around(number)
+                        .1
+                        .application(node)
+                        .delivered
+                        .iter()
+                        .any(|it| it.command.value == command.value)
+                };
+                (0..end).filter(delivers).any(delivered)
+            };
+            ensure!(nodes.iter().all(|node| has(node, end)));
+            let decides = world.scenario().protocol.problem == Problem::Consensus;
+            ensure!(!(decides && *before) || all(world).any(|node| has(node, last)));
+            applied(witness, reason, *nodes)?;
+        }
+        BeatClaim::Applied { nodes, reason } => {
+            applied(witness, &Some(reason.clone()), *nodes)?;
+            let applies = |node: NodeId, number: u32| {
+                witness.event(number).node == node
+                    && witness.explain(number).is_some_and(|it| it.reasons.iter().any(|it| it.rule.name == reason.rule))
+            };
+            ensure!(nodes.iter().all(|node| (reason.event..end).any(|number| applies(node, number))));
+        }
+        BeatClaim::Removed { nodes, commands } => {
+            let removed: Vec<(NodeId, Command)> = (0..end).flat_map(|number| removals(witness, number)).collect();
+            ensure!(nodes.iter().all(|node| removed.iter().any(|(at, it)| *at == node && commands.contains(it))));
+            ensure!(commands.iter().all(|command| removed.iter().any(|(at, it)| nodes.contains(*at) && it == command)));
+        }
+        BeatClaim::CaughtUp { nodes } => {
+            let catches_up = |node: NodeId, number: u32| {
+                let (before, after) = witness.around(number);
+                let last = |world: &World| world.cluster().summary(node).map_or(0, |it| it.last);
+                witness.event(number).node == node && last(before) < after.frontier() && last(after) >= after.frontier()
+            };
+            ensure!(nodes.iter().all(|node| (0..end).any(|number| catches_up(node, number))));
+        }
+        BeatClaim::Recovered { node } => {
+            let (before, after) = witness.around(last);
+            ensure!(before.cluster().recovering(*node) && after.recovered().contains(*node));
+        }
+        BeatClaim::Violated { property, .. } => {
+            let is_it = |status: &Status| matches!(status, Status::Violated { event, .. } if *event == last);
+            ensure!(world.properties(None).iter().any(|it| it.name == *property && is_it(&it.status)));
+        }
+        BeatClaim::Folded(fold) => folded(witness, beat, fold)?,
+        BeatClaim::Ended => {
+            let mut world = world.clone();
+            ensure!(world.next_at().is_none() || !world.step());
+        }
+        claim => return Err(format!("there is no check for {claim:?}")),
+    }
+    Ok(())
+}
+
+fn all(world: &World) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    NodeId::all(world.scenario().nodes.into())
+}
+
+fn fault(witness: &Witness, Fault { number, event, led, sides, .. }: &Fault, end: u32) -> Checked {
+    ensure!(*number < end && witness.event(*number) == *event);
+    let (before, after) = witness.around(*number);
+    ensure!(*led == before.cluster().summary(event.node).is_some_and(|it| it.leads));
+    let apart = |a: &NodeSet, b: &NodeSet| a == b || a.iter().all(|a| b.iter().all(|b| after.network().blocked(a, b)));
+    ensure!(sides.iter().all(|a| sides.iter().all(|b| apart(a, b))));
+    Ok(())
+}
+
+fn timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Checked {
+    let (event, (before, after)) = (witness.event(number), witness.around(number));
+    ensure!(event.kind == EventKind::Fire && event.node == node);
+    let summary = before.cluster().summary(node).unwrap();
+    match silence {
+        Silence::Leader { leader, for_us, up } => {
+            ensure!(summary.leader == Some(leader) && leader != node);
+            ensure!(up == after.up().contains(leader) || after.writing(node));
+            let heard = witness.arrivals(node, number).find(|it| it.peer == leader);
+            ensure!(for_us.is_none_or(|us| heard.is_some_and(|it| it.at + us == event.at)));
+        }
+        Silence::Election => ensure!(before.cluster().role(node) != Some(NodeRole::Follower) && !summary.leads),
+        Silence::OwnQuorum => ensure!(summary.leads),
+        Silence::Unknown if before.scenario().protocol.problem == Problem::Replication => {
+            ensure!(summary.leader.is_none_or(|leader| leader == node));
+        }
+        Silence::Unknown => ensure!(before.application(node).delivered.is_empty()),
+        silence => return Err(format!("there is no check for {silence:?}")),
+    }
+    Ok(())
+}
+
+/// Checks that one of `nodes` has applied the rule.
+fn applied(witness: &Witness, reason: &Option<Reason>, nodes: NodeSet) -> Checked {
+    let Some(Reason { event, rule, .. }) = reason else { return Ok(()) };
+    ensure!(nodes.contains(witness.event(*event).node));
+    ensure!(witness.explain(*event).is_some_and(|it| it.reasons.iter().any(|it| it.rule.name == *rule)));
+    Ok(())
+}
+
+/// Checks a tally: each node in it has said yes, and in an election no other node has.
+fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Checked {
+    let BeatClaim::Answered { kind, asker, epoch, commands, .. } = &beat.claim else { unreachable!() };
+    let (end, world) = (beat.events.end, &witness.worlds[beat.events.end as usize]);
+    let sizes = [world.members().len(), world.scenario().nodes.into()];
+    ensure!((majority(sizes[0].saturating_sub(1))..=majority(sizes[1])).contains(&need));
+    ensure!(
+        sizes[0] != sizes[1]
+            || world.scenario().variant != "correct"
+            || need == majority(sizes[0])
+            || world.scenario().protocol.id == "raft"
+    );
+    let name = world.scenario().protocol.message_kinds()[usize::from(*kind)].name;
+    let yes =
+        |(record, contents): (consensus_engine::simulation::MessageRecord, &consensus_engine::protocol::Contents)| {
+            let is_yes = record.to == *asker
+                && record.kind == kind + 1
+                && record.positive
+                && contents.purpose != Purpose::Refuse;
+            (is_yes
+                && (contents.epoch == *epoch
+                    || contents.epoch == 0
+                    || !matches!(name, "RequestVote" | "Prepare" | "Accept")))
+            .then_some(record.from)
+        };
+    let said_yes: NodeSet = witness.messages(end).filter_map(yes).collect();
+    let others = |nodes: NodeSet| nodes.0 & !(1 << asker.0);
+    ensure!(others(have) & !others(said_yes) == 0);
+    if matches!(name, "RequestVote" | "Prepare") && world.scenario().variant == "correct" {
+        ensure!(others(have) == others(said_yes));
+    }
+    if world.scenario().protocol.problem == Problem::Replication
+        && world.scenario().variant == "correct"
+        && name != "NEWLEADER"
+    {
+        ensure!(have.iter().all(|node| commands.last().is_none_or(|command| has_had(witness, node, *command, end))));
+    }
+    Ok(())
+}
+
+/// Returns whether a command has been in the log of a node before `end`.
+fn has_had(witness: &Witness, node: NodeId, command: Command, end: u32) -> bool {
+    let has = |world: &World| {
+        let last = world.cluster().summary(node).map_or(0, |it| it.last);
+        let mut log = (1..=last).rev().take(80).filter_map(|at| world.cluster().log_entry(node, at));
+        log.any(|entry| entry.command == command) || world.application(node).knows(command)
+    };
+    (0..end).rev().any(|number| witness.event(number).node == node && has(witness.around(number).1))
+}
+
+/// Returns the entries that leave a log in an event.
+fn removals(witness: &Witness, number: u32) -> Vec<(NodeId, Command)> {
+    let (node, (before, after)) = (witness.event(number).node, witness.around(number));
+    let Some((old, new)) = before.cluster().summary(node).zip(after.cluster().summary(node)) else { return Vec::new() };
+    let leaves =
+        |at| before.cluster().log_entry(node, at).filter(|entry| after.cluster().log_entry(node, at) != Some(*entry));
+    (new.first..=old.last).rev().take(30).filter_map(leaves).map(|entry| (node, entry.command)).collect()
+}
+
+fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
+    let world = &witness.worlds[beat.events.end as usize];
+    let protocol = world.scenario().protocol;
+    ensure!(beat.folded && beat.messages.is_empty());
+    if protocol.problem == Problem::Replication {
+        let marks = || world.trace().milestones.iter().filter(|mark| beat.events.contains(&mark.event));
+        let elected = marks().filter(|mark| matches!(mark.kind, MilestoneKind::Elected { .. }));
+        ensure!(elected.map(|mark| mark.node).eq(fold.leaders.iter().copied()));
+        let applies = |mark: &&consensus_engine::simulation::Milestone| {
+            let delivered = &witness.around(mark.event).1.application(mark.node).delivered;
+            let mut recent = delivered.iter().rev().take_while(|it| it.event == mark.event);
+            recent.any(|it| it.applied && mark.kind == MilestoneKind::Delivered { position: it.position })
+        };
+        ensure!(marks().filter(applies).count() == fold.committed);
+    }
+    for event in &fold.failed {
+        ensure!(beat.events.contains(event));
+        let (record, contents) = witness.messages(event + 1).last().unwrap();
+        ensure!(record.sent == *event);
+        let is_final = protocol.message_kinds()[usize::from(record.kind)].name != "PreVote" && contents.epoch > 0;
+        let wins = |it: &consensus_engine::simulation::LeadershipInterval| {
+            it.epoch == contents.epoch && (it.node == record.from || protocol.id == "vr")
+        };
+        ensure!(
+            !is_final || protocol.problem != Problem::Replication || !witness.last().leaderships().iter().any(wins)
+        );
+    }
+    let sent = || witness.messages(beat.events.end).filter(|(record, _)| record.sent >= beat.events.start);
+    let distinct = |mut all: Vec<u64>| {
+        all.sort_unstable();
+        all.dedup();
+        all.len()
+    };
+    ensure!(fold.rounds <= distinct(sent().map(|(_, contents)| contents.epoch).collect()));
+    let values = sent().flat_map(|(_, contents)| &contents.commands).map(|(_, command)| command.value.0.into());
+    ensure!(fold.broadcast <= distinct(values.collect()));
+    Ok(())
+}

@@ -1,0 +1,72 @@
+//! The beats of all shipped scenarios and of random runs. Each claim is checked with code that uses the engine only.
+
+mod check;
+mod points;
+mod runs;
+mod telling;
+mod transcripts;
+mod witness;
+
+use consensus_engine::scenario::library;
+use consensus_engine::session::Session;
+use consensus_presentation::beats::{self, Beat};
+use consensus_presentation::scenarios::moment;
+use std::collections::BTreeMap;
+use witness::Witness;
+
+/// The number of events of a run that are told.
+const EVENTS: u32 = 1500;
+
+/// Returns a shipped scenario at the moment at which it opens.
+fn opened(stem: &str) -> Session {
+    let mut session = Session::new(library::find(stem).expect(stem).scenario().unwrap()).unwrap();
+    moment::open(&mut session);
+    session
+}
+
+/// Returns the next beats of a run.
+fn told(session: &Session, events: u32) -> Vec<Beat> {
+    let start = session.world().events();
+    beats::between(session, start..start + events)
+}
+
+/// Checks the beats from the cursor on, and counts them by their claims. Returns what is wrong.
+fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) -> Vec<String> {
+    let beats = told(session, EVENTS);
+    let end = beats.last().map_or(0, |beat| beat.events.end);
+    let witness = Witness::of(session, end + EVENTS / 10);
+    let (mut wrong, mut previous) = (Vec::new(), None);
+    for beat in &beats {
+        let claim = format!("{:?}", beat.claim);
+        *counts.entry(claim.split([' ', '(']).next().unwrap().to_owned()).or_default() += 1;
+        let start = previous.map_or(session.world().events(), |it: &Beat| it.events.end);
+        let result = check::form(beat, previous, start).and_then(|()| check::claim(&witness, beat));
+        wrong.extend(result.err().map(|why| format!("{name}, {:?}: {why}: {} {claim}", beat.events, beat.sentence)));
+        previous = Some(beat);
+    }
+    wrong
+}
+
+#[test]
+fn the_beats_of_every_shipped_scenario_are_true() {
+    let mut counts = BTreeMap::new();
+    let all = library::all().chain(library::BUGS);
+    let wrong: Vec<String> = all.flat_map(|it| examine(it.stem, &opened(it.stem), &mut counts)).collect();
+    assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
+    assert!(counts["Violated"] > 40, "{counts:?}");
+}
+
+/// `BEAT_RUNS` sets the number of runs.
+#[test]
+fn the_beats_of_random_runs_are_true() {
+    let runs = std::env::var("BEAT_RUNS").map_or(480, |runs| runs.parse().unwrap());
+    let mut counts = BTreeMap::new();
+    let examine = |seed| {
+        let session = runs::random(seed);
+        examine(&format!("seed {seed} ({})", session.scenario().protocol.id), &session, &mut counts)
+    };
+    let wrong: Vec<String> = (0..runs).flat_map(examine).collect();
+    assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
+    println!("{counts:?}");
+    assert!(counts.values().filter(|count| **count >= 3).count() >= 14, "some claim is hardly tried: {counts:?}");
+}

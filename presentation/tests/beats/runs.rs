@@ -1,0 +1,49 @@
+//! Random runs: the swarm's storms, and a person who delivers messages and fires timers in any order.
+
+use consensus_engine::protocol::NodeId;
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Verb};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::Random;
+use consensus_engine::swarm;
+
+/// Returns the run of a seed, at the moment from which it is told. Consecutive seeds go through all protocols.
+pub fn random(seed: u64) -> Session {
+    let mut random = Random::stream(seed, 2);
+    let protocol = registry::ALL[seed as usize % registry::ALL.len()];
+    let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+    session.start_nodes();
+    let start = session.world().events() + (random.below(3) * random.below(500)) as u32;
+    session.seek(start);
+    let start = session.world().events();
+    if random.below(3) == 0 && session.act(Action::TakeOver { seed: seed as u32 }) {
+        (0..120).for_each(|step| intervene(&mut session, &mut random, step));
+    }
+    session.seek(start);
+    session
+}
+
+fn intervene(session: &mut Session, random: &mut Random, step: u32) {
+    let world = session.world();
+    let node = NodeId(random.below(world.scenario().nodes.into()) as u8);
+    let held: Vec<u32> = world.oldest_first(|flight| flight.held).map(|(_, flight)| flight.id).collect();
+    let message = held.get(random.below(held.len().max(1) as u64) as usize).copied();
+    let timers: Vec<u8> = world.timers(node).map(|(timer, ..)| timer).collect();
+    let timer = timers.get(random.below(timers.len().max(1) as u64) as usize).copied();
+    let values = world.scenario().protocol.values;
+    let value = values.get(step as usize % values.len().max(1)).map_or(format!("v{step}"), |it| (*it).to_owned());
+    let action = match (random.below(24), message, timer) {
+        (0, Some(id), _) => Action::DropMessage { id },
+        (1, Some(id), _) => Action::DuplicateMessage { id },
+        (2 | 3, ..) => Action::Step(Verb::Propose { node, value }),
+        (6.., Some(id), _) => Action::DeliverMessage { id },
+        (_, _, Some(timer)) => Action::Step(Verb::Fire { node, timer }),
+        _ => return,
+    };
+    session.act(action);
+    for _ in 0..100 {
+        if session.next_at().is_none() || !session.step() {
+            break;
+        }
+    }
+}

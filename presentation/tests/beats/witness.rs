@@ -1,0 +1,54 @@
+//! A whole run, with the world after each event.
+
+use consensus_engine::protocol::{Contents, NodeId};
+use consensus_engine::session::{Explanation, Session};
+use consensus_engine::simulation::{Event, EventKind, MessageRecord, World};
+use std::collections::BTreeMap;
+
+pub struct Witness {
+    /// The world after as many events as its place says.
+    pub worlds: Vec<World>,
+    pub contents: BTreeMap<u32, Contents>,
+}
+
+impl Witness {
+    /// Plays the present branch again from its start, for at most `events` events.
+    pub fn of(session: &Session, events: u32) -> Witness {
+        let mut world = session.at(0);
+        let mut witness = Witness { worlds: vec![world.clone()], contents: BTreeMap::new() };
+        while world.events() < events && world.next_at().is_some() && world.step_reporting().is_some() {
+            witness.contents.extend(world.sent_contents().iter().cloned());
+            witness.worlds.push(world.clone());
+        }
+        witness
+    }
+
+    pub fn last(&self) -> &World {
+        self.worlds.last().unwrap()
+    }
+
+    pub fn event(&self, number: u32) -> Event {
+        self.last().trace().events[number as usize]
+    }
+
+    /// Returns the worlds before and after an event.
+    pub fn around(&self, number: u32) -> (&World, &World) {
+        (&self.worlds[number as usize], &self.worlds[number as usize + 1])
+    }
+
+    /// Returns the messages that were sent before `end`, with their contents.
+    pub fn messages(&self, end: u32) -> impl Iterator<Item = (MessageRecord, &Contents)> {
+        let messages = &self.worlds[end as usize].trace().messages;
+        self.contents.range(..messages.len() as u32).map(|(id, contents)| (messages[*id as usize], contents))
+    }
+
+    /// Returns the arrivals at a node before `end`, the last one first.
+    pub fn arrivals(&self, node: NodeId, end: u32) -> impl Iterator<Item = Event> {
+        let events = (0..end).rev().map(|number| self.event(number));
+        events.filter(move |event| event.kind == EventKind::Arrive && event.node == node)
+    }
+
+    pub fn explain(&self, number: u32) -> Option<Explanation> {
+        Explanation::of_next(&self.worlds[number as usize])
+    }
+}
