@@ -43,7 +43,7 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
             thread.is_some() && joined[..place].iter().rev().take(REACH).any(|earlier| earlier.item.thread == thread)
         };
         let interrupts = continues(next) || next.again;
-        if let Some((events, fold)) = fold(outlook, &folded, from..next.item.event, interrupts) {
+        if let Some((events, fold)) = fold(outlook, &folded, from..next.item.event.max(from), interrupts) {
             from = events.end;
             beats.push(folding(world, events, fold));
         }

@@ -20,7 +20,7 @@ pub enum BeatClaim {
     Leads { node: NodeId, epoch: u64, elected: bool, reason: Option<Reason> },
     /// The node has led, is up, and no longer leads.
     StepsDown { node: NodeId, reason: Option<Reason> },
-    /// The node is the first to apply these commands. `stored`: a quorum has had them in its logs.
+    /// The node has applied these commands, at positions that no node had applied before. `stored`: a quorum has had them in its logs.
     Committed { node: NodeId, commands: Vec<Command>, stored: bool },
     /// Each of the nodes has delivered or decided the command. `before`: other nodes have done so earlier.
     Delivered { nodes: NodeSet, command: Command, before: bool, reason: Option<Reason> },

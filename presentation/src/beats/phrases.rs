@@ -246,3 +246,17 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
         Purpose::Confirm | Purpose::CatchUp => sends(Part::Request),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use consensus_engine::protocols::registry;
+
+    #[test]
+    fn each_phrase_names_a_kind_of_message_and_each_protocol_has_phrases() {
+        for (id, name, _) in PHRASES {
+            assert!(registry::find(id).unwrap().message_kinds().iter().any(|kind| kind.name == *name), "{id}: {name}");
+        }
+        assert!(registry::ALL.iter().all(|protocol| exist(protocol)));
+    }
+}

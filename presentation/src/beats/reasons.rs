@@ -173,3 +173,19 @@ fn show(world: &World, operand: &Operand) -> String {
         _ => operand.show(&|value| world.values().show(value)),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use consensus_engine::protocol::pseudocode::operand_count;
+    use consensus_engine::protocols::registry;
+
+    #[test]
+    fn each_entry_names_a_rule_that_has_its_operands() {
+        for (id, name, _, words) in REASONS {
+            let code = registry::find(id).unwrap().pseudocode().unwrap();
+            let rule = code.lines().flat_map(|(_, line)| line.rules).find(|rule| rule.name == *name);
+            assert!(rule.is_some_and(|rule| operand_count(rule.sentence) >= operand_count(words)), "{id}: {name}");
+        }
+    }
+}

@@ -65,8 +65,8 @@ impl Words<'_> {
             BeatClaim::Committed { node, commands, stored } => {
                 let (what, them) = (self.commands(commands), if commands.len() == 1 { "it" } else { "them" });
                 let sentence = match stored {
-                    true => format!("A quorum has stored {what}, so {node} commits {them}. The log has grown."),
-                    false => format!("{node} is the first node to commit and apply {what}."),
+                    true => format!("A quorum has stored {what}, so {node} commits {them}."),
+                    false => format!("{node} commits {what}, and applies {them} to its state machine."),
                 };
                 (format!("{node} commits {what}"), sentence)
             }

@@ -101,7 +101,8 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             let (before, after) = witness.around(last);
             ensure!(after.frontier() > before.frontier() && !commands.is_empty());
             for command in commands {
-                ensure!(after.application(*node).knows(*command) && !before.application(*node).knows(*command));
+                let mut delivered = after.application(*node).delivered.iter().rev().take_while(|it| it.event == last);
+                ensure!(delivered.any(|it| it.command == *command && it.applied && it.position > before.frontier()));
                 let holders = all(world).filter(|node| has_had(witness, *node, *command, end)).count();
                 ensure!(
                     !stored
@@ -167,6 +168,31 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             ensure!(world.next_at().is_none() || !world.step());
         }
         claim => return Err(format!("there is no check for {claim:?}")),
+    }
+    Ok(())
+}
+
+/// Checks that the beats tell of each crash and restart and of each new leader of a log.
+pub fn omissions(witness: &Witness, beats: &[Beat]) -> Checked {
+    let (Some(first), Some(last)) = (beats.first(), beats.last()) else { return Ok(()) };
+    let world = witness.last();
+    for mark in world.trace().milestones.iter().filter(|it| (first.events.start..last.events.end).contains(&it.event)) {
+        let tells = |beat: &Beat| match &beat.claim {
+            BeatClaim::Faults(faults) => faults.iter().any(|fault| fault.number == mark.event),
+            BeatClaim::Leads { node, epoch, .. } => {
+                (mark.node, mark.kind) == (*node, MilestoneKind::Elected { epoch: *epoch })
+            }
+            BeatClaim::Folded(fold) => beat.events.contains(&mark.event) && fold.leaders.contains(&mark.node),
+            _ => false,
+        };
+        let matters = match mark.kind {
+            MilestoneKind::Elected { .. } => world.scenario().protocol.problem == Problem::Replication,
+            MilestoneKind::Fault => matches!(witness.event(mark.event).kind, EventKind::Crash | EventKind::Start),
+            _ => false,
+        };
+        if matters && !beats.iter().any(tells) {
+            return Err(format!("no beat tells of {mark:?}"));
+        }
     }
     Ok(())
 }

@@ -44,6 +44,7 @@ fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) 
         wrong.extend(result.err().map(|why| format!("{name}, {:?}: {why}: {} {claim}", beat.events, beat.sentence)));
         previous = Some(beat);
     }
+    wrong.extend(check::omissions(&witness, &beats).err().map(|why| format!("{name}: {why}")));
     wrong
 }
 

@@ -1,1 +1,99 @@
-//! x
+//! Each shipped scenario comes to its point within a few presses of its opening moment.
+
+use crate::{opened, told};
+use consensus_engine::scenario::library;
+use consensus_presentation::beats::{self, BeatClaim};
+
+const PRESSES: usize = 15;
+
+/// The name of the beat that shows the point, for each scenario that violates nothing.
+const POINTS: &[(&str, &str)] = &[
+    ("raft-first-run", "n4 commits"),
+    ("raft-two-leaders", "n3 commits"),
+    ("raft-split-brain", "n4 steps down"),
+    ("raft-no-quorum", "more elections fail"),
+    ("raft-quorum-back", "leads"),
+    ("raft-figure-7", "remove entries"),
+    ("raft-figure-8", "n1 and n2 remove entries"),
+    ("zab-first-run", "n4 commits"),
+    ("zab-epochs", "n4 removes entries"),
+    ("vr-first-run", "n0 commits"),
+    ("vr-view-change", "n1 leads"),
+    ("paxos-one-value", "decides “blue”"),
+    ("paxos-duel", "more attempts fail"),
+    ("paxos-duel-resolved", "decides “red”"),
+    ("paxos-adversary", "n1 and n2 refuse n0"),
+    ("multi-paxos-first-run", "n2 commits"),
+    ("multi-paxos-gap-filled", "n1 commits “three”"),
+    ("storm-raft", "n3 leads"),
+    ("storm-multi-paxos", "n3 leads"),
+    ("storm-zab", "n3 leads"),
+    ("storm-vr", "n1 leads"),
+    ("fifo-two-orders", "deliver “b”"),
+    ("sequencer-one-order", "deliver “b”"),
+    ("fifo-reply", "n2 delivers “reply”"),
+    ("causal-reply", "n2 delivers “reply”"),
+    ("sequencer-dies", "the run ends"),
+    ("floodset-rounds", "n3 decides"),
+    ("ben-or-coin", "decides 1"),
+    ("outages/cloudflare-2020", "n2 steps down"),
+    ("outages/github-2018", "n4 leads"),
+    ("outages/bonsai-four-nodes", "more elections fail"),
+    ("partial/quorum-loss-raft", "n2 leads"),
+    ("partial/quorum-loss-raft-without-pre-vote", "n2 leads"),
+    ("partial/quorum-loss-raft-without-check-quorum", "more elections fail"),
+    ("partial/quorum-loss-raft-without-both", "n2 leads"),
+    ("partial/quorum-loss-multi-paxos", "n2 leads"),
+    ("partial/quorum-loss-zab", "follow n2"),
+    ("partial/quorum-loss-vr", "more elections fail"),
+    ("partial/constrained-election-raft", "refuse n2"),
+    ("partial/constrained-election-raft-without-pre-vote", "refuse n2"),
+    ("partial/constrained-election-raft-without-check-quorum", "more elections fail"),
+    ("partial/constrained-election-raft-without-both", "more elections fail"),
+    ("partial/constrained-election-multi-paxos", "n2 leads"),
+    ("partial/constrained-election-zab", "follow n2"),
+    ("partial/constrained-election-vr", "more elections fail"),
+    ("partial/chained-raft", "n2 refuses n0"),
+    ("partial/chained-raft-without-pre-vote", "n2 refuses n0"),
+    ("partial/chained-raft-without-check-quorum", "n2 refuses n0"),
+    ("partial/chained-raft-without-both", "n1 steps down"),
+    ("partial/chained-multi-paxos", "n0 leads"),
+    ("partial/chained-zab", "n1 looks for a leader"),
+    ("partial/chained-vr", "n1 leads"),
+    // These variants stall.
+    ("ben-or-fall-silent", "the run ends"),
+    ("ben-or-global-coin", "begin"),
+    ("ben-or-half-may-fail", "more rounds begin"),
+    ("causal-tick-on-delivery", "holds “answer” back"),
+    ("multi-paxos-gap-not-filled", "the run rests"),
+    ("paxos-id-first", "more attempts fail"),
+    ("paxos-no-backoff", "more attempts fail"),
+    ("raft-no-pre-vote", "more elections fail"),
+    ("reliable-no-relay", "the run rests"),
+    ("zab-commit-ld-echoes", "the run rests"),
+];
+
+#[test]
+fn every_scenario_comes_to_its_point_within_15_presses() {
+    let mut late = Vec::new();
+    for shipped in library::all().chain(library::BUGS) {
+        let beats = told(&opened(shipped.stem), 3000);
+        let name = POINTS.iter().find(|(stem, _)| *stem == shipped.stem).map_or("is violated", |(_, name)| *name);
+        let presses = beats.iter().position(|beat| beat.name.contains(name)).map(|place| place + 1);
+        if presses.is_none_or(|presses| presses > PRESSES) {
+            let names: Vec<&str> = beats.iter().take(20).map(|beat| beat.name.as_str()).collect();
+            late.push(format!("{}: “{name}” after {presses:?}: {}", shipped.stem, names.join(" | ")));
+        }
+    }
+    assert!(late.is_empty(), "{late:#?}");
+}
+
+#[test]
+fn the_point_of_a_broken_variant_is_its_violation_wherever_the_cursor_is() {
+    let mut session = opened("raft-vote-ignores-log");
+    let (point, beats) = (beats::point(&session), told(&session, 3000));
+    let violation = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
+    assert_eq!(point, session.world().events()..violation.events.end);
+    session.run();
+    assert_eq!(beats::point(&session), point);
+}

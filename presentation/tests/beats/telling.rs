@@ -1,1 +1,142 @@
-//! x
+//! The player moves by beats: forward, back, and by itself after the leader has crashed.
+
+use consensus_engine::protocol::NodeId;
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Scenario, Verb};
+use consensus_engine::session::Session;
+use consensus_presentation::beats::BeatClaim;
+use consensus_presentation::player::{Player, SPEEDS};
+use consensus_presentation::setup;
+use consensus_presentation::view::ViewOptions;
+
+const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
+
+fn player(scenario: Scenario) -> Player {
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    player.run_to(setup::OPENING_US);
+    while leader(&player).is_none() {
+        player.step();
+    }
+    player
+}
+
+fn log(id: &str) -> Scenario {
+    setup::with_protocol(&setup::opening(), registry::find(id).unwrap())
+}
+
+fn leader(player: &Player) -> Option<NodeId> {
+    player.session().world().leaderships().iter().rev().find(|it| it.to.is_none()).map(|it| it.node)
+}
+
+fn crash_leader(player: &mut Player) {
+    assert!(player.act(Action::Step(Verb::Crash { node: leader(player).unwrap() })));
+}
+
+fn press(player: &mut Player) -> (u32, String) {
+    assert!(player.next_beat());
+    player.pause();
+    place(player)
+}
+
+fn place(player: &mut Player) -> (u32, String) {
+    (player.session().world().events(), player.view().headline.title.clone())
+}
+
+/// Plays frames of 16 ms while `goes_on`, and returns the titles that the headline has shown.
+fn frames(player: &mut Player, goes_on: fn(&Player) -> bool) -> Vec<String> {
+    let mut titles = Vec::new();
+    for frame in 0..10_000 {
+        titles.extend(player.told().last().map(|beat| beat.title()));
+        if !goes_on(player) {
+            titles.dedup();
+            return titles;
+        }
+        player.advance(f64::from(frame) * 16.0);
+    }
+    panic!("no end after {titles:?}");
+}
+
+#[test]
+fn after_a_crash_each_log_in_each_network_is_followed_until_it_grows_and_back() {
+    for (id, model) in LOGS.into_iter().flat_map(|id| setup::MODELS.map(|model| (id, model))) {
+        let mut player = player(setup::with_model(&log(id), model));
+        crash_leader(&mut player);
+        let (crashed, mut way) = (player.session().world().leaderships().len(), vec![place(&mut player)]);
+        assert!(way[0].1.ends_with("has crashed."), "{id}, {model:?}: {way:?}");
+        let has_grown = |player: &Player| {
+            let commits = matches!(player.beat().unwrap().claim, BeatClaim::Committed { .. });
+            commits && player.session().world().leaderships().len() > crashed
+        };
+        while !has_grown(&player) {
+            way.push(press(&mut player));
+            assert!(way.len() < 45, "{id}, {model:?}: {way:#?}");
+        }
+        for told in ["times out.", "leads."] {
+            assert!(way.iter().any(|(_, title)| title.ends_with(told)), "{id}, {model:?}: {way:#?}");
+        }
+        for earlier in way.iter().rev().skip(1) {
+            assert!(player.previous_beat());
+            assert_eq!(place(&mut player), *earlier, "{id}, {model:?}");
+        }
+    }
+}
+
+#[test]
+fn the_election_tells_itself_and_then_the_run_plays_on() {
+    for id in LOGS {
+        let mut player = player(log(id));
+        player.play();
+        crash_leader(&mut player);
+        let titles = frames(&mut player, |player| !player.told().is_empty());
+        assert!(titles[0].ends_with("has crashed.") && titles.last().unwrap().ends_with("leads."), "{titles:#?}");
+        assert!(titles.len() >= 5 && player.playing(), "{titles:#?}");
+    }
+}
+
+#[test]
+fn a_chosen_speed_ends_the_telling_and_a_fast_run_has_none() {
+    let mut player = player(log("raft"));
+    crash_leader(&mut player);
+    player.set_speed(SPEEDS.len() - 2);
+    assert!(player.beat().is_none());
+    player.undo();
+    crash_leader(&mut player);
+    assert!(player.beat().is_none());
+}
+
+#[test]
+fn next_plays_the_events_in_between_and_then_rests() {
+    let mut jumped = player(log("raft"));
+    let mut played = player(log("raft"));
+    for _ in 0..6 {
+        let before = played.session().world().events();
+        assert!(played.next_beat());
+        assert_eq!((played.session().world().events(), played.beat()), (before, None));
+        frames(&mut played, Player::playing);
+        assert_eq!((place(&mut played), played.beat_progress()), (press(&mut jumped), 1.0));
+    }
+}
+
+#[test]
+fn back_leads_from_free_play_to_the_start_and_next_returns_by_the_same_beats() {
+    let mut player = player(log("zab"));
+    let mut way = Vec::new();
+    while player.previous_beat() {
+        way.push(place(&mut player));
+        assert!(way.len() < 60);
+    }
+    assert_eq!(way.pop().unwrap().0, player.beginning());
+    assert!(way.len() > 8, "{way:#?}");
+    for later in way.iter().rev() {
+        assert_eq!(press(&mut player), *later);
+    }
+}
+
+#[test]
+fn the_view_of_one_node_tells_no_beat() {
+    let mut player = player(log("raft"));
+    crash_leader(&mut player);
+    player.set_options(|options| options.perspective = Some(NodeId(0)));
+    assert!(player.beat().is_none() && !player.view().headline.title.contains("crashed"));
+}

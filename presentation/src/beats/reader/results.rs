@@ -43,7 +43,7 @@ impl Reader {
             let behind = |node: &NodeId| world.application(*node).position + 2 < world.frontier();
             self.lagging = NodeId::all(world.scenario().nodes.into()).filter(behind).collect();
             // What is repeated after a fault is news again.
-            self.by_key.retain(|key, _| key.0 == ThreadKind::Round || key.4.is_none());
+            self.forget_requests();
         }
         let group = self.group(topic);
         self.items.push(Item { group, messages, ..Item::new(*number, event.node, BeatClaim::Faults(vec![fault])) });

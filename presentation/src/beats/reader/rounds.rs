@@ -73,6 +73,19 @@ impl Reader {
         true
     }
 
+    /// Lets a request that is sent again be news: after a fault, it may reach other nodes.
+    pub(super) fn forget_requests(&mut self) {
+        let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round);
+        let rounds = &mut self.rounds;
+        self.by_key.retain(|_, place| {
+            let round = &mut rounds[*place];
+            if is_request(round) {
+                round.receivers = round.answered.iter().map(|(node, _)| *node).collect();
+            }
+            !is_request(round) || !round.settled && round.thread.kind == ThreadKind::Attempt
+        });
+    }
+
     /// Returns the round of the message that a handler has received.
     pub(super) fn cause(&self, handler: &Handler) -> Option<usize> {
         self.by_message.get(&handler.message?).copied()
