@@ -27,7 +27,7 @@ struct Joined {
 pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: u32, end: Option<u32>) -> Vec<Beat> {
     let chosen = || outlook.items.iter().zip(choices);
     let mut joined: Vec<Joined> = Vec::new();
-    for (item, choice) in chosen().filter(|(_, choice)| **choice != Choice::Folded) {
+    for (item, choice) in chosen().filter(|(_, choice)| choice.is_told()) {
         let mut new =
             Joined { item: item.clone(), nodes: NodeSet::from_iter([item.node]), again: *choice == Choice::Again };
         if let Some(place) = earlier_part(outlook, &joined, item) {

@@ -107,8 +107,8 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Call,
             "{from} looks for a leader",
-            "{from} sends its vote to {to}. A node changes its vote when it hears of a better candidate.",
-            "send{s} {its} vote{plural}",
+            "{from} sends {to} a Notification with its vote. A node changes its vote when it hears of a better candidate.",
+            "join{s} the election",
         ),
     ),
     (
@@ -158,7 +158,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Report,
             "{from} send{s} {its} log{plural} to {to}",
-            "The primary of {epoch} is to be {to}, so {from} send{s} it {its} log{plural} with DOVIEWCHANGE.",
+            "{to} is to be the primary of {epoch}. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
             "",
         ),
     ),

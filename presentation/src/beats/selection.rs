@@ -63,6 +63,14 @@ pub enum Choice {
     /// It is told for want of news: nothing but further commands follows soon.
     Again,
     Folded,
+    /// It is passed over without a word.
+    Skipped,
+}
+
+impl Choice {
+    pub fn is_told(self) -> bool {
+        matches!(self, Choice::Told | Choice::Again)
+    }
 }
 
 /// What has been told so far.
@@ -98,6 +106,13 @@ impl Selection {
             && !outlook.manual
             && part.iter().filter(|it| it.opens).count() <= PRELUDE
             && part.iter().find(|it| !is_routine(it)).is_some_and(|it| matches!(it.claim, BeatClaim::Faults(_)));
+        // An attempt that begins during the decisive election, at a node that takes no part in it, would only interrupt.
+        let is_aside = |attempt: Thread| {
+            let during = |it: &&Thread| (it.number..ends.get(it).copied().unwrap_or(0)).contains(&attempt.number);
+            let takes_part =
+                |it: &Thread| part.iter().any(|item| item.thread == Some(*it) && item.node == attempt.node);
+            decisive.iter().filter(during).any(|it| it.kind == ThreadKind::Attempt && !takes_part(it))
+        };
         // The last event of the commands that are being told.
         let mut busy: BTreeMap<Routine, u32> = BTreeMap::new();
         let (mut folded_attempts, late) = (0, usize::from(outlook.problem != Problem::Consensus));
@@ -119,14 +134,16 @@ impl Selection {
                     outlook.manual || item.opens && busy.get(&routine).is_none_or(|until| *until < item.event);
                 let choice = match () {
                     () if decisive.contains(&thread) => Choice::Told,
-                    () if is_command && (is_prelude || !in_turn) => Choice::Folded,
+                    () if is_command && is_prelude => Choice::Skipped,
+                    () if is_command && !in_turn => Choice::Folded,
+                    () if routine == Routine::Failure && is_aside(thread) => Choice::Folded,
                     // The rest of a thread that began before the story uses up no quota.
                     () if !item.opens && thread.kind == ThreadKind::Attempt && self.told.is_empty() => Choice::Told,
                     () if self.count(outlook, routine) => Choice::Told,
                     () if is_command && is_calm && item.event >= calm_from => Choice::Again,
                     () => Choice::Folded,
                 };
-                if choice != Choice::Folded {
+                if choice.is_told() {
                     busy.insert(routine, ends[&thread]);
                 }
                 self.threads.insert(thread, choice);

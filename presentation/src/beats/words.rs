@@ -146,6 +146,9 @@ impl Words<'_> {
                 let sides: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
                 (listed, format!("No message passes between these sides: {}.", sides.join("; ")))
             }
+            [Fault { sides, .. }] if sides.len() == 1 => {
+                ("all nodes are on one side".to_owned(), "This partition separates no node from the others.".to_owned())
+            }
             [Fault { event, .. }] if event.kind == EventKind::Heal => {
                 (listed, "Every link carries messages again.".to_owned())
             }
@@ -229,8 +232,11 @@ impl Words<'_> {
             ..Blanks::default()
         };
         if joins {
-            let name = blanks.fill("{from} join{s} in");
-            return (name, format!("{} {}, too.", nodes(from), blanks.fill(phrase.reply)));
+            let name = format!("{} {}", nodes(from), blanks.fill(phrase.reply));
+            return (
+                name.clone(),
+                format!("{name}. {}", upper(&blanks.fill("{it} send{s} {kind} to the others, too."))),
+            );
         }
         if phrase.part != Part::Round {
             return (blanks.fill(phrase.name), blanks.fill(phrase.sentence));
@@ -305,7 +311,7 @@ impl Words<'_> {
         let name = match (of(true), of(false)) {
             (yes, NodeSet(0)) if phrases::exist(self.world.scenario().protocol) => self.answer(claim, yes, true),
             (NodeSet(0), no) if phrases::exist(self.world.scenario().protocol) => {
-                format!("{} {asker}", self.answer(claim, no, false))
+                Blanks { from: no, to: asker.to_string(), ..Blanks::default() }.fill("{from} say{s} no to {to}")
             }
             _ => format!("the answers to {asker}"),
         };

@@ -15,7 +15,7 @@ const TRAVEL_MS: f64 = 500.0;
 const READING_MS: f64 = 1200.0;
 const WORD_MS: f64 = 130.0;
 /// The most beats of such an election.
-const ELECTION_BEATS: usize = 16;
+const ELECTION_BEATS: usize = 20;
 /// The number of events whose beats are computed at once, when the story goes back before its start.
 const EARLIER_EVENTS: u32 = 2000;
 
@@ -51,6 +51,18 @@ impl Telling {
 
     fn present(&self) -> Option<&Beat> {
         self.story.known()[..self.reached].last()
+    }
+
+    /// Returns whether an election that tells itself has a further beat. It has none if nothing comes of its repetitions.
+    fn goes_on(&mut self) -> bool {
+        let is_won = self.present().is_some_and(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
+        let is_news = |beat: &Beat| {
+            !beat.repeats && !matches!(beat.claim, BeatClaim::Folded(_) | BeatClaim::Violated { .. } | BeatClaim::Ended)
+        };
+        let folds = self.story.get(self.reached).is_some_and(|beat| beat.folded);
+        !is_won
+            && self.reached < ELECTION_BEATS
+            && self.story.get(self.reached + usize::from(folds)).is_some_and(is_news)
     }
 
     fn begin(&mut self, motion: Motion) {
@@ -108,6 +120,7 @@ impl Player {
         let mut steps = 1;
         if telling.reached == 0 {
             if cursor <= beginning {
+                self.telling = Some(telling);
                 return false;
             }
             steps = 0;
@@ -175,11 +188,7 @@ impl Player {
             }
             Motion::Rest if telling.passed < READING_MS + WORD_MS * beat.sentence.split(' ').count() as f64 => {}
             Motion::Rest => {
-                let is_over =
-                    beat.folded || matches!(beat.claim, BeatClaim::Leads { .. }) || telling.reached >= ELECTION_BEATS;
-                let goes_on =
-                    |next: &Beat| !next.repeats && !matches!(next.claim, BeatClaim::Violated { .. } | BeatClaim::Ended);
-                if !is_over && telling.story.get(telling.reached).is_some_and(goes_on) {
+                if telling.goes_on() {
                     telling.reached += 1;
                     telling.begin(Motion::Approach(self.shown));
                 } else {

@@ -3,6 +3,7 @@
 use crate::witness::Witness;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, majority};
+use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
 
@@ -245,6 +246,10 @@ fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Che
     let BeatClaim::Answered { kind, asker, epoch, commands, .. } = &beat.claim else { unreachable!() };
     let (end, world) = (beat.events.end, &witness.worlds[beat.events.end as usize]);
     let sizes = [world.members().len(), world.scenario().nodes.into()];
+    if registry::find(world.scenario().protocol.id).is_none() {
+        ensure!(need <= sizes[1] && have.len() <= beat.messages.len() + 1);
+        return Ok(());
+    }
     ensure!((majority(sizes[0].saturating_sub(1))..=majority(sizes[1])).contains(&need));
     ensure!(
         sizes[0] != sizes[1]

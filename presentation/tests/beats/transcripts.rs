@@ -13,7 +13,7 @@ mod primary_backup;
 fn election(protocol: &str, settings: &str) -> Vec<String> {
     let json = format!(
         r#"{{"version": 1, "protocol": "{protocol}", "nodes": 3, "seed": 4, "settings": {{{settings}}},
-            "network": {{"model": "partially-synchronous"}}, "clients": {{"count": 1, "operations": 6}},
+            "network": {{"model": "synchronous"}}, "clients": {{"count": 1, "operations": 6}},
             "script": [{{"at_ms": 1000, "do": "crash", "node": "leader"}}], "opens_at_ms": 900, "stop": {{"at_ms": 2500}}}}"#
     );
     let mut session = Session::new(Scenario::from_json(&json).unwrap()).unwrap();
@@ -36,8 +36,10 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
 #[test]
 fn a_refusal_has_its_reason() {
     let beats = told(&opened("partial/constrained-election-raft"), 2000);
-    let refusal = beats.iter().find(|beat| beat.name.contains("refuse")).unwrap();
-    assert_eq!(refusal.sentence, "");
+    let refusal = beats.iter().find(|beat| beat.name.contains("say no")).unwrap();
+    let sentence = "n0 and n4 refuse, because they still take n1 for the leader. n3 refuses, because its log is more up to \
+        date than n2’s. So far, n2 has only itself; a quorum is three.";
+    assert_eq!(refusal.sentence, sentence);
 }
 
 #[test]

@@ -253,7 +253,10 @@ impl Reader {
                 });
                 last.map_or_else(|| if repeats { None } else { new(ThreadKind::Attempt) }, after)
             }
-            Part::Election if repeats => own.and_then(after),
+            Part::Election | Part::Request if repeats => {
+                let same = |it: &Round| (it.from, it.kind, it.epoch) == (node, first.kind, first.contents.epoch);
+                self.rounds.iter().rposition(same).and_then(after)
+            }
             Part::Election => {
                 cause.filter(|round| self.asks(*round, node)).map_or_else(|| new(ThreadKind::Attempt), after)
             }
