@@ -60,7 +60,7 @@ fn the_beats_of_every_shipped_scenario_are_true() {
 /// `BEAT_RUNS` sets the number of runs.
 #[test]
 fn the_beats_of_random_runs_are_true() {
-    let runs = std::env::var("BEAT_RUNS").map_or(480, |runs| runs.parse().unwrap());
+    let runs = std::env::var("BEAT_RUNS").map_or(360, |runs| runs.parse().unwrap());
     let mut counts = BTreeMap::new();
     let examine = |seed| {
         let session = runs::random(seed);

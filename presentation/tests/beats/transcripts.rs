@@ -25,12 +25,35 @@ fn election(protocol: &str, settings: &str) -> Vec<String> {
 
 #[test]
 fn an_election_of_raft_has_a_beat_for_timeout_request_votes_and_result() {
-    assert_eq!(election("raft", r#""pre_vote": false"#), [""; 0]);
+    assert_eq!(
+        election("raft", r#""pre_vote": false"#),
+        [
+            "n1 has crashed. The leader n1 falls silent. No message tells the others why.",
+            "n0 times out. n0 has heard nothing from n1 for 236 ms. It cannot tell a crash from a delay.",
+            "n0 asks for votes. n0 begins term 2 as a candidate, votes for itself, and sends RequestVote to all others.",
+            "n2 says no to n0. n2 refuses, because it still takes n1 for the leader. So far, n0 has only itself; a quorum is two.",
+            "Five more elections fail. No command is committed in this time.",
+            "n2 times out. The election in which n2 took part has not ended in time, so n2 tries again.",
+            "n2 asks for votes. n2 begins term 5 as a candidate, votes for itself, and sends RequestVote to all others.",
+            "n0 votes for n2. With n2 itself, that makes two; a quorum is two.",
+            "n2 leads. With the answers of a quorum, n2 becomes the leader of term 5, and says so."
+        ]
+    );
 }
 
 #[test]
 fn a_view_change_is_told_in_the_words_of_its_paper() {
-    assert_eq!(election("vr", ""), [""; 0]);
+    assert_eq!(
+        election("vr", ""),
+        [
+            "n0 has crashed. The primary n0 falls silent. No message tells the others why.",
+            "n1 times out. n1 has heard nothing from n0 for 372 ms. It cannot tell a crash from a delay.",
+            "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others.",
+            "n2 joins the view change. It sends STARTVIEWCHANGE to the others, too.",
+            "n2 sends its log to n1. n1 is to be the primary of view 1. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
+            "n1 leads. With the answers of a quorum, n1 becomes the primary of view 1, and says so. The view starts with the log of n1."
+        ]
+    );
 }
 
 #[test]
@@ -62,6 +85,13 @@ fn a_protocol_without_phrases_is_told_by_the_purposes_of_its_messages() {
     assert!(registry::find(session.scenario().protocol.id).is_none());
     session.seek(session.scenario().nodes.into());
     assert_eq!(examine("primary-backup", &session, &mut Default::default()), [""; 0]);
-    let names: Vec<String> = told(&session, 2000).into_iter().take(6).map(|beat| beat.sentence).collect();
-    assert_eq!(names, [""; 0]);
+    let names: Vec<String> = told(&session, 2000).into_iter().take(3).map(|beat| beat.sentence).collect();
+    assert_eq!(
+        names,
+        [
+            "n0 sends Append to all others.",
+            "n1 and n2 answer with Ack. With n0 itself, that makes three; a quorum is three.",
+            "n0 commits C1, and applies it to its state machine."
+        ]
+    );
 }

@@ -7,9 +7,9 @@ use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::observer::{Handler, Observation};
 use crate::beats::reasons::{self, Use};
 use crate::perspective::Perspective;
+use crate::protocols;
 use crate::stage::cluster::Cluster;
 use crate::stage::violation::BrokenGuarantee;
-use crate::{protocols, workbench};
 use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind};
 
@@ -116,7 +116,7 @@ impl Reader {
         let claim = BeatClaim::Leads {
             node,
             epoch,
-            elected: handler.event.kind == EventKind::Arrive && workbench::is_proven(world.scenario()),
+            elected: handler.event.kind == EventKind::Arrive && self.is_trusted(),
             reason: reasons::first(world, handler, Use::Remark),
         };
         let round = self.cause(handler).or(self.last_round[node.index()]);
@@ -176,6 +176,11 @@ impl Reader {
         }
     }
 
+    /// Returns whether the protocol is one of ours, with all its rules. Only then is a result known to rest on a quorum.
+    fn is_trusted(&self) -> bool {
+        self.has_phrases() && self.world().scenario().variant == "correct"
+    }
+
     /// Returns whether another node has decided the same value.
     fn is_decided(&self, node: NodeId, command: Command) -> bool {
         let world = self.world();
@@ -187,7 +192,7 @@ impl Reader {
         let threads: Vec<Thread> =
             commands.iter().filter_map(|command| self.by_command.get(command).copied()).collect();
         if !commands.is_empty() {
-            let stored = workbench::is_proven(self.world().scenario());
+            let stored = self.is_trusted();
             let claim = BeatClaim::Committed { node, commands, stored };
             self.items.push(Item { thread: threads.first().copied(), ..Item::new(event, node, claim) });
         }
