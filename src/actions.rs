@@ -228,20 +228,6 @@ impl Actions {
         })
     }
 
-    /// Goes to the next mark, or says that there is none.
-    pub fn next_milestone(&self) {
-        if !self.playback.change(Player::next_milestone) {
-            self.notify(self.playback.change(Player::closing_sentence).unwrap_or(site::NO_MARK_YET).to_owned());
-        }
-    }
-
-    /// Goes to the previous mark, or says that there is none.
-    pub fn previous_milestone(&self) {
-        if !self.playback.change(Player::previous_milestone) {
-            self.notify(site::NO_MARK.to_owned());
-        }
-    }
-
     /// Starts a run. If that is not possible, the present run stays, and the error is one sentence.
     pub fn start(&self, scenario: Scenario) -> Result<(), String> {
         address::remember(&self.playback);
