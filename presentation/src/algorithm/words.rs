@@ -63,7 +63,7 @@ pub fn fields(fields: &[(&str, String)]) -> String {
 pub fn legend(protocol: &ProtocolInfo) -> Option<String> {
     let epoch = protocol.epoch_word.filter(|_| protocol.problem == Problem::Replication)?;
     Some(format!(
-        "Each entry on the stage shows its {} at the bottom left and its {epoch} at the top right.",
+        "On the stage, each column shows its {} above it, and each entry shows its {epoch} above its name.",
         protocol.position_word
     ))
 }
