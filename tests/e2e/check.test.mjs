@@ -52,7 +52,7 @@ test("a search shows its progress, can be stopped, and finds what a missing rule
 test("a violation after the present moment continues the present run", async () => {
   const page = await openPaused();
   await openScenario(page, "paxos-own-value");
-  await press(page, "ArrowRight", 13);
+  await press(page, ".", 13);
   const from = await moment(page);
   await choose(page, "Check");
   await dialog(page).getByLabel("Begin at the present moment").check();
@@ -63,7 +63,7 @@ test("a violation after the present moment continues the present run", async () 
   await violated(page);
   assert((await moment(page)).event > from.event);
   await page.evaluate(() => document.activeElement.blur());
-  for (let { event } = await moment(page); event > from.event; event -= 1) await press(page, "ArrowLeft");
+  for (let { event } = await moment(page); event > from.event; event -= 1) await press(page, ",");
   assert.deepEqual(await moment(page), from, "the run is unchanged up to there");
   assertQuiet(page);
   await page.context().close();
@@ -72,7 +72,7 @@ test("a violation after the present moment continues the present run", async () 
 test("the page says which values can still be decided, and what each message changes about that", async () => {
   const page = await openPaused();
   await openScenario(page, "paxos-one-value");
-  await press(page, "ArrowRight", 17);
+  await press(page, ".", 17);
   await choose(page, "Check");
   await button(dialog(page), "What can still be decided?").click();
   await verdict(page, /^(Bivalent|Univalent|Inconclusive)/);

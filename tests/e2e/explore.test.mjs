@@ -76,7 +76,7 @@ test("from the perspective of one node, a crashed node looks like a slow one", a
 
 test("a message on the stage opens its details by a click, and can be held, delayed, lost and delivered", async () => {
   const page = await openPaused();
-  for (let i = 0; i < 20 && !(await clickMessage(page)); i += 1) await press(page, "ArrowRight", 3);
+  for (let i = 0; i < 20 && !(await clickMessage(page)); i += 1) await press(page, ".", 3);
   for (const name of [/^Hold it/, /^Release it/, /^Delay it/, /^Drop it/, /^Deliver it now/]) {
     const { event } = await moment(page);
     await details(page).getByRole("button", { name }).first().click();
@@ -88,7 +88,7 @@ test("a message on the stage opens its details by a click, and can be held, dela
   await openScenario(page, "raft-first-run");
   await choose(page, "Messages in flight");
   const drops = details(page).getByRole("button", { name: /^Drop it/ });
-  while ((await drops.count()) < 3) await press(page, "ArrowRight");
+  while ((await drops.count()) < 3) await press(page, ".");
   await drops.first().focus();
   for (let left = (await drops.count()) - 1; left >= 0; left -= 1) {
     await page.keyboard.press("Enter");
@@ -201,7 +201,7 @@ test("the history says how a command was committed, names the rule in the paper,
   await button(page, "What led here?").click();
   await headline(page, /^How \w+ was committed: after \d+ ms, n\d knew that (three|four|five) of five had stored it/);
   await page.getByText(/^committed up to index \d+, an entry of term \d+$/).waitFor();
-  await press(page, "ArrowLeft", 3);
+  await press(page, ",", 3);
   await page.getByRole("button", { name: /^Go there/ }).click();
   await reaches(page, there.event);
   // The wheel and two fingers zoom the diagram, not the page.
@@ -335,12 +335,12 @@ test("with the manual scheduler, timers and deliveries lead to an election", asy
   await dialog.getByLabel("Scheduler").selectOption("manual");
   await button(dialog, "Start the run").click();
   await button(page, "Deliver everything").waitFor();
-  await press(page, "ArrowRight", 6);
+  await press(page, ".", 6);
   await node(page, 3).click();
   await button(details(page), "Let its Election timer fire").click();
   for (let i = 0; i < 6 && (await nodes(page, /^n3, leader/).count()) === 0; i += 1) {
     await button(page, "Deliver everything").click();
-    await press(page, "ArrowRight", 20);
+    await press(page, ".", 20);
   }
   await nodes(page, /^n3, leader/).waitFor();
   assertQuiet(page);

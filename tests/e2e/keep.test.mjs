@@ -17,7 +17,7 @@ test("a reload keeps the run and the theme, and the browser's buttons lead from 
   const page = await openPaused();
   await press(page, "c");
   await nodes(page, /crashed/).waitFor();
-  await press(page, "ArrowRight", 4);
+  await press(page, ".", 4);
   const there = await moment(page);
   await choose(page, "More");
   await page.getByLabel("Colours").selectOption("dark");
@@ -33,7 +33,7 @@ test("a reload keeps the run and the theme, and the browser's buttons lead from 
   await button(run(page), "Raft").click();
   await page.getByRole("dialog").getByText("Paxos", { exact: true }).click();
   await says(run(page), /^Paxos/);
-  await press(page, "ArrowRight", 7);
+  await press(page, ".", 7);
   await addressed(page);
   const paxos = await moment(page);
   await page.goBack();
@@ -176,7 +176,7 @@ test("every scenario of the page opens", async () => {
     await all.nth(i).click();
     await run(page).waitFor();
     const { event } = await moment(page);
-    await press(page, "ArrowRight");
+    await press(page, ".");
     assert((await moment(page)).event >= event);
   }
   assertQuiet(page);

@@ -79,6 +79,8 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   const page = await openPaused();
   const [first] = await leaders(page);
   await button(page, "Crash the leader").click();
+  // A single event ends the telling of the election in beats.
+  await press(page, ".");
   await playUntil(page, "a node is elected");
   await headline(page, /^n\d leads now/);
   assert.notEqual((await leaders(page))[0], first);
@@ -141,9 +143,9 @@ test("each tool works on the node that is clicked next, and Undo takes it back",
 test("keys play, step, crash the leader, undo, and move between nodes", async () => {
   const page = await openPaused();
   const first = await moment(page);
-  await press(page, "ArrowRight");
+  await press(page, ".");
   await reaches(page, first.event + 1);
-  await press(page, "ArrowLeft");
+  await press(page, ",");
   assert.deepEqual(await moment(page), first);
   await press(page, "Home");
   await reaches(page, 5);
@@ -176,7 +178,7 @@ test("keys play, step, crash the leader, undo, and move between nodes", async ()
   await press(page, "Escape");
   await dialog.waitFor({ state: "detached" });
   const before = await moment(page);
-  await press(page, "ArrowRight");
+  await press(page, ".");
   assert.deepEqual(await moment(page), before);
   assertQuiet(page);
   await page.context().close();
@@ -210,7 +212,7 @@ test("protocol, nodes and network are chosen in two clicks each", async () => {
     await page.getByRole("dialog").locator("button").getByText(protocol, { exact: true }).click();
     await says(run(page), new RegExp(`^${protocol} on 3 nodes over an? .*synchronous network`));
     const { event } = await moment(page);
-    await press(page, "ArrowRight", 3);
+    await press(page, ".", 3);
     await reaches(page, event + 3);
     present = protocol;
   }
@@ -267,18 +269,14 @@ test("a new link opens although the page writes its own run into the address bef
   await page.context().close();
 });
 
-test("with reduced motion nothing moves by itself, and a click shows the next messages", async () => {
+test("with reduced motion nothing moves by itself, and a click shows the next beat", async () => {
   const page = await openPaused();
   const confirmed = () => Number(/(\d+) commands? committed/.exec(document.querySelector(".story").textContent)?.[1]);
-  const next = button(page, "Next messages");
-  await next.click();
-  await drawn(page);
   const first = await page.evaluate(confirmed);
-  for (const more of [1, 2, 3]) {
-    // A command on its way to the others, and then their answers.
-    await next.click();
-    await next.click();
-    await eventually(async () => assert.equal(await page.evaluate(confirmed), first + more));
+  for (let beats = 0; (await page.evaluate(confirmed)) < first + 3; beats += 1) {
+    assert(beats < 30, "three more commands are committed");
+    await page.locator("#next-beat").click();
+    await drawn(page);
   }
   const before = await moment(page);
   await drawn(page, 40);
@@ -301,7 +299,7 @@ test("after a crash of the program the page offers a link to the run, and can be
   await page.evaluate(() => {
     CanvasRenderingContext2D.prototype.clearRect = () => { throw new Error("no canvas any more"); };
   });
-  for (let i = 0; i < 9 && (await page.getByRole("alert").count()) === 0; i++) await press(page, "ArrowRight");
+  for (let i = 0; i < 9 && (await page.getByRole("alert").count()) === 0; i++) await press(page, ".");
   const panel = page.getByRole("alert");
   await says(panel, /The playground has crashed/);
   const link = await panel.getByRole("link", { name: "Replay the run" }).getAttribute("href");
