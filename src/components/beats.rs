@@ -11,7 +11,7 @@ const TRAIL: usize = 6;
 pub fn back(actions: &Actions) -> Html {
     let onclick = actions.on(Actions::previous_beat);
     html! {
-        <button type="button" class="beat-step" id="previous-beat" title={words::BACK_HINT} {onclick}>
+        <button type="button" class="beat-step" id="previous-beat" aria-label={words::BACK_BEAT} title={words::BACK_BEAT} {onclick}>
             { arrow("M10 2 4 8l6 6") }<span>{ words::BACK }</span>
         </button>
     }
@@ -21,7 +21,7 @@ pub fn back(actions: &Actions) -> Html {
 pub fn next(actions: &Actions) -> Html {
     let onclick = actions.on(Actions::next_beat);
     html! {
-        <button type="button" class="beat-step" id="next-beat" title={words::NEXT_HINT} {onclick}>
+        <button type="button" class="beat-step" id="next-beat" aria-label={words::NEXT_BEAT} title={words::NEXT_BEAT} {onclick}>
             <span>{ words::NEXT }</span>{ arrow("M6 2l6 6-6 6") }
         </button>
     }

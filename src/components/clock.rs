@@ -4,6 +4,7 @@ use super::beats;
 use crate::actions::Actions;
 use crate::state::{Overlay, Screen, State};
 use consensus_presentation::details::Details;
+use consensus_presentation::learning::course::Course;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::SPEEDS;
 use consensus_presentation::timeline::words;
@@ -58,7 +59,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
     };
     html! {
         <footer class="clock" aria-label={words::LABEL}>
-            <div class="transport">
+            <div class={classes!("transport", matches!(state.course, Some(Course::Lesson(_))).then_some("bare"))}>
                 { beats::back(actions) }
                 <button type="button" class="play" id="play" aria-label={label} title={label}
                     onclick={move |_| playback.change(Player::toggle)}>

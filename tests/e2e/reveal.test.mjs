@@ -25,16 +25,17 @@ const place = () =>
   page.evaluate(() => {
     const [raft, paxos] = [...document.querySelectorAll("consensus-playground")].map(({ status }) => status);
     const fragments = document.querySelectorAll("section.present .fragment.visible").length;
-    return { slide: window.Reveal.getIndices().h, fragments, raft: raft.event, paxos: paxos.ms };
+    return { slide: window.Reveal.getIndices().h, fragments, raft: raft.event, beat: raft.beat, playing: raft.playing, paxos: paxos.ms };
   });
 
-/** Presses a key, and returns the place that it leads to. */
+/** Presses a key, and returns the place at which the run comes to rest. */
 async function click(key) {
   const before = await place();
   await page.keyboard.press(key);
   return eventually(async () => {
     const now = await place();
     assert.notDeepEqual(now, before);
+    assert(!now.playing);
     return now;
   });
 }
@@ -42,7 +43,7 @@ async function click(key) {
 test("a clicker goes through the run to its end, turns the slide, and comes back the same way", async () => {
   const way = [await place()];
   while (way.at(-1).slide === 1) way.push(await click("PageDown"));
-  assert(way.length >= 5 && way.length <= 15, `${way.length} clicks`);
+  assert(way.length >= 5 && way.length <= 20, `${way.length} clicks`);
   assert.equal((await call(raft, "load")).ended, true);
   for (const earlier of way.slice(0, -1).reverse()) assert.deepEqual(await click("PageUp"), earlier);
   assert.equal((await click("PageUp")).slide, 0);

@@ -6,7 +6,8 @@ import * as lib from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
 const { assertAccessible, assertQuiet, button, headless, headline, moment, open, press, refused, says, scenarioFile, setUp } = lib;
-const PROJECTOR = { viewport: { width: 1280, height: 720 } };
+// Without motion, a key arrives at its beat at once.
+const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
 const TITLE = "Week 5: <b>Raft</b> & friends";
 const deck = (scenarios, more) => JSON.stringify({ version: 1, title: TITLE, scenarios, ...more });
 
@@ -24,7 +25,10 @@ before(async () => {
 after(() => stage?.tearDown());
 
 const line = (page) => page.getByRole("navigation", { name: "Slides" });
-const place = async (page) => ({ slide: Number((await line(page).innerText()).match(/(\d+) of \d+/)[1]), ...(await moment(page)) });
+async function place(page) {
+  const at = await moment(page);
+  return { slide: Number((await line(page).innerText()).match(/(\d+) of \d+/)[1]), title: await page.locator("h1").innerText(), ...at };
+}
 
 /** Presses a key until a sentence appears, and returns the places on the way. */
 async function clickUntil(page, key, sentence, where = place) {
@@ -72,7 +76,7 @@ test("a clicker goes through a deck and back, and a reload keeps the place", asy
 });
 
 test("a deck from the disk survives a reload", async () => {
-  const page = await open(stage, { ...PROJECTOR, reducedMotion: "reduce" });
+  const page = await open(stage, PROJECTOR);
   await button(page, "Lessons").click();
   await page.locator("#go-on").waitFor();
   const buffer = Buffer.from(`\ufeff${deck(["paxos-duel", JSON.parse(scenarioFile("raft-figure-8"))])}\r\n`, "utf16le");

@@ -51,13 +51,12 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
         from = events.end;
         beats.push(beat(world, events, next));
     }
-    match (fold(outlook, &folded, from..u32::MAX, false), end) {
-        (Some((events, fold)), _) if end.is_some() || joined.last().is_none_or(|last| !last.again) => {
-            beats.push(folding(world, from..end.unwrap_or(events.end), fold));
-        }
-        (None, Some(end)) if end > from => beats.push(words::beat(world, from..end, BeatClaim::Ended, Vec::new())),
-        _ => {}
+    let goes_on = end.is_none() && joined.last().is_some_and(|last| last.again);
+    if let Some((events, fold)) = fold(outlook, &folded, from..u32::MAX, false).filter(|_| !goes_on) {
+        from = events.end;
+        beats.push(folding(world, events, fold));
     }
+    beats.extend(end.map(|end| words::beat(world, from..end.max(from), BeatClaim::Ended, Vec::new())));
     beats
 }
 

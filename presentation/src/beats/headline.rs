@@ -6,8 +6,8 @@ use consensus_engine::scenario::Scenario;
 
 /// Puts the beat in place of what the headline says. What it suggests stays.
 pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
-    // The headline of a violation says more than its beat.
-    if matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some() {
+    // At a violation and at the end, the headline says more than the beat.
+    if matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some() || beat.claim == BeatClaim::Ended {
         return;
     }
     let title = std::mem::replace(&mut headline.title, beat.title());
@@ -16,7 +16,6 @@ pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
     let more = beat.details();
     headline.lead = match &beat.claim {
-        BeatClaim::Ended if !state.0.is_empty() => state,
         BeatClaim::Folded(fold) if fold.committed == 0 && headline.stalled.is_some() => state,
         _ if more.is_empty() && beat.messages.is_empty() => state,
         _ => (String::new(), more.to_owned()),

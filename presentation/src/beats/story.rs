@@ -114,7 +114,11 @@ impl Story {
         for mut beat in assemble(world, &outlook, &choices, from, ends.then(|| world.events())) {
             beat.repeats |=
                 beat.folded && !outlook.leads_somewhere && self.beats.last().is_some_and(|last| last.folded);
-            self.beats.push(beat);
+            // The end is a beat for the sake of its headline, which a violation has shown already.
+            let is_shown = self.beats.last().is_none_or(|last| matches!(last.claim, BeatClaim::Violated { .. }));
+            if beat.claim != BeatClaim::Ended || !(beat.events.is_empty() && is_shown) {
+                self.beats.push(beat);
+            }
         }
         self.reader.items.drain(..length);
         self.over = is_last;

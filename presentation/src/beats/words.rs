@@ -15,8 +15,9 @@ use std::ops::Range;
 
 pub const NEXT: &str = "Next";
 pub const BACK: &str = "Back";
-pub const NEXT_HINT: &str = "Go to the next beat (→)";
-pub const BACK_HINT: &str = "Go to the previous beat (←)";
+/// Their full names. A lesson has a *Next* and a *Back* of its own.
+pub const NEXT_BEAT: &str = "Next beat";
+pub const BACK_BEAT: &str = "Back one beat";
 /// The label of the list of the beats so far.
 pub const TRAIL: &str = "The story so far";
 
