@@ -242,10 +242,10 @@ async fn the_leader_is_crashed_and_restarted_by_hand() {
 async fn one_event_forward_and_back_leads_to_the_same_moment() {
     let page = Page::open(false).await;
     let (event, hash) = (page.event(), page.hash());
-    page.press("ArrowRight").await;
+    page.press(".").await;
     assert_eq!(page.event(), event + 1);
     assert_ne!(page.hash(), hash);
-    page.press("ArrowLeft").await;
+    page.press(",").await;
     assert_eq!((page.event(), page.hash()), (event, hash));
 }
 
@@ -266,7 +266,7 @@ async fn an_intervention_in_the_past_begins_a_branch() {
     let page = Page::open(false).await;
     page.press("c").await;
     for _ in 0..3 {
-        page.press("ArrowLeft").await;
+        page.press(",").await;
     }
     page.click_node(1).await;
     page.click("Pause it").await;

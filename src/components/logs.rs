@@ -47,9 +47,10 @@ pub fn List(properties: &ListProps) -> Html {
             html! { <li class={classes!("none", skips(column).then_some("skips"))} key={format!("none-{column}")} aria-hidden="true"></li> }
         }
     };
-    // The words of a log that is behind take the place of the columns that it lacks.
+    // The words of a log that is behind take the place of the recent columns.
     let filled = list.cells.iter().rposition(Option::is_some).map_or(0, |column| column + 1);
-    let shown = if list.before.is_some() { filled } else { list.cells.len() };
+    let pinned = (0..list.cells.len()).rfind(|column| skips(*column)).unwrap_or(0);
+    let shown = if list.before.is_some() { filled.max(pinned) } else { list.cells.len() };
     html! {
         <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={words::list(list.node)}>
             <>{ for list.cells[..shown].iter().enumerate().map(cell) }</>

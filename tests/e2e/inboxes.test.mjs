@@ -52,7 +52,7 @@ for (const id of ["two-nodes-two-orders", "second-message-first", "red-first-blu
       if (step.do === "deliver") await deliver(page, step.match);
       const left = page.locator(".inbox .letter");
       while (step.do === "settle" && (await left.count()) > 0) {
-        const [, from, to] = (await left.first().getAttribute("aria-label")).match(/from n(\d) to n(\d)/);
+        const [, from, to] = (await left.first().getAttribute("title")).match(/from n(\d) to n(\d)/);
         await deliver(page, { from, to });
       }
     }
@@ -65,7 +65,7 @@ for (const id of ["two-nodes-two-orders", "second-message-first", "red-first-blu
 
 test("keys deliver and drop messages, and the focus stays in the row", async () => {
   const page = await open(stage, { reducedMotion: "reduce", address: LESSON });
-  const focused = () => page.evaluate(() => document.activeElement.ariaLabel);
+  const focused = () => page.evaluate(() => document.activeElement.ariaLabel ?? document.activeElement.title);
   await inbox(page, 3).locator(".letter").nth(2).waitFor();
   await node(page, 3).focus();
   await press(page, "Tab");

@@ -1,7 +1,10 @@
-// Every scenario of the playground is legible on a projector, in a frame and on a phone.
+// The scenarios of the playground are legible on a projector, in a frame and on a phone. The native test of the layout checks
+// the boxes of thousands of moments; this one checks that the browser keeps its texts within them, so the views share the
+// scenarios among them.
 //
-// VIEWS="projector,wide projector" chooses other views, MOMENTS=6 adds moments between the opening and the end, ONLY=paxos
-// chooses scenarios by a pattern, and SHOTS=folder keeps a screenshot of each moment (DARK=1: in the dark theme).
+// ALL=1 shows every scenario in every view, VIEWS="projector,wide projector" chooses other views, MOMENTS=6 adds moments between
+// the opening and the end, ONLY=paxos chooses scenarios by a pattern and shows them in every view, and SHOTS=folder keeps a
+// screenshot of each moment (DARK=1: in the dark theme).
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -23,7 +26,7 @@ const VIEWS = {
   "large phone": { smallest: 11, width: 390, height: 844 },
   laptop: { smallest: 11, width: 1440, height: 900 },
 };
-const { VIEWS: chosen = "projector,frame,phone", MOMENTS = "0", ONLY = "", SHOTS, DARK } = process.env;
+const { VIEWS: chosen = "projector,frame,phone", MOMENTS = "0", ONLY = "", ALL, SHOTS, DARK } = process.env;
 
 const FOLDER = fileURLToPath(new URL("../../www/scenarios/", import.meta.url));
 const scenarios = readdirSync(FOLDER, { recursive: true })
@@ -33,7 +36,7 @@ const scenarios = readdirSync(FOLDER, { recursive: true })
 /** Runs in the page. Returns the links to the opening of each scenario, to `between` later moments, and to its end. */
 async function findMoments({ scenarios, between }) {
   const { Run } = await import(new URL("playground.js", document.baseURI).href);
-  return scenarios.flatMap(({ stem, text }) => {
+  return scenarios.flatMap(({ stem, text }, scenario) => {
     const [run, { nodes, opens_at_ms }] = [new Run(text, false), JSON.parse(text)];
     run.step(nodes);
     while (run.now_us < opens_at_ms * 1000 && run.step(1) > 0);
@@ -45,7 +48,7 @@ async function findMoments({ scenarios, between }) {
     const events = Array.from({ length: between + 2 }, (_, i) => opening + Math.round(length * (i / (between + 1)) ** 2));
     const moments = [...new Set(events)].map((event) => {
       run.seek(event);
-      return { name: `${stem}@${event}`, link: run.link(), hash: run.hash };
+      return { scenario, name: `${stem}@${event}`, link: run.link(), hash: run.hash };
     });
     run.free();
     return moments;
@@ -74,7 +77,8 @@ before(async () => (stage = await setUp({ flags: ["--disable-ipc-flooding-protec
 after(() => stage?.tearDown());
 
 describe("no text of a scenario is cut off or overprinted", { concurrency: true }, () => {
-  for (const view of chosen.split(",")) {
+  const views = chosen.split(",");
+  for (const [place, view] of views.entries()) {
     test(view, async () => {
       const { address, width, height, ...rules } = VIEWS[view];
       const options = { viewport: { width, height }, colorScheme: DARK ? "dark" : "light" };
@@ -83,7 +87,8 @@ describe("no text of a scenario is cut off or overprinted", { concurrency: true 
       moments ??= page.evaluate(findMoments, { scenarios, between: Number(MOMENTS) });
       assert(ONLY || (await moments).length > 200);
       const faults = [];
-      for (const moment of await moments) {
+      const isShown = ({ scenario }) => ALL || ONLY || scenario % views.length === place;
+      for (const moment of (await moments).filter(isShown)) {
         await page.evaluate(show, moment);
         faults.push(...(await page.evaluate(textFaults, rules)).map((fault) => `${view}: ${moment.name}: ${fault}`));
         if (SHOTS) await page.screenshot({ path: join(SHOTS, view, `${moment.name}.png`), fullPage: true });

@@ -32,7 +32,7 @@ async function point(page) {
   await drawn(page);
   assert(await event() < right);
   while (await event() < right) {
-    await page.keyboard.press("ArrowRight");
+    await page.keyboard.press(".");
     await drawn(page);
   }
   await moment.click();
@@ -213,7 +213,7 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   assert.equal(JSON.parse(headless("grade", "www/challenges/winner-of-term-4.json", solved)).met, true);
   await headline(await openLink(solved), /^Solved\.$/);
   // The solution remains what is shared while its author looks back.
-  for (let step = 0; step < 5; step += 1) await page.keyboard.press("ArrowLeft");
+  for (let step = 0; step < 5; step += 1) await page.keyboard.press(",");
   await drawn(page);
   assert.equal(await share(), solved);
   await page.reload();

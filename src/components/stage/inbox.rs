@@ -142,15 +142,16 @@ fn Card(CardProps { card, top, name, onclick, expanded }: &CardProps) -> Html {
     let label = if expanded.is_some() { format!("{} {}: {name}", face.title, face.sender) } else { name.clone() };
     html! {
         <li class="placed" ref={place}>
-            <button type="button" {class} aria-label={label} title={name.clone()} aria-expanded={expanded.map(|it| it.to_string())} {onclick}>
-                <span class="what">
+            <button type="button" {class} title={name.clone()} aria-expanded={expanded.map(|it| it.to_string())} {onclick}>
+                <span class="hidden">{ label }</span>
+                <span class="what" aria-hidden="true">
                     { face.sign.as_ref().map(sign) }
                     if !face.title.is_empty() {
                         <span>{ &face.title }</span>
                     }
                 </span>
                 if !face.sender.is_empty() {
-                    <span class="sender">{ &face.sender }</span>
+                    <span class="sender" aria-hidden="true">{ &face.sender }</span>
                 }
             </button>
         </li>
@@ -180,8 +181,9 @@ pub fn Tray(TrayProps { area, messages, by_hand, top, on_open }: &TrayProps) -> 
         let (opener, id) = (actions.clone(), line.id);
         Some(html! {
             <li key={line.id}>
-                <button type="button" class="letter" aria-label={format!("{name}: {}", line.sentence)} title={name} {onclick}>
-                    { sign(&message.sign) }<span>{ &line.sentence }</span>
+                <button type="button" class="letter" title={name.clone()} {onclick}>
+                    <span class="hidden">{ name }{ ": " }</span>
+                    <span aria-hidden="true">{ sign(&message.sign) }</span><span>{ &line.sentence }</span>
                 </button>
                 <p class="action-list">
                     { other_actions(&actions, line, *by_hand) }

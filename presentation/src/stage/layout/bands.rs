@@ -112,7 +112,8 @@ impl<'a> Bands<'a> {
         let leftmost =
             Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
         let own_line = self.side_note(side, 0.0).is_some_and(|it| !labelled || it.area.width + 3.0 * BESIDE > leftmost);
-        let named = content.cluster.nodes.len() > 9 && matches!(content.picture, Picture::Lists | Picture::Orders(_));
+        let named = content.cluster.nodes.len() > sizes::NAMED
+            && matches!(content.picture, Picture::Lists | Picture::Orders(_));
         let headed = side == 0 && !content.unrolled && (named || content.shows_terms());
         [side > 0, own_line, labelled, headed].map(|shown| if shown { line } else { 0.0 })
     }
@@ -152,7 +153,7 @@ impl<'a> Bands<'a> {
             self.commit_lines.push(CommitLine { area, stands_still: line.stands_still });
             if label > 0.0 {
                 let leads = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
-                self.label_line(line, self.content.logs.holders.iter().find(leads), Point { x, y });
+                self.label_line(line, self.content.logs.holders.iter().find(leads), Point { x, y }, sizes);
             }
         }
         if side == 0 && self.content.shows_terms() {
@@ -169,13 +170,15 @@ impl<'a> Bands<'a> {
     }
 
     /// Places the words on both sides of a commit line, whose upper end is `at`.
-    fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point) {
+    fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point, sizes: &Sizes) {
         let (committed, place) = (words::CONFIRMED.0, words::committed_place(line, self.content.logs.earlier));
         let mut left = at.x;
         for rest in [format!(" {place}"), String::new()] {
             let label = (committed.to_owned(), rest);
             let x = at.x - BESIDE - self.width(&label);
-            if self.add(x, at.y, label, NoteKind::Committed) {
+            // The ways of the messages need the gutter.
+            let is_clear = x >= sizes.gutter || label.1.is_empty();
+            if is_clear && self.add(x, at.y, label, NoteKind::Committed) {
                 left = x;
                 break;
             }

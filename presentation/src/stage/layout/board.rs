@@ -81,7 +81,7 @@ impl<'a> Content<'a> {
     /// Returns whether each entry shows the term in which it was written, and each column its index.
     pub fn shows_terms(&self) -> bool {
         let has_terms = *self.picture == Picture::Lists && !self.cluster.epoch_word.is_empty();
-        let has_room = self.cluster.nodes.len() <= 9 && self.disagreement().is_none() && !self.unrolled;
+        let has_room = self.cluster.nodes.len() <= sizes::NAMED && self.disagreement().is_none() && !self.unrolled;
         has_terms && has_room && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
     }
 

@@ -6,13 +6,15 @@ use super::text;
 use crate::protocols::picture::Picture;
 
 /// The most nodes for which rows are high enough for words.
-const NAMED: usize = 9;
+pub(super) const NAMED: usize = 9;
 /// The size of the page's small font, px. Lengths below are given for it, and grow with the font.
 const FONT: f64 = 13.5;
 /// The width below which a role has no column of its own.
 const COMPACT: f64 = 540.0;
 /// The least size of a button that a finger must hit, px.
 pub(super) const FINGER: f64 = 44.0;
+/// The size to which the font of a name shrinks before the name is cut off, px.
+const LEAST_NAME: f64 = 11.0;
 /// The room for the dots between two columns whose positions are not adjacent.
 const SKIP: f64 = 14.0;
 
@@ -199,5 +201,8 @@ impl Sizes {
         self.columns = ((list - reserve) / (wanted + self.gap)).floor().max(1.0) as u64;
         let shared = (list - skips * self.skip) / shown.max(1) as f64 - self.gap;
         self.column = wanted.min(shared).floor().max(1.0);
+        if self.column < wanted && !self.many {
+            self.name = self.name.min((self.column - 4.0 - term) / content.name_width()).max(LEAST_NAME);
+        }
     }
 }
