@@ -157,7 +157,8 @@ fn run(comparison: &Comparison, bar: &Bar, axis: f64) -> Html {
             </>
         }
     };
-    let seconds = (0..=comparison.span / 1_000_000).step_by(2).map(|second| {
+    // A label begins at its second, so one near the end would leave the picture.
+    let seconds = (0..=(comparison.span - comparison.span / 10) / 1_000_000).step_by(2).map(|second| {
         let at = second * 1_000_000;
         html! { <text class="second" x={x(at)} y={(HEIGHT - 2.0).to_string()}>{ words::seconds(at) }</text> }
     });

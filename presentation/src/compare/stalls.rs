@@ -24,12 +24,12 @@ pub enum Reason {
     Stuck(String),
     /// An adversary chooses the delays.
     Adversary,
-    /// The network is before GST.
-    Unstable,
     /// No running node leads.
     NoLeader,
     /// This node leads the highest epoch, and reaches no quorum of nodes that take part.
     NoQuorum(NodeId),
+    /// The network is before GST.
+    Unstable,
     /// This node leads the highest epoch, and has entries that it has not committed.
     Uncommitted(NodeId),
     /// This node leads the highest epoch, and has committed its whole log.
@@ -47,9 +47,9 @@ impl Reason {
         let has_quorum = |node| world.network().neighbors(node, taking_part).len() >= majority(world.members().len());
         match leaders.max_by_key(|(_, summary)| summary.epoch) {
             _ if world.is_held_up() => Reason::Adversary,
-            _ if world.is_unstable() => Reason::Unstable,
             None => Reason::NoLeader,
             Some((leader, _)) if !has_quorum(leader) => Reason::NoQuorum(leader),
+            _ if world.is_unstable() => Reason::Unstable,
             Some((leader, summary)) if summary.committed < summary.last => Reason::Uncommitted(leader),
             Some((leader, _)) => Reason::NoRequest(leader),
         }
