@@ -4,10 +4,10 @@ use super::dialog::Dialog;
 use super::file;
 use crate::actions::{Actions, use_actions};
 use crate::state::Overlay;
+use consensus_engine::protocol::MessageKind;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::english::upper;
-use consensus_presentation::figure::{Figure, Kind, Moment, Request, words};
-use consensus_presentation::spacetime;
+use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, WIDTH_MM, words};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -38,6 +38,12 @@ struct Choices {
     ends: [String; 2],
     events: bool,
     steps: Option<bool>,
+    /// The width as it is typed.
+    width: String,
+    /// The names of the kinds of message that are not drawn.
+    omitted: Vec<String>,
+    heartbeats: bool,
+    bare: bool,
 }
 
 impl Choices {
@@ -48,11 +54,33 @@ impl Choices {
             None => String::new(),
         };
         let events = matches!(request.from, Some(Moment::Event(_)));
-        Choices { kind: request.kind(), ends: [request.from, request.to].map(text), events, steps: request.steps }
+        Choices {
+            kind: request.kind(),
+            ends: [request.from, request.to].map(text),
+            events,
+            steps: request.steps,
+            width: String::new(),
+            omitted: Vec::new(),
+            heartbeats: false,
+            bare: false,
+        }
+    }
+
+    /// Returns the choices that only a space–time diagram has. An error is one sentence.
+    fn options(&self, kinds: &[MessageKind]) -> Result<Options, String> {
+        let mut options = Options::default();
+        if self.kind == Kind::Spacetime {
+            let width = Some(self.width.trim()).filter(|width| !width.is_empty());
+            options.width_mm = width.map(str::parse).transpose().map_err(|_| words::NOT_A_MOMENT)?;
+            let drawn = kinds.iter().map(|kind| kind.name.to_owned()).filter(|name| !self.omitted.contains(name));
+            options.messages = (!self.omitted.is_empty()).then(|| drawn.collect());
+            (options.heartbeats, options.bare, options.whole_point) = (Some(self.heartbeats), self.bare, true);
+        }
+        Ok(options)
     }
 
     /// Makes the figure, and returns what `write` makes of it. An error is one sentence.
-    fn make(&self, actions: &Actions, write: fn(&Figure<'_>) -> Result<String, String>) -> Result<String, String> {
+    fn make<T>(&self, actions: &Actions, write: fn(&Figure<'_>) -> Result<T, String>) -> Result<T, String> {
         let moment = |text: &str| match text.trim().parse::<u32>() {
             _ if text.trim().is_empty() => Ok(None),
             Ok(event) if self.events => Ok(Some(Moment::Event(event))),
@@ -63,7 +91,8 @@ impl Choices {
         let (kind, to, steps) = (Some(self.kind), moment(&self.ends[1])?, self.steps);
         actions.playback.query(|player| {
             let request = Request { kind, from, to, steps, perspective: player.perspective(), ..Request::default() };
-            write(&Figure::of(player.session(), player.shown(), &request)?)
+            let options = self.options(player.session().scenario().protocol.message_kinds())?;
+            write(&Figure::with(player.session(), player.shown(), &request, &options)?)
         })
     }
 }
@@ -84,7 +113,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         let playback = actions.playback.clone();
         move |()| playback.pause()
     });
-    let figure = use_memo((*choices).clone(), |choices| choices.make(&actions, |figure| Ok(figure.svg())));
+    let figure =
+        use_memo((*choices).clone(), |choices| choices.make(&actions, |it| Ok((it.svg(), it.advice().join(" ")))));
     let change = |change: fn(&mut Choices, &Event)| {
         let (choices, refusal) = (choices.clone(), refusal.setter());
         Callback::from(move |event: Event| {
@@ -101,7 +131,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         let onclick = move |_| {
             let name = actions.playback.read(|session, _| session.scenario().protocol.id);
             let saved = match format {
-                0 => svg.as_ref().map(|svg| file::save(&format!("{name}.svg"), svg)).map_err(String::clone),
+                0 => svg.as_ref().map(|(svg, _)| file::save(&format!("{name}.svg"), svg)).map_err(String::clone),
                 1 => super::png::save(&format!("{name}.png"), &preview).ok_or_else(|| words::NO_PNG.to_owned()),
                 _ => choices.make(&actions, |it| it.mermaid()).map(|text| file::save(&format!("{name}.mmd"), &text)),
             };
@@ -109,52 +139,70 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         };
         html! { <button type="button" class="button second" {disabled} {onclick}>{ words::SAVE[format] }</button> }
     };
-    let select = |label: &'static str, names: [&'static str; 2], second: bool, onchange: Callback<Event>| {
+    let select = |label: &'static str, names: &[&'static str], chosen: usize, onchange: Callback<Event>| {
+        let option =
+            |(place, name): (usize, &&'static str)| html! { <option selected={place == chosen}>{ *name }</option> };
         html! {
             <label>
                 <span class="soft">{ label }</span>
-                <select {onchange}>
-                    <option value="" selected={!second}>{ names[0] }</option>
-                    <option value="second" selected={second}>{ names[1] }</option>
-                </select>
+                <select {onchange}>{ for names.iter().enumerate().map(option) }</select>
             </label>
         }
     };
-    let field = |label: &'static str, placeholder: &'static str, value: &String, onchange: Callback<Event>| {
+    let check = |label: &'static str, checked: bool, onchange: Callback<Event>| {
+        html! { <label class="check"><input type="checkbox" value={label} {checked} {onchange} />{ label }</label> }
+    };
+    let field = |label: &'static str, placeholder: &str, value: &String, onchange: Callback<Event>| {
         html! {
             <label>
                 <span class="soft">{ label }</span>
-                <input class="short" inputmode="numeric" {placeholder} value={value.clone()} {onchange} />
+                <input class="short" inputmode="numeric" placeholder={placeholder.to_owned()} value={value.clone()} {onchange} />
             </label>
         }
     };
     let stretch = choices.kind == Kind::Spacetime;
-    let steps = choices.steps.unwrap_or_else(|| actions.playback.read(|session, _| Request::steps_by_default(session)));
-    let on_kind = change(|it, event| it.kind = if is_second(event) { Kind::Spacetime } else { Kind::Rows });
-    let on_unit = change(|it, event| (it.events, it.ends) = (is_second(event), Default::default()));
-    let on_axis = change(|it, event| it.steps = Some(is_second(event)));
+    let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
+    let on_kind = change(|it, event| it.kind = if chosen(event) == 1 { Kind::Spacetime } else { Kind::Rows });
+    let on_unit = change(|it, event| (it.events, it.ends) = (chosen(event) == 1, Default::default()));
+    let on_axis = change(|it, event| it.steps = (chosen(event) > 0).then(|| chosen(event) == 2));
+    let on_width = change(|it, event| it.width = typed(event));
+    let [on_heartbeats, on_bare] = [change(|it, _| it.heartbeats ^= true), change(|it, _| it.bare ^= true)];
+    let on_message = change(|it, event| match it.omitted.iter().position(|name| *name == typed(event)) {
+        Some(place) => _ = it.omitted.remove(place),
+        None => it.omitted.push(typed(event)),
+    });
+    let message =
+        |kind: &MessageKind| check(kind.name, !choices.omitted.iter().any(|it| it == kind.name), on_message.clone());
     let [on_from, on_to] =
         [change(|it, event| it.ends[0] = typed(event)), change(|it, event| it.ends[1] = typed(event))];
     let sentence = figure.as_ref().as_ref().err().or(refusal.as_ref());
     html! {
         <Dialog title={words::TITLE}>
             <div class="figure-choices">
-                { select(words::KIND, words::KINDS, stretch, on_kind) }
+                { select(words::KIND, &words::KINDS, stretch.into(), on_kind) }
                 if stretch {
                     { field(words::FROM, words::AUTOMATIC, &choices.ends[0], on_from) }
                 }
-                { field(if stretch { words::TO } else { words::AT }, words::NOW, &choices.ends[1], on_to) }
-                { select(words::UNIT, words::UNITS, choices.events, on_unit) }
+                { field(if stretch { words::TO } else { words::AT }, if stretch { words::AUTOMATIC } else { words::NOW }, &choices.ends[1], on_to) }
+                { select(words::UNIT, &words::UNITS, choices.events.into(), on_unit) }
                 if stretch {
-                    { select(words::AXIS, [words::TIME_AXIS, spacetime::words::STEPS], steps, on_axis) }
+                    { select(words::AXIS, &words::AXES, choices.steps.map_or(0, |steps| 1 + usize::from(steps)), on_axis) }
+                    { field(words::WIDTH, &WIDTH_MM.2.to_string(), &choices.width, on_width) }
+                    <fieldset>
+                        <legend class="soft">{ words::MESSAGES }</legend>
+                        { for kinds.iter().map(message) }
+                        { check(words::HEARTBEATS, choices.heartbeats, on_heartbeats) }
+                    </fieldset>
+                    { check(words::BARE, choices.bare, on_bare) }
                 }
             </div>
-            <div class="figure-preview">
-                if let Ok(svg) = &*figure {
+            <div class={classes!("figure-preview", stretch.then_some("long"))} role="group" aria-label={words::TITLE} tabindex="0">
+                if let Ok((svg, _)) = &*figure {
                     <img ref={preview.clone()} alt={words::PREVIEW}
                         src={format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))} />
                 }
             </div>
+            <p class="soft figure-advice" role="status">{ figure.as_ref().as_ref().map_or("", |(_, advice)| advice) }</p>
             if let Some(sentence) = sentence {
                 <p class="refused" role="alert">{ upper(sentence) }{ "." }</p>
             }
@@ -163,8 +211,9 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     }
 }
 
-fn is_second(event: &Event) -> bool {
-    !event.target_unchecked_into::<HtmlSelectElement>().value().is_empty()
+/// Returns the place of the option that is chosen.
+fn chosen(event: &Event) -> i32 {
+    event.target_unchecked_into::<HtmlSelectElement>().selected_index()
 }
 
 fn typed(event: &Event) -> String {

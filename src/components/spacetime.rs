@@ -228,7 +228,7 @@ fn visible_stretch(viewport: &Viewport, session: &Session, shown: u64) -> Reques
         let end = to.min(head.now().max(shown));
         (Moment::Time(from.min(end)), Moment::Time(end))
     };
-    Request { from: Some(from), to: Some(to), steps: Some(steps), ..Request::default() }
+    Request { from: Some(from), to: Some(to), steps: steps.then_some(true), ..Request::default() }
 }
 
 fn explain(session: &Session, event: u32) -> Option<Explained> {

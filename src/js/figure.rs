@@ -2,19 +2,19 @@
 
 use super::{Run, error, event_count};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{Figure, Kind, Moment, Request};
-use js_sys::{Object, Reflect};
+use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request};
+use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 /** The choices for `Run.export`. */
 export interface FigureOptions {
-  /** By default "rows", or "spacetime" if `from`, `fromEvent` or `steps` is given. */
+  /** By default "rows", or "spacetime" if an option of that diagram is given. */
   figure?: "rows" | "spacetime";
   /** By default "svg". "mermaid" is a sequence diagram of the stretch. */
   format?: "svg" | "mermaid";
-  /** The beginning of the stretch, ms. By default it has about 40 messages. */
+  /** The beginning of the stretch, ms. By default it is a scenario's point, or the last eight beats. */
   from?: number;
   /** The end of the stretch and the moment of the rows, ms. By default the cursor. */
   to?: number;
@@ -22,8 +22,16 @@ export interface FigureOptions {
   fromEvent?: number;
   /** In place of `to`: the moment after this many events. */
   toEvent?: number;
-  /** Whether each event is one step on the axis. By default it is under a manual scheduler. */
+  /** Whether the axis gives each event the room that it needs. By default it does, unless time is as legible. */
   steps?: boolean;
+  /** The kinds of message that are drawn, as in ["Prepare", "Promise"]. By default all. */
+  messages?: string[];
+  /** Whether heartbeats and their replies are drawn. By default only in Mermaid with a beginning. */
+  heartbeats?: boolean;
+  /** The width of the space–time diagram on paper, mm: 80 to 400, by default 160. */
+  widthMm?: number;
+  /** Whether to leave out all that tells the outcome, as for an exam. */
+  bare?: boolean;
   /** The room in a row, in entries of a log: 4 to 60, by default 12. */
   columns?: number;
   /** The title in place of the scenario's; "" for none. */
@@ -38,17 +46,27 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<String, JsError> {
-        let (request, mermaid) = read(&options)?;
-        let figure = Figure::of(&self.session, 0, &request).map_err(error)?;
+        let (request, choices, mermaid) = read(&options)?;
+        let figure = Figure::with(&self.session, 0, &request, &choices).map_err(error)?;
         if mermaid { figure.mermaid().map_err(error) } else { Ok(figure.svg()) }
+    }
+
+    /// Returns what the author should know about the SVG that `export` makes with these options, as sentences.
+    #[wasm_bindgen(js_name = exportAdvice)]
+    pub fn export_advice(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
+    ) -> Result<Vec<String>, JsError> {
+        let (request, choices, _) = read(&options)?;
+        Ok(Figure::with(&self.session, 0, &request, &choices).map_err(error)?.advice().to_vec())
     }
 }
 
-/// Returns the request in `options`, and whether it asks for Mermaid.
-fn read(options: &JsValue) -> Result<(Request, bool), JsError> {
-    let (mut request, mut mermaid) = (Request::default(), false);
+/// Returns the choices in `options`, and whether they ask for Mermaid.
+fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
+    let (mut request, mut choices, mut mermaid) = (Request::default(), Options::default(), false);
     if options.is_undefined() {
-        return Ok((request, mermaid));
+        return Ok((request, choices, mermaid));
     }
     let options = Object::try_from(options).ok_or_else(|| JsError::new("export expects an object with options"))?;
     for key in Object::keys(options) {
@@ -68,6 +86,8 @@ fn read(options: &JsValue) -> Result<(Request, bool), JsError> {
             }
             _ => Err(wrong("a number from 0 to 86400000")),
         };
+        let flag = || value.as_bool().ok_or_else(|| wrong("true or false"));
+        let whole = || number.filter(|it| it.fract() == 0.0).map(|it| it as u64).ok_or_else(|| wrong("a whole number"));
         match (name.as_str(), text.as_deref()) {
             ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
             ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
@@ -76,14 +96,18 @@ fn read(options: &JsValue) -> Result<(Request, bool), JsError> {
             ("format", _) => return Err(wrong("\"svg\" or \"mermaid\"")),
             ("from" | "fromEvent", _) => request.from = moment(request.from)?,
             ("to" | "toEvent", _) => request.to = moment(request.to)?,
-            ("steps", _) => request.steps = Some(value.as_bool().ok_or_else(|| wrong("true or false"))?),
-            ("columns", _) => {
-                let whole = number.filter(|number| number.fract() == 0.0);
-                request.columns = Some(whole.ok_or_else(|| wrong("a whole number"))? as u64);
+            ("steps", _) => request.steps = Some(flag()?),
+            ("columns", _) => request.columns = Some(whole()?),
+            ("messages", _) => {
+                let names = value.dyn_ref::<Array>().and_then(|names| names.iter().map(|it| it.as_string()).collect());
+                choices.messages = Some(names.ok_or_else(|| wrong("an array of strings"))?);
             }
+            ("heartbeats", _) => choices.heartbeats = Some(flag()?),
+            ("widthMm", _) => choices.width_mm = Some(whole()?),
+            ("bare", _) => choices.bare = flag()?,
             ("title", _) => request.title = Some(text.ok_or_else(|| wrong("a string"))?),
             _ => return Err(error(format!("export has no option \"{name}\""))),
         }
     }
-    Ok((request, mermaid))
+    Ok((request, choices, mermaid))
 }

@@ -5,7 +5,7 @@ use crate::exit::{Exit, Result};
 use crate::input::Source;
 use crate::{output, png};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Request};
+use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, WIDTH_MM};
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// What to draw [default: rows, or spacetime if a beginning or an axis is given]
+    /// What to draw [default: rows, or spacetime if an option of that diagram is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
     /// Mermaid is a sequence diagram of the stretch [default: by the name of --output, otherwise svg]
@@ -23,7 +23,7 @@ pub struct Arguments {
     /// Write to this file in place of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Begin the stretch at this time [default: about 40 messages before its end]
+    /// Begin the stretch at this time [default: a scenario's point, or the last eight beats]
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
     /// End the stretch, or show the rows, at this time [default: the moment of the link, or the end of the run]
@@ -35,9 +35,21 @@ pub struct Arguments {
     /// End the stretch, or show the rows, after N events
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "to_ms")]
     to_event: Option<u32>,
-    /// The axis of the space–time diagram [default: steps under a manual scheduler, otherwise time]
+    /// The axis of the space–time diagram [default: steps, unless time is as legible]
     #[arg(long, value_enum)]
     axis: Option<Axis>,
+    /// Draw only these kinds of message, as in Prepare,Promise
+    #[arg(long, value_name = "KINDS", value_delimiter = ',')]
+    messages: Option<Vec<String>>,
+    /// Whether to draw heartbeats and their replies [default: false; true for Mermaid with a beginning]
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    heartbeats: Option<bool>,
+    /// The width of the space–time diagram on paper [default: 160]
+    #[arg(long, value_name = "MM", value_parser = number(WIDTH_MM.0, WIDTH_MM.1))]
+    width_mm: Option<u64>,
+    /// Leave out all that tells the outcome, as for an exam
+    #[arg(long)]
+    bare: bool,
     /// The room in a row, in entries of a log [default: 12]
     #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
     columns: Option<u64>,
@@ -100,11 +112,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         columns: arguments.columns,
         perspective: None,
     };
+    let mut options = Options::default();
+    (options.messages, options.heartbeats) = (arguments.messages, arguments.heartbeats);
+    (options.width_mm, options.bare) = (arguments.width_mm, arguments.bare);
     let recording = arguments.source.recording()?;
     let left_at = recording.left_at_us;
     let mut session = crate::input::session(recording)?;
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
-    let figure = Figure::of(&session, shown, &request)?;
+    let figure = Figure::with(&session, shown, &request, &options)?;
     let bytes = match format {
         Format::Svg => figure.svg().into_bytes(),
         Format::Png => png::render(&figure.svg())?,
@@ -113,6 +128,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     match arguments.output {
         Some(path) => std::fs::write(&path, bytes).map_err(|error| format!("{}: {error}", path.display()))?,
         None => output::write(|output| output.write_all(&bytes))?,
+    }
+    if format != Format::Mermaid {
+        figure.advice().iter().for_each(output::notice);
     }
     Ok(Exit::Success)
 }

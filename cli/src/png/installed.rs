@@ -20,7 +20,7 @@ pub fn render(svg: &str) -> Result<Vec<u8>> {
 fn convert(svg: &str) -> io::Result<Output> {
     // The first attributes with these names are those of the root.
     let [width, height] = [" width=\"", " height=\""]
-        .map(|name| svg.split_once(name).and_then(|(_, rest)| rest.split('"').next()?.parse().ok()).unwrap_or(1.0));
+        .map(|name| svg.split_once(name).and_then(|(_, rest)| pixels(rest.split('"').next()?)).unwrap_or(1.0));
     let mut command = Command::new("rsvg-convert");
     command.arg(format!("--zoom={}", png_scale(width, height)));
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
@@ -29,4 +29,12 @@ fn convert(svg: &str) -> io::Result<Output> {
         input.write_all(svg.as_bytes())?;
     }
     child.wait_with_output()
+}
+
+/// Returns a length of SVG in pixels.
+fn pixels(length: &str) -> Option<f64> {
+    match length.strip_suffix("mm") {
+        Some(mm) => Some(mm.parse::<f64>().ok()? * 96.0 / 25.4),
+        None => length.parse().ok(),
+    }
 }

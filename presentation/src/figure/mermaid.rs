@@ -1,9 +1,10 @@
 //! A stretch as a sequence diagram in Mermaid's syntax.
 
-use super::stretch::{MarkKind, Stretch};
+use super::excerpt::Excerpt;
 use super::text::printable;
 use super::words;
 use crate::site;
+use crate::spacetime::stretch::MarkKind;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use indexmap::IndexMap;
@@ -12,8 +13,8 @@ use indexmap::IndexMap;
 const MOST_BYTES: usize = 50_000;
 
 /// Returns the diagram. An error is one sentence.
-pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, String> {
-    let scenario = world.scenario();
+pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, String> {
+    let (scenario, stretch) = (world.scenario(), &excerpt.stretch);
     let mut diagram = "sequenceDiagram\n".to_owned();
     let mut add = |statement: &str, text: &str| diagram += &format!("    {statement} {}\n", escaped(text));
     if !title.is_empty() {
@@ -23,12 +24,14 @@ pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, St
         add("participant", &node.to_string());
     }
     let over_all = format!("Note over n0,{}:", NodeId(scenario.nodes - 1));
-    add(&over_all, &format!("{}, {}.", words::run(scenario), words::stretch(stretch.times, stretch.events)));
-    if let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) {
+    if !bare {
+        add(&over_all, &format!("{}, {}.", words::run(scenario), words::stretch(excerpt.times, &stretch.events)));
+    }
+    if let Some(variant) = scenario.protocol.variants.iter().find(|it| it.id == scenario.variant && !bare) {
         add(&format!("{over_all}wrap:"), &format!("{}{}", site::LEFT_OUT, variant.rule));
     }
     add(&over_all, words::ARROW_ORDER);
-    for note in &stretch.notes {
+    for note in &excerpt.notes {
         add(&format!("{over_all}wrap:"), note);
     }
     // Mermaid's arrows are level. In the order of their ends, each node receives its messages in the true order.
@@ -37,7 +40,7 @@ pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, St
         by_end.entry(message.record.ended).or_default().push(place);
     }
     let mut marks = stretch.marks.iter().peekable();
-    for event in (stretch.events.0..stretch.events.1).chain([MessageRecord::IN_FLIGHT]) {
+    for event in stretch.events.clone().chain([MessageRecord::IN_FLIGHT]) {
         let ending = || by_end.get(&event).into_iter().flatten().map(|place| &stretch.messages[*place]);
         // What a node does in an event comes after what it receives, and before what it sends.
         for arrived in [true, false] {
@@ -48,17 +51,18 @@ pub fn write(world: &World, stretch: &Stretch, title: &str) -> Result<String, St
                     MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
                 };
                 let MessageRecord { from, to, .. } = message.record;
-                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.kind.name, message.contents[0]));
+                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.kind.name, message.contents));
             }
             while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
                 match mark.kind {
                     MarkKind::Network | MarkKind::Violation => add(&over_all, &mark.text),
+                    MarkKind::Folded => add(&over_all, words::FOLDED),
                     _ => add(&format!("Note over {}:", mark.node), &mark.text),
                 }
             }
         }
     }
-    if stretch.crowded || diagram.len() > MOST_BYTES {
+    if excerpt.crowded || diagram.len() > MOST_BYTES {
         return Err(words::TOO_LONG_FOR_MERMAID.to_owned());
     }
     Ok(diagram)

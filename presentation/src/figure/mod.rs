@@ -3,24 +3,31 @@
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → SVG
-//!                   └─ stretch ─┬─ spacetime → sheet → SVG
+//!                   └─ excerpt ─┬─ the layout of the history, strip by strip → sheet → SVG
 //!                               └─ mermaid
 //! ```
 
+mod excerpt;
 mod mermaid;
+mod options;
 mod rows;
 mod sheet;
 mod spacetime;
-mod stretch;
 mod svg;
 mod symbol;
-mod text;
+pub(crate) mod text;
 pub mod words;
 
+pub use options::{Options, WIDTH_MM};
+
+use crate::beats;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
-use stretch::Stretch;
+use consensus_engine::simulation::World;
+use excerpt::{Beginning, Excerpt, Filter};
+use std::cell::OnceCell;
+use std::ops::Range;
 
 /// The fewest and the most entries that a row can be asked to show, and the default.
 pub const COLUMNS: (u64, u64, u64) = (4, 60, 12);
@@ -54,11 +61,11 @@ pub enum Moment {
 pub struct Request {
     /// By default the rows, unless `from` or `steps` is given.
     pub kind: Option<Kind>,
-    /// The beginning of the stretch. By default, the stretch has the last few dozen messages.
+    /// The beginning of the stretch. By default, the stretch is a scenario's point, or the last few beats.
     pub from: Option<Moment>,
     /// The end of the stretch, and the moment of the rows. By default the cursor.
     pub to: Option<Moment>,
-    /// Whether each event is one step on the axis. By default it is where a manual scheduler delivers the messages.
+    /// Whether the axis gives each event the room that it needs. By default it does, unless an axis of time is as legible.
     pub steps: Option<bool>,
     /// By default the scenario's title. An empty one leaves the title to the caption of the host document.
     pub title: Option<String>,
@@ -69,7 +76,8 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns whether each event is one step unless a request says otherwise. Hardly any time passes under a manual scheduler.
+    /// Returns whether the default axis is never one of time. Hardly any time passes under a manual scheduler.
+    #[doc(hidden)]
     pub fn steps_by_default(session: &Session) -> bool {
         session.scenario().network.scheduler == Scheduler::Manual
     }
@@ -88,12 +96,31 @@ pub struct Figure<'a> {
     /// The time of the figure, µs.
     shown: u64,
     request: Request,
+    options: Options,
+    /// The places of the chosen kinds of message.
+    kinds: Option<Vec<u8>>,
+    /// The SVG document and the advice, once they are made.
+    drawn: OnceCell<(String, Vec<String>)>,
 }
 
 impl<'a> Figure<'a> {
     /// Prepares a figure of `session`, whose cursor stays where it is. `shown` is the time on the page, µs. An error is one
     /// sentence.
     pub fn of(session: &'a Session, shown: u64, request: &Request) -> Result<Figure<'a>, String> {
+        Figure::with(session, shown, request, &Options::default())
+    }
+
+    /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
+    pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
+        let kind = request.kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
+        let request = Request { kind, ..request.clone() };
+        if request.kind() == Kind::Rows && options.ask_for_spacetime() {
+            return Err(words::ROWS_HAVE_NO_OPTIONS.to_owned());
+        }
+        if options.width_mm.is_some_and(|width| !(WIDTH_MM.0..=WIDTH_MM.1).contains(&width)) {
+            return Err(format!("a diagram is {} to {} mm wide", WIDTH_MM.0, WIDTH_MM.1));
+        }
+        let kinds = options.kinds(session.scenario().protocol)?;
         if request.kind() == Kind::Rows && request.from.is_some() {
             return Err(words::ROWS_HAVE_NO_STRETCH.to_owned());
         }
@@ -101,15 +128,16 @@ impl<'a> Figure<'a> {
             return Err(format!("a row has room for {} to {} columns", COLUMNS.0, COLUMNS.1));
         }
         let world = session.world();
-        let bare = world.trace().events.len() < world.events() as usize;
-        let mut figure = Figure { given: session, replayed: None, shown, request: request.clone() };
-        if let Some(to) = request.to.or(bare.then_some(Moment::Event(world.events()))) {
+        let untraced = world.trace().events.len() < world.events() as usize;
+        let (Request { from, to, .. }, options, drawn) = (request.clone(), options.clone(), OnceCell::new());
+        let mut figure = Figure { given: session, replayed: None, shown, request, options, kinds, drawn };
+        if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
             (figure.replayed, figure.shown) = (Some(replayed), shown);
         }
         let world = figure.session().world();
         let shown = figure.shown.max(world.now());
-        match request.from {
+        match from {
             Some(Moment::Time(from)) if from > shown => Err(words::begins_too_late(world, shown)),
             Some(Moment::Event(from)) if from >= world.events() => Err(words::begins_too_late(world, shown)),
             _ => Ok(Figure { shown, ..figure }),
@@ -118,17 +146,26 @@ impl<'a> Figure<'a> {
 
     /// Returns the figure as a complete SVG document. It has no style sheet, no ids and no references.
     pub fn svg(&self) -> String {
-        let session = self.session();
-        let sheet = match self.request.kind() {
-            Kind::Rows => {
-                rows::draw(session, self.shown, self.request.columns.unwrap_or(COLUMNS.2), self.request.perspective)
-            }
-            Kind::Spacetime => {
-                let steps = self.request.steps.unwrap_or_else(|| Request::steps_by_default(session));
-                spacetime::draw(session.world(), &self.stretch(), steps)
-            }
-        };
-        sheet.finish(session.world(), self.title())
+        self.drawn().0.clone()
+    }
+
+    /// Returns what the author should know about the SVG document, as sentences. The figure itself says none of it.
+    pub fn advice(&self) -> &[String] {
+        &self.drawn().1
+    }
+
+    fn drawn(&self) -> &(String, Vec<String>) {
+        self.drawn.get_or_init(|| {
+            let (Request { columns, perspective, steps, .. }, session) = (&self.request, self.session());
+            let (mut sheet, advice) = match self.request.kind() {
+                Kind::Rows => (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), Vec::new()),
+                Kind::Spacetime => self.with_excerpt(false, |world, excerpt| {
+                    spacetime::draw(world, excerpt, *steps, self.options.width_mm.unwrap_or(WIDTH_MM.2))
+                }),
+            };
+            sheet.bare = self.options.bare;
+            (sheet.finish(session.world(), self.title()), advice)
+        })
     }
 
     /// Returns the stretch as a sequence diagram in Mermaid's syntax. An error is one sentence.
@@ -136,7 +173,8 @@ impl<'a> Figure<'a> {
         if self.request.kind == Some(Kind::Rows) {
             return Err(words::ROWS_HAVE_NO_MERMAID.to_owned());
         }
-        mermaid::write(self.session().world(), &self.stretch(), self.title())
+        let heartbeats = self.request.from.is_some();
+        self.with_excerpt(heartbeats, |world, excerpt| mermaid::write(world, excerpt, self.title(), self.options.bare))
     }
 
     fn session(&self) -> &Session {
@@ -144,11 +182,31 @@ impl<'a> Figure<'a> {
     }
 
     fn title(&self) -> &str {
-        self.request.title.as_deref().unwrap_or(&self.session().scenario().title).trim()
+        let own = if self.options.bare { "" } else { &self.session().scenario().title };
+        self.request.title.as_deref().unwrap_or(own).trim()
     }
 
-    fn stretch(&self) -> Stretch {
-        Stretch::of(self.session(), self.request.from, self.request.to.is_some(), self.shown)
+    /// Returns the events of the scenario's point, if they are the stretch. They are unless the author or the visitor has
+    /// chosen a moment or changed the run.
+    fn point(&self) -> Option<Range<u32>> {
+        let (session, world) = (self.session(), self.session().world());
+        let chosen = self.request.from.is_some() || self.request.to.is_some() || !session.interventions().is_empty();
+        let point = (!chosen && session.scenario().opens_at_us.is_some()).then(|| beats::point(session))?;
+        let until = if self.options.whole_point { point.end } else { point.start };
+        (!point.is_empty() && (world.events() <= until || world.ended().is_some())).then_some(point)
+    }
+
+    /// Returns what `write` makes of the stretch. `heartbeats`: whether it has them unless the options say otherwise.
+    fn with_excerpt<T>(&self, heartbeats: bool, write: impl FnOnce(&World, &Excerpt) -> T) -> T {
+        let point =
+            self.point().and_then(|point| Some((point.start, replay(self.given, Moment::Event(point.end)).ok()?.0)));
+        let (session, beginning, shown) = match (&point, self.request.from) {
+            (Some((first, session)), _) => (session, Beginning::Point(*first), session.world().now()),
+            (None, Some(from)) => (self.session(), Beginning::Chosen(from), self.shown),
+            (None, None) => (self.session(), Beginning::Recent { end_chosen: self.request.to.is_some() }, self.shown),
+        };
+        let filter = Filter { options: &self.options, kinds: self.kinds.as_deref(), heartbeats };
+        write(session.world(), &Excerpt::of(session, beginning, shown, &filter))
     }
 }
 

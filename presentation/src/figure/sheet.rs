@@ -2,7 +2,7 @@
 
 use super::svg::{ALARM, INK, NO_PEN, PAPER, SOFT, Svg, escaped};
 use super::symbol::Symbol;
-use super::text::{BODY, BOLD, Font, TITLE};
+use super::text::{BODY, BOLD, Font, SMALL, TITLE};
 use super::words;
 use crate::site;
 use crate::stage::violation::BrokenGuarantee;
@@ -12,12 +12,26 @@ const MARGIN: i32 = 14;
 /// The least width of the texts.
 const NARROWEST: i32 = 560;
 
+/// The pixels in a width of 160 mm. At this scale, the smallest font has a little more than 7 pt.
+const PER_160_MM: u64 = 700;
+/// The margin of a figure for a page, which has margins of its own.
+const PAGE_MARGIN: i32 = 2;
+
+/// Returns the width of the drawing in a figure of `width_mm`.
+pub fn width_of(width_mm: u64) -> i32 {
+    (width_mm * PER_160_MM / 160) as i32 - 2 * PAGE_MARGIN
+}
+
 /// A drawing with its words.
 #[derive(Default)]
 pub struct Sheet {
     pub svg: Svg,
     pub width: i32,
     pub height: i32,
+    /// The width on paper, if the drawing is made for one; see [`width_of`].
+    pub width_mm: Option<u64>,
+    /// Whether it says nothing about the run but what is drawn.
+    pub bare: bool,
     /// The moment or the stretch that it shows.
     pub when: String,
     /// The symbols in the drawing, and what they mean.
@@ -40,33 +54,43 @@ impl Sheet {
     /// Returns the SVG document.
     pub fn finish(self, world: &World, title: &str) -> String {
         let scenario = world.scenario();
-        let caption = format!("{}, {}.", words::run(scenario), self.when);
-        let mut page = Page { svg: Svg::default(), y: MARGIN, width: self.width.max(NARROWEST), said: String::new() };
-        page.paragraph(title, TITLE, INK);
-        page.paragraph(&caption, BODY, SOFT);
-        if let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) {
-            page.paragraph(&format!("{}{}", site::LEFT_OUT, variant.rule), BODY, INK);
+        let caption = if self.bare { String::new() } else { format!("{}, {}.", words::run(scenario), self.when) };
+        let (margin, width, [heading, body, bold]) = match self.width_mm {
+            Some(_) => (PAGE_MARGIN, self.width, [Font(15, true), SMALL, Font(SMALL.0, true)]),
+            None => (MARGIN, self.width.max(NARROWEST), [TITLE, BODY, BOLD]),
+        };
+        let mut page = Page { svg: Svg::default(), margin, y: margin, width, said: String::new() };
+        page.paragraph(title, heading, INK);
+        page.paragraph(&caption, body, SOFT);
+        if let Some(variant) = scenario.protocol.variants.iter().find(|it| it.id == scenario.variant && !self.bare) {
+            page.paragraph(&format!("{}{}", site::LEFT_OUT, variant.rule), body, INK);
         }
-        page.svg.0 += &format!("<g transform=\"translate({MARGIN} {})\">\n{}</g>\n", page.y + 6, self.svg.0);
+        page.svg.0 += &format!("<g transform=\"translate({margin} {})\">\n{}</g>\n", page.y + 6, self.svg.0);
         page.said += &self.description;
         page.y += self.height + 12;
         page.key(&self.key);
         if let Some(broken) = &self.broken {
             let (name, why) = words::broken(broken);
-            page.paragraph(&name, BOLD, ALARM);
-            page.paragraph(&why, BODY, INK);
+            page.paragraph(&name, bold, ALARM);
+            page.paragraph(&why, body, INK);
         }
         for note in &self.notes {
-            page.paragraph(note, BODY, INK);
+            page.paragraph(note, body, INK);
         }
-        let (width, height) = (page.width + 2 * MARGIN, page.y + MARGIN / 2);
+        let (width, height) = (page.width + 2 * margin, page.y + margin / 2);
+        let size = match self.width_mm {
+            Some(mm) => {
+                format!("width=\"{mm}mm\" height=\"{:.2}mm\"", mm as f64 * f64::from(height) / f64::from(width))
+            }
+            None => format!("width=\"{width}\" height=\"{height}\""),
+        };
         let mut paper = Svg::default();
         paper.rect((0, 0), (width, height), 0, PAPER, NO_PEN);
         format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" {size} viewBox=\"0 0 {width} {height}\" \
              role=\"img\" font-family=\"Helvetica, Arial, Liberation Sans, DejaVu Sans, sans-serif\">\n\
              <title>{}</title>\n<desc>{}</desc>\n{}{}</svg>\n",
-            escaped(if title.is_empty() { &caption } else { title }),
+            escaped([title, &caption].into_iter().find(|it| !it.is_empty()).unwrap_or(words::BARE_TITLE)),
             escaped(page.said.trim_end()),
             paper.0,
             page.svg.0
@@ -77,6 +101,7 @@ impl Sheet {
 /// The document, filled from top to bottom.
 struct Page {
     svg: Svg,
+    margin: i32,
     y: i32,
     width: i32,
     /// All paragraphs so far.
@@ -89,7 +114,7 @@ impl Page {
             return;
         }
         for line in font.wrap(text, self.width) {
-            self.svg.text((MARGIN, self.y + font.0 / 2 + 2), &line, font, colour);
+            self.svg.text((self.margin, self.y + font.0 / 2 + 2), &line, font, colour);
             self.y += font.0 + 4;
         }
         self.y += 4;
@@ -105,8 +130,8 @@ impl Page {
             if x > 0 && x + width > self.width {
                 (x, self.y) = (0, self.y + row);
             }
-            symbol.draw(&mut self.svg, (MARGIN + x, self.y + row / 2), own);
-            self.svg.text((MARGIN + x + own + 10, self.y + row / 2), meaning, BODY, SOFT);
+            symbol.draw(&mut self.svg, (self.margin + x, self.y + row / 2), own);
+            self.svg.text((self.margin + x + own + 10, self.y + row / 2), meaning, BODY, SOFT);
             x += width + 18;
         }
         if x > 0 {

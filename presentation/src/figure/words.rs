@@ -1,13 +1,15 @@
 //! The words in figures, and those of the dialog that makes them.
 
-use super::text::shortened;
-use crate::colour;
-use crate::english::{count, seconds, thousands, upper};
+use crate::english::{count, joined, seconds, thousands, upper};
+pub(super) use crate::spacetime::contents::{NO_OP, contents};
+pub(super) use crate::spacetime::words::{IN_FLIGHT, LOST};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
-use consensus_engine::protocol::{Command, Contents, MessageKind, NodeId, Problem, Purpose};
+use consensus_engine::erased::AnyProtocol;
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
+use std::ops::Range;
 
 pub const OPEN: &str = "Make a figure";
 pub const TITLE: &str = "Figure";
@@ -19,20 +21,27 @@ pub const AT: &str = "At";
 pub const UNIT: &str = "Unit";
 pub const UNITS: [&str; 2] = ["milliseconds", "events"];
 pub const AXIS: &str = "Axis";
+#[doc(hidden)]
 pub const TIME_AXIS: &str = "Time";
 /// Stand in the empty fields for the beginning and the end.
 pub const AUTOMATIC: &str = "automatic";
 pub const NOW: &str = "now";
+pub const AXES: [&str; 3] = [AUTOMATIC, "time", "steps"];
+pub const WIDTH: &str = "Width, mm";
+pub const MESSAGES: &str = "Messages";
+pub const HEARTBEATS: &str = "heartbeats, too";
+pub const BARE: &str = "Bare, for an exam: without the outcome";
 pub const PREVIEW: &str = "Preview of the figure";
 pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
 pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
 pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a beginning";
+pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
+    "only the space–time diagram has a width, a choice of messages and a bare form";
 pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of a stretch, and not the rows";
 pub(super) const TOO_LONG_FOR_MERMAID: &str = "the stretch is too long for a sequence diagram; choose a shorter one";
 
-pub(super) const NO_OP: &str = "no-op";
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
 pub(super) const LAST_COMMITTED: &str = "last committed";
 pub(super) const ACCEPTED: &str = "accepted";
@@ -40,15 +49,13 @@ pub(super) const DECIDED: &str = "accepted and decided";
 pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the way of the value that passed through most nodes";
-pub(super) const IN_FLIGHT: &str = "in flight";
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
-pub(super) const LOST: &str = "lost";
-pub(super) const MESSAGE: &str = "message";
-pub(super) const REPLY: &str = "reply";
-pub(super) const CRASH: &str = "crash";
-pub(super) const RESTART: &str = "restart";
-pub(super) const EVENT_AXIS: &str = "event";
-pub(super) const UNLABELLED: &str = "Labels without room are left out. A shorter stretch shows more of them.";
+pub(super) const NO_HEARTBEATS: &str = "Heartbeats are not drawn.";
+pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
+pub(super) const FOLDED: &str = "Repetitions are left out.";
+pub(super) const BARE_TITLE: &str = "Space–time diagram";
+pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter stretch, or fewer kinds of message.";
+pub(super) const MESSAGES_TELL: &str = "The last messages may still tell the outcome. If they do, end the stretch earlier, or choose fewer kinds of message.";
 pub(super) const ARROW_ORDER: &str = "Each arrow stands where its message arrived or was lost.";
 
 /// Names a run, as in "Raft, five nodes, seed 1".
@@ -72,9 +79,9 @@ pub(super) fn known_to(node: NodeId) -> String {
     format!(", as far as {node} knows")
 }
 
-/// Names the stretch from `from` to `to`, µs, with the events from `first` up to `end`, exclusive.
-pub(super) fn stretch((from, to): (u64, u64), (first, end): (u32, u32)) -> String {
-    let events = if first < end { format!("events {first} to {}", end - 1) } else { "no event".to_owned() };
+/// Names the stretch from `from` to `to`, µs.
+pub(super) fn stretch((from, to): (u64, u64), Range { start, end }: &Range<u32>) -> String {
+    let events = if start < end { format!("events {start} to {}", end - 1) } else { "no event".to_owned() };
     format!("from {} to {} ({events})", time(from), time(to))
 }
 
@@ -88,44 +95,6 @@ pub(super) fn broken(broken: &BrokenGuarantee) -> (String, String) {
     let why = upper(broken.why.trim_end_matches('.'));
     let text = format!("{promise}{}. {why}.{}", broken.says, stage::more_broken(broken.more));
     (format!("{}: {}", stage::BROKEN, broken.name), text)
-}
-
-pub(super) fn command(world: &World, command: Command) -> String {
-    if command.is_noop() { NO_OP.to_owned() } else { shortened(&colour::name(command, world.values())) }
-}
-
-/// Names up to four commands. Of more, it says their number, and in a log the first and the last one.
-pub(super) fn commands(world: &World, commands: &[Command]) -> String {
-    match (commands, world.scenario().protocol.problem) {
-        ([first, _, _, _, .., last], Problem::Replication) => {
-            format!("{} commands, {} to {}", commands.len(), command(world, *first), command(world, *last))
-        }
-        ([_, _, _, _, _, ..], _) => format!("{} values", commands.len()),
-        _ => commands.iter().map(|it| command(world, *it)).collect::<Vec<_>>().join(", "),
-    }
-}
-
-/// Returns what a message carries, as in "(term 2, A3)" or without its `epoch`; empty if there is nothing to say.
-pub(super) fn contents(world: &World, kind: &MessageKind, contents: &Contents, epoch: bool) -> String {
-    let epoch = world.scenario().protocol.epoch_word.filter(|_| epoch && contents.epoch > 0);
-    let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
-    let mut parts = Vec::new();
-    parts.extend(epoch.map(|word| stage::epoch(word, contents.epoch)));
-    parts.extend((!carried.is_empty()).then(|| commands(world, &carried)));
-    // A proposal of Ben-Or answers nothing, so it refuses nothing.
-    let proposes = !kind.reply && world.scenario().protocol.problem == Problem::Consensus;
-    let refusal = if proposes { "no value" } else { "refused" };
-    parts.extend((contents.purpose == Purpose::Refuse).then(|| refusal.to_owned()));
-    if parts.is_empty() { String::new() } else { format!("({})", parts.join(", ")) }
-}
-
-/// Returns the verb for a delivery, and its meaning in the key.
-pub(super) fn delivers(problem: Problem) -> (&'static str, &'static str) {
-    match problem {
-        Problem::Replication => ("commits", "first to commit"),
-        Problem::Consensus => ("decides", "decision"),
-        Problem::Broadcast => ("delivers", "delivery"),
-    }
 }
 
 pub(super) fn at_start(state: &str) -> String {
@@ -144,17 +113,55 @@ pub(super) fn is(node: NodeId, state: &str) -> String {
     format!("{node} is {state}")
 }
 
-pub(super) fn without_heartbeats(messages: usize) -> String {
-    let messages = thousands(messages);
-    format!("The stretch has {messages} messages. Heartbeats, their replies and messages lost on sending are left out.")
+pub(super) fn only_story(without_heartbeats: bool) -> String {
+    format!(
+        "{} and repeated messages are not drawn.",
+        if without_heartbeats { "Heartbeats, routine" } else { "Routine" }
+    )
 }
 
-pub(super) fn without_messages(messages: usize) -> String {
-    format!("The stretch has {} messages, too many to draw. A shorter stretch shows them.", thousands(messages))
+pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {
+    let names: Vec<String> =
+        kinds.iter().map(|kind| protocol.message_kinds()[usize::from(*kind)].name.to_owned()).collect();
+    if names.is_empty() { NO_MESSAGES.to_owned() } else { format!("Only {} messages are drawn.", joined(&names)) }
+}
+
+pub(super) fn not_to_scale(strips: usize) -> String {
+    let wrapped = if strips > 1 { ", and each strip continues the one above" } else { "" };
+    format!("Events are in their true order, but time is not to scale{wrapped}.")
+}
+
+pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
+    let names: Vec<String> = protocol.message_kinds().iter().map(|kind| kind.name.to_owned()).collect();
+    format!(
+        "{} has no message \"{}\"; its messages are {}",
+        protocol.title,
+        super::text::shortened(name),
+        joined(&names)
+    )
+}
+
+pub(super) fn too_many(most: usize) -> String {
+    format!(
+        "No message is drawn, because the stretch has more than {most}. Choose a shorter one, or fewer kinds of message."
+    )
+}
+
+pub(super) fn drawn_of(drawn: usize, wanted: usize) -> String {
+    format!(
+        "Only {drawn} of {} messages are drawn. Choose a shorter stretch, or fewer kinds of message.",
+        thousands(wanted)
+    )
+}
+
+pub(super) fn without_room(missing: usize, timed: bool) -> String {
+    let remedy =
+        if timed { "a shorter stretch, or the axis of steps" } else { "a shorter stretch, or a greater width" };
+    format!("There is no room for {}. Choose {remedy}.", count(missing, "label or sign", "labels or signs"))
 }
 
 pub(super) fn unlisted(more: usize) -> String {
-    format!("Not listed: {} more.", thousands(more))
+    format!("Further faults without a number: {}.", thousands(more))
 }
 
 pub(super) fn spacetime(messages: usize) -> String {

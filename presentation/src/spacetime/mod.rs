@@ -1,8 +1,21 @@
-//! What the history says: how a command was committed, or what has happened so far.
+//! Space–time diagrams, and what the history says: how a command was committed, or what has happened so far.
+//!
+//! ```text
+//! milestones ─┬─ stretch → layout → shapes     `history` fills the stretch for the page, and `figure` for paper.
+//! transcript ─┘
+//! ```
 
 pub mod commits;
+pub(crate) mod contents;
+pub mod history;
+pub(crate) mod layout;
 pub mod leaderless;
+pub(crate) mod milestones;
 pub mod rounds;
+pub mod shapes;
+pub(crate) mod signs;
+pub(crate) mod stretch;
+pub(crate) mod transcript;
 pub mod words;
 
 use crate::events::detail::EventDetail;

@@ -1,4 +1,4 @@
-//! What was sent together, what it was for, and how it was answered. The history shows each such round as one object.
+//! What was sent together, what it was for, and how it was answered.
 
 use crate::colour;
 use consensus_engine::protocol::{Command, NodeId, Purpose};
@@ -29,7 +29,7 @@ pub struct Round {
 }
 
 impl Round {
-    /// Returns whether it brings something new, and hence is drawn as a fan. The others are ticks.
+    /// Returns whether it brings something new.
     pub fn news(&self) -> bool {
         let carries = self.purpose == Purpose::Store && !self.commands.is_empty() && !self.repeats;
         carries || self.purpose == Purpose::AskToLead && !self.reply

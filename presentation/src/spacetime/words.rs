@@ -15,6 +15,8 @@ pub const STEPS: &str = "One step per event";
 pub const WHY: &str = "What led here?";
 pub const GO: &str = "Go there";
 pub const NO_LEADER: &str = "no leader";
+pub(crate) const LOST: &str = "lost";
+pub(crate) const IN_FLIGHT: &str = "in flight";
 pub const KEYS: &str = "With the diagram in focus, + and − zoom, Page Up and Page Down move it.";
 pub const FAR: &str = "Zoom out";
 pub const NEAR: &str = "Zoom in";
@@ -23,7 +25,7 @@ pub const BLOCK: &str = "Click a block to see its rounds.";
 /// The title and the sentence for the messages of the last moments.
 pub const ROUNDS: (&str, &str) = (
     "Who told whom, and when",
-    "Time runs from left to right. Each line leads from the node that sends a message to the node that gets it.",
+    "Time runs from left to right. Each arrow leads from the node that sends a message to the node that gets it.",
 );
 
 /// Says how a command was committed, or a value decided.
@@ -38,8 +40,8 @@ pub fn confirmation(found: &Confirmation) -> (String, String) {
     );
     let grey = match late {
         0 => "",
-        1 => " The grey message was not needed.",
-        _ => " The grey messages were not needed.",
+        1 => " The pale message was not needed.",
+        _ => " The pale messages were not needed.",
     };
     (title, format!("{} had acknowledged it. With {leader} itself, that is a quorum.{grey}", nodes(*acknowledged)))
 }
@@ -105,8 +107,22 @@ pub fn leads(node: NodeId) -> String {
     format!("{node} leads")
 }
 
+#[doc(hidden)]
 pub fn confirmed(count: usize) -> String {
     format!("{count} committed")
+}
+
+/// Counts entries, unlike the curve, which counts the commands of clients.
+pub(crate) fn entries_committed(entries: usize) -> String {
+    format!("{entries} {} committed", if entries == 1 { "entry" } else { "entries" })
+}
+
+pub(crate) fn leaderless_for(time: &str) -> String {
+    format!("{NO_LEADER} for {time}")
+}
+
+pub(crate) fn event_number(event: u32) -> String {
+    format!("event {event}")
 }
 
 pub fn down_for(us: u64) -> String {
@@ -114,6 +130,7 @@ pub fn down_for(us: u64) -> String {
 }
 
 /// The number of heartbeats and other routine messages that are drawn as one.
+#[doc(hidden)]
 pub fn times(count: usize) -> String {
     format!("{count}×")
 }

@@ -1,0 +1,272 @@
+//! Chooses what a space–time diagram or a sequence diagram shows: the events, the messages, and the sentences below.
+
+use super::{Moment, Options, words};
+use crate::beats::{self, Beat};
+use crate::english::upper;
+use crate::perspective::Perspective;
+use crate::spacetime::milestones::Milestones;
+use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, State, Stretch, Title};
+use crate::spacetime::transcript::Transcript;
+use crate::stage::cluster::{Cluster, Status};
+use crate::stage::violation::BrokenGuarantee;
+use crate::stage::words as stage;
+use consensus_engine::protocol::{NodeId, Problem, Purpose};
+use consensus_engine::session::{Session, describe_milestone};
+use consensus_engine::simulation::{MessageRecord, MessageStatus, MilestoneKind, World};
+use indexmap::IndexSet;
+use std::ops::Range;
+
+/// The number of beats in a stretch whose beginning is not given, and the number of events in which they are searched.
+const RECENT: (usize, u32) = (8, 4000);
+/// The most messages that are drawn.
+const DRAWN: usize = 300;
+/// The most events that are played again.
+const READ: usize = 20_000;
+/// The most numbered sentences, and the most faults in one of them.
+const SENTENCES: usize = 30;
+const FAULTS: usize = 6;
+
+/// The beginning of a stretch.
+#[derive(Clone, Copy)]
+pub enum Beginning {
+    Chosen(Moment),
+    /// The first event of a scenario's point.
+    Point(u32),
+    /// A few beats before its end. Unless that end is chosen, the silence before it is left out.
+    Recent {
+        end_chosen: bool,
+    },
+}
+
+/// Which messages are wanted.
+pub struct Filter<'a> {
+    pub options: &'a Options,
+    /// The places of the chosen kinds.
+    pub kinds: Option<&'a [u8]>,
+    /// Whether heartbeats are wanted unless the options say otherwise.
+    pub heartbeats: bool,
+}
+
+impl Filter<'_> {
+    fn wants(&self, message: &Message) -> bool {
+        let chosen = self.kinds.map(|kinds| kinds.contains(&message.record.kind));
+        let heartbeats = self.options.heartbeats.unwrap_or(chosen.map_or(self.heartbeats, |_| message.kind.heartbeat));
+        // A message such as Decided tells the outcome.
+        let tells = self.options.bare && message.purpose == Some(Purpose::Confirm);
+        chosen.unwrap_or(!tells) && (heartbeats || !message.heartbeat)
+    }
+}
+
+/// A part of a run that ends at or before its cursor.
+#[derive(Default)]
+pub struct Excerpt {
+    pub stretch: Stretch,
+    /// The beginning and the end, µs.
+    pub times: (u64, u64),
+    /// What the numbers of the headings stand for.
+    pub sentences: Vec<String>,
+    /// The state at the beginning, and what is left out, for the reader.
+    pub notes: Vec<String>,
+    /// What the author should know.
+    pub advice: Vec<String>,
+    /// Whether it has too many messages to draw any.
+    pub crowded: bool,
+    pub broken: Option<BrokenGuarantee>,
+}
+
+impl Excerpt {
+    /// Reads the stretch from `beginning` to the cursor, at the time `shown`.
+    pub fn of(session: &Session, beginning: Beginning, shown: u64, filter: &Filter<'_>) -> Excerpt {
+        let (world, bare) = (session.world(), filter.options.bare);
+        let (events, times, beats) = bounds(session, beginning, shown);
+        let mut milestones = Milestones::default();
+        milestones.read(world);
+        let stretch = Stretch {
+            marks: milestones.marks(events.clone()).to_vec(),
+            spans: milestones.spans(world, events.clone(), shown),
+            events: events.clone(),
+            ..Stretch::default()
+        };
+        let mut transcript = Transcript::new(session, events.start);
+        let notes = at_start(transcript.world()).into_iter().collect();
+        let mut excerpt = Excerpt { stretch, times, notes, crowded: events.len() > READ, ..Excerpt::default() };
+        if !excerpt.crowded {
+            transcript.read(events.end);
+            excerpt.stretch.messages = transcript.messages(world.trace(), events.clone()).collect();
+            excerpt.stretch.marks.extend(transcript.marks(events.clone()));
+        }
+        let all = filter.kinds.is_some() || filter.options.heartbeats == Some(true);
+        excerpt.choose_messages(world, &beats, filter, all || matches!(beginning, Beginning::Chosen(_)));
+        if bare {
+            excerpt.conceal_outcome();
+        } else {
+            excerpt.mark_broken_guarantee(world);
+        }
+        // Within an event, a node delivers before a guarantee breaks.
+        excerpt.stretch.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+        // The stretch may end before the cursor.
+        for message in excerpt.stretch.messages.iter_mut().filter(|it| it.record.ended >= events.end) {
+            (message.record.ended, message.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
+        }
+        let told = !bare && !excerpt.crowded && beats.len() <= SENTENCES;
+        excerpt.number(world, if told { &beats } else { &[] });
+        excerpt
+    }
+
+    /// Keeps the wanted messages: `all` of them if they are not too many, and otherwise those of which `beats` tell.
+    fn choose_messages(&mut self, world: &World, beats: &[Beat], filter: &Filter<'_>, all: bool) {
+        let told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+        let Stretch { messages, events, .. } = &mut self.stretch;
+        // A message that only passes through the stretch has neither end in it.
+        messages.retain(|it| events.contains(&it.record.sent) || events.contains(&it.record.ended));
+        let had_heartbeats = messages.iter().any(|message| message.heartbeat);
+        messages.retain(|message| filter.wants(message));
+        let wanted = messages.len();
+        if wanted > DRAWN {
+            messages.retain(|message| !message.heartbeat);
+        }
+        let without_heartbeats = had_heartbeats && messages.iter().all(|message| !message.heartbeat);
+        let news = messages.len();
+        let story = !beats.is_empty() && (!all || news > DRAWN);
+        if story {
+            // A broadcast is drawn whole.
+            let rounds: IndexSet<_> =
+                messages.iter().filter(|it| told.contains(&it.id)).map(|it| (it.record.sent, it.record.kind)).collect();
+            messages.retain(|message| rounds.contains(&(message.record.sent, message.record.kind)));
+        }
+        self.crowded |= messages.len() > DRAWN;
+        if self.crowded {
+            messages.clear();
+        }
+        let drawn = messages.len();
+        self.notes.extend(match filter.kinds {
+            _ if self.crowded => Some(words::NO_MESSAGES.to_owned()),
+            _ if drawn < news => Some(words::only_story(without_heartbeats)),
+            Some(kinds) => Some(words::only_kinds(world.scenario().protocol, kinds)),
+            None => without_heartbeats.then(|| words::NO_HEARTBEATS.to_owned()),
+        });
+        self.advice.extend(match drawn {
+            _ if self.crowded => Some(words::too_many(DRAWN)),
+            _ if all && drawn < wanted => Some(words::drawn_of(drawn, wanted)),
+            _ => None,
+        });
+        if story {
+            self.fold(world, beats);
+        }
+    }
+
+    /// Leaves out the marks of repetitions, and the commits that no drawn message has brought about.
+    fn fold(&mut self, world: &World, beats: &[Beat]) {
+        let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
+        let Stretch { messages, marks, .. } = &mut self.stretch;
+        let ends = messages.iter().flat_map(|it| [it.record.sent, it.record.ended]);
+        let drawn: IndexSet<u32> = ends.chain(beats.iter().map(|beat| beat.events.end.saturating_sub(1))).collect();
+        let folded = |event: u32| beats.iter().any(|beat| beat.folded && beat.events.contains(&event));
+        let sent_after = |event: u32| messages.iter().any(|it| trace.events[it.record.sent as usize].cause == event);
+        marks.retain(|mark| match mark.kind {
+            _ if drawn.contains(&mark.event) => true,
+            MarkKind::Timeout => sent_after(mark.event),
+            MarkKind::Delivery => !log || drawn.contains(&trace.events[mark.event as usize].cause),
+            MarkKind::Elected => !folded(mark.event),
+            _ => true,
+        });
+        for beat in beats.iter().filter(|beat| beat.folded) {
+            let Heading { event, node, .. } = Heading::of(beat, trace, Title::Number(0));
+            marks.push(Mark { event, node, kind: MarkKind::Folded, text: "".into() });
+        }
+    }
+
+    /// Leaves out who leads, what is delivered, and what is violated.
+    fn conceal_outcome(&mut self) {
+        let tells = |mark: &Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Delivery | MarkKind::Violation);
+        self.stretch.marks.retain(|mark| !tells(mark));
+        self.stretch.spans.retain(|span| matches!(span.state, State::Down(_)));
+        self.advice.push(words::MESSAGES_TELL.to_owned());
+    }
+
+    /// Marks the violation that the stage shows. Only the first violation of a run is a milestone.
+    fn mark_broken_guarantee(&mut self, world: &World) {
+        self.broken = BrokenGuarantee::of(world).filter(|broken| self.stretch.events.contains(&broken.event));
+        let Some(BrokenGuarantee { name, event, .. }) = self.broken else { return };
+        let (node, marks) = (world.trace().events[event as usize].node, &mut self.stretch.marks);
+        marks.retain(|mark| mark.kind != MarkKind::Violation || mark.event != event);
+        let text = describe_milestone(world, node, MilestoneKind::Violated { property: name }).into();
+        marks.push(Mark { event, node, kind: MarkKind::Violation, text });
+    }
+
+    /// Gives a number and a sentence to each beat, and to the faults of which no beat tells.
+    fn number(&mut self, world: &World, beats: &[Beat]) {
+        let trace = world.trace();
+        let time = |mark: &Mark| trace.events[mark.event as usize].at;
+        let mut all: Vec<(Heading, String)> =
+            beats.iter().map(|beat| (Heading::of(beat, trace, Title::Number(0)), beat.sentence.clone())).collect();
+        let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
+        let faults: Vec<&Mark> = self.stretch.marks.iter().filter(is_fault).collect();
+        let mut unlisted = 0;
+        for together in faults.chunk_by(|a, b| time(a) == time(b)) {
+            if together.iter().any(|mark| beats.iter().any(|beat| beat.events.end == mark.event + 1)) {
+                continue;
+            }
+            let listed = if all.len() < SENTENCES { together.len().min(FAULTS) } else { 0 };
+            unlisted += together.len() - listed;
+            if let [first, ..] = together[..listed] {
+                let texts: Vec<&str> = together[..listed].iter().map(|mark| &*mark.text).collect();
+                let heading = Heading { event: first.event, node: first.node, title: Title::Number(0) };
+                all.push((heading, format!("{}.", upper(&texts.join("; ")))));
+            }
+        }
+        all.sort_by_key(|(heading, _)| heading.event);
+        for (heading, sentence) in all {
+            self.sentences.push(sentence);
+            self.stretch.headings.push(Heading { title: Title::Number(self.sentences.len()), ..heading });
+        }
+        self.notes.extend((unlisted > 0).then(|| words::unlisted(unlisted)));
+    }
+}
+
+/// Returns the events of a stretch, its beginning and its end in µs, and its beats.
+fn bounds(session: &Session, beginning: Beginning, shown: u64) -> (Range<u32>, (u64, u64), Vec<Beat>) {
+    let (events, end) = (&session.world().trace().events, session.world().events());
+    let time = |event: u32| events.get(event as usize).map_or(shown, |event| event.at);
+    let (first, begins) = match beginning {
+        Beginning::Chosen(Moment::Time(at)) => (events.partition_point(|event| event.at < at) as u32, at),
+        Beginning::Chosen(Moment::Event(event)) | Beginning::Point(event) => (event, time(event)),
+        Beginning::Recent { end_chosen } => {
+            let searched = end.saturating_sub(RECENT.1);
+            let mut beats = beats::between(session, searched..end);
+            beats.drain(..beats.len().saturating_sub(RECENT.0));
+            // A beat that tells of answers needs their question.
+            let told = beats.first().into_iter().flat_map(|beat| {
+                let sent = beat.messages.iter().map(|it| session.world().trace().messages[it.id as usize].sent);
+                sent.filter(|sent| *sent >= beat.events.start).chain([beat.events.end.saturating_sub(1)])
+            });
+            let first = told.min().unwrap_or(end.saturating_sub(40));
+            return match beats.last().filter(|_| !end_chosen) {
+                Some(last) => (first..last.events.end, (time(first), time(last.events.end.saturating_sub(1))), beats),
+                None => (first..end, (time(first), shown), beats),
+            };
+        }
+    };
+    let beats = if (first..end).len() > READ { Vec::new() } else { beats::between(session, first..end) };
+    (first..end, (begins, shown), beats)
+}
+
+/// Returns the sentence about the leader and the faults in `world`, if there are any.
+fn at_start(world: &World) -> Option<String> {
+    let cluster = Cluster::of(&Perspective::everything(world), world.now());
+    let mut states = Vec::new();
+    if cluster.divided() {
+        states.push(words::divided(&cluster.sides.iter().map(|it| format!("{:?}", it.nodes)).collect::<Vec<_>>()));
+    }
+    if !cluster.cuts.is_empty() {
+        let link = |(from, to): &(NodeId, NodeId)| format!("{from} to {to}");
+        states.push(words::cut(&cluster.cuts.iter().map(link).collect::<Vec<_>>()));
+    }
+    for node in cluster.nodes.iter().filter(|it| matches!(it.status, Status::Crashed | Status::Paused | Status::Leads))
+    {
+        let epoch = world.scenario().protocol.epoch_word.filter(|_| node.status == Status::Leads);
+        let of = epoch.map(|word| format!(" of {}", stage::epoch(word, node.epoch))).unwrap_or_default();
+        states.push(words::is(node.id, &(stage::status(node) + &of)));
+    }
+    (!states.is_empty()).then(|| words::at_start(&states.join("; ")))
+}

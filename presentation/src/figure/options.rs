@@ -1,0 +1,42 @@
+//! The choices for a space–time diagram beyond those of a [`Request`](super::Request).
+
+use super::words;
+use consensus_engine::erased::AnyProtocol;
+
+/// The least, the greatest and the default width of a space–time diagram, mm.
+pub const WIDTH_MM: (u64, u64, u64) = (80, 400, 160);
+
+/// What a space–time diagram shows, and how wide it is. Each choice has a default.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The names of the kinds of message that are drawn. By default all kinds.
+    pub messages: Option<Vec<String>>,
+    /// Whether heartbeats and their replies are drawn. By default only if their own kind is among `messages`, and in a
+    /// Mermaid diagram whose beginning is given.
+    pub heartbeats: Option<bool>,
+    /// The width on paper, mm; see [`WIDTH_MM`]. The letters keep their size.
+    pub width_mm: Option<u64>,
+    /// Whether to leave out all that tells the outcome, as for an exam.
+    pub bare: bool,
+    /// Whether a scenario's point is the default stretch even while the cursor is in the middle of it.
+    pub whole_point: bool,
+}
+
+impl Options {
+    /// Returns whether they make a choice that only a space–time diagram has.
+    pub(super) fn ask_for_spacetime(&self) -> bool {
+        self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some() || self.bare
+    }
+
+    /// Returns the places of the chosen kinds among those of `protocol`. An error is one sentence.
+    pub(super) fn kinds(&self, protocol: &AnyProtocol) -> Result<Option<Vec<u8>>, String> {
+        let kinds = protocol.message_kinds();
+        let place = |name: &String| {
+            let exact = kinds.iter().position(|kind| kind.name == name);
+            let found = exact.or_else(|| kinds.iter().position(|kind| kind.name.eq_ignore_ascii_case(name.trim())));
+            found.map(|place| place as u8).ok_or_else(|| words::no_such_kind(protocol, name))
+        };
+        self.messages.as_ref().map(|names| names.iter().map(place).collect()).transpose()
+    }
+}

@@ -1,0 +1,307 @@
+//! The history: a window onto the space–time diagram of the whole run. Only the visible part is read, so the cost of a
+//! frame does not grow with the length of the run.
+
+use super::layout::{Axis, Frame, Label, lay_out};
+use super::milestones::Milestones;
+use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height, point};
+use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title, Weight};
+use super::transcript::Transcript;
+use super::{signs, words};
+use crate::beats::{self, Beat};
+use crate::figure::text::Font;
+use crate::geometry::Point;
+use consensus_engine::protocol::{NodeId, Purpose};
+use consensus_engine::session::{Cone, Session, describe};
+use consensus_engine::simulation::{MessageStatus, Trace};
+use std::ops::Range;
+
+/// The length of a step, on an axis where each event is one.
+pub const STEP: u64 = 1000;
+/// The longest window in which messages are drawn, µs.
+pub const FAR_US: u64 = 2_500_000;
+/// The most visible events for which messages are drawn. More could not be told apart.
+const DENSE: u32 = 4000;
+/// The number of events that are read before the window, for a visitor who goes on to the left.
+const BEFORE: u32 = 500;
+/// The most events that are kept.
+const KEPT: usize = 3 * DENSE as usize;
+/// The distance within which the pointer is on an event.
+const NEAR: f64 = 9.0;
+const FONT: Font = Font(13, false);
+
+/// The visible part of a run, and what the visitor examines in it.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Window {
+    /// Its left end and its width: in µs, or with `steps` in thousandths of a step.
+    pub from: u64,
+    pub width: u64,
+    pub steps: bool,
+    /// The time on the page, µs.
+    pub shown: u64,
+    /// The width and the height of the canvas.
+    pub size: (f64, f64),
+    /// The height of each node's line, by its number.
+    pub rows: Vec<f64>,
+    pub pointer: Option<Point>,
+    /// The node whose knowledge is shown.
+    pub perspective: Option<NodeId>,
+    /// The event whose causal past and future are shown.
+    pub selected: Option<u32>,
+    /// If that is a commit: the events by which its node learned of the quorum.
+    pub quorum: Vec<u32>,
+    /// If that commit is explained: the event in which its round began.
+    pub round: Option<u32>,
+}
+
+impl Window {
+    /// Returns the events in it, and those of a margin on each side whose signs may reach into it.
+    fn events(&self, trace: &Trace) -> Range<u32> {
+        let margin = self.width / 20;
+        let [first, end] =
+            [self.from.saturating_sub(margin), self.from + self.width + margin].map(|at| match self.steps {
+                true => (at / STEP).min(trace.events.len() as u64) as u32,
+                false => trace.events.partition_point(|event| event.at < at) as u32,
+            });
+        first.saturating_sub(self.steps.into())..end
+    }
+
+    /// Returns the distance between two neighbouring lines.
+    fn lane(&self) -> f64 {
+        let mut rows = self.rows.clone();
+        rows.sort_by(f64::total_cmp);
+        rows.windows(2).map(|pair| pair[1] - pair[0]).fold(80.0, f64::min)
+    }
+}
+
+/// Lays out the history, frame after frame.
+#[derive(Default)]
+pub struct History {
+    /// The branch that has been read, and its number of interventions.
+    branch: (usize, usize),
+    milestones: Milestones,
+    transcript: Option<Transcript>,
+    /// The beats of these events.
+    beats: (Range<u32>, Vec<Beat>),
+    cone: Option<Cone>,
+}
+
+impl History {
+    /// Returns the diagram, and the event under the pointer.
+    pub fn lay_out(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
+        let (head, trace) = (session.head(), session.head().trace());
+        let branch = (session.branch(), session.interventions().len());
+        if self.branch != branch {
+            *self = History { branch, ..History::default() };
+        }
+        let events = window.events(trace);
+        let far = !window.steps && window.width > FAR_US || events.len() > DENSE as usize;
+        let stretch = self.read(session, window, events.clone(), far);
+        let (lane, scale) = (window.lane(), window.size.0 / window.width as f64);
+        let origin = -(window.from as f64) * scale;
+        let x = |events: u32, at: u64| origin + scale * if window.steps { u64::from(events) * STEP } else { at } as f64;
+        let (first, last) = window.rows.iter().fold((f64::MAX, 0.0_f64), |(low, high), y| (low.min(*y), high.max(*y)));
+        let margin = 8.0 + 2.0 * line_height(FONT);
+        let area = Area { left: 0.0, top: (first - margin).max(0.0), right: window.size.0, bottom: last + margin };
+        let frame = Frame {
+            trace,
+            axis: match window.steps {
+                true => Axis::Steps { origin, scale: scale * STEP as f64 },
+                false => Axis::Time { origin, scale },
+            },
+            area,
+            header: area.top,
+            rows: &window.rows,
+            lane,
+            font: FONT,
+            end: x(head.events(), head.now().max(window.shown)),
+            longest: window.size.0,
+            most_hidden: 2,
+            worded: true,
+            far,
+        };
+        let layout = lay_out(&stretch, &Label::all(&stretch), &frame);
+        let (mut drawing, present) = (Drawing::default(), x(session.world().events(), window.shown));
+        drawing.line(point(present, area.top), point(present, area.bottom), Stroke::solid(Ink::Text, 2.0));
+        drawing.append(layout.drawing);
+        drawing.add(Form::Circle(point(present, area.bottom), 5.0), Style::filled(Ink::Text));
+        let corner = point(2.0, area.bottom + 10.0 + line_height(FONT));
+        drawing.append(signs::legend(&layout.signs, head.scenario().protocol, corner, window.size.0 - 4.0, FONT).0);
+        let hover = window.pointer.filter(|_| !far).and_then(|at| nearest(&frame, events, at));
+        highlight(&mut drawing, session, window, &frame, hover);
+        (drawing, hover)
+    }
+
+    /// Returns what is shown of `events`.
+    fn read(&mut self, session: &Session, window: &Window, events: Range<u32>, far: bool) -> Stretch {
+        let (head, trace) = (session.head(), session.head().trace());
+        self.milestones.read(head);
+        self.examine(session, window);
+        let mut stretch = Stretch {
+            // Messages that were sent before the window come in from its left edge.
+            events: 0..events.end,
+            marks: self.milestones.marks(events.clone()).to_vec(),
+            ..Stretch::default()
+        };
+        if !far {
+            let reaches =
+                |read: Range<u32>| (read.start..read.end + BEFORE).contains(&events.start) && read.len() < KEPT;
+            let kept = self.transcript.take().filter(|transcript| reaches(transcript.events()));
+            let fresh = || Transcript::new(session, events.start.saturating_sub(BEFORE));
+            let transcript = self.transcript.insert(kept.unwrap_or_else(fresh));
+            transcript.read(events.end);
+            stretch.messages = transcript.messages(trace, events.clone()).collect();
+            stretch.marks.extend(transcript.marks(events.clone()));
+        }
+        if let (Some(_), cone) = (window.perspective, &self.cone) {
+            // A node knows its causal past only. It cannot see that another one has crashed.
+            let known = |event: u32| cone.as_ref().is_some_and(|cone| cone.past(event) || cone.event() == event);
+            stretch.messages.retain(|it| known(it.record.sent) && known(it.record.ended));
+            stretch.marks.retain(|mark| known(mark.event));
+            return stretch;
+        }
+        stretch.spans = self.milestones.spans(head, events.clone(), head.now().max(window.shown));
+        match (window.round.zip(window.selected), &self.cone) {
+            (Some((round, commit)), _) => explain(&mut stretch, round, commit),
+            (None, Some(cone)) => stretch.messages.iter_mut().for_each(|it| it.weight = weight(cone, it)),
+            (None, None) => {
+                let later = stretch.messages.iter_mut().filter(|it| it.record.sent >= session.world().events());
+                later.for_each(|message| message.weight = Weight::Faint);
+                if !far {
+                    self.name_beats(session, &mut stretch, events.clone());
+                }
+            }
+        }
+        if !window.steps && (window.selected.is_none() || window.round.is_some()) {
+            fold_heartbeats(&mut stretch);
+        }
+        if let Some(gst) = head.gst(head.now().max(window.shown)).filter(|gst| (1..=head.now()).contains(gst)) {
+            let (event, node) = (trace.events.partition_point(|event| event.at < gst) as u32, NodeId(0));
+            stretch.headings.insert(0, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
+            stretch.marks.push(Mark { event, node, kind: MarkKind::Network, text: words::GST.into() });
+        }
+        stretch
+    }
+
+    /// Determines the causal past and future of the event that is examined.
+    fn examine(&mut self, session: &Session, window: &Window) {
+        let own = window.perspective.and_then(|viewer| *session.known(viewer).get(viewer.index())?);
+        let wanted = own.or(window.selected);
+        match self.cone.as_mut().filter(|cone| Some(cone.event()) == wanted) {
+            Some(cone) => session.grow(cone),
+            None => self.cone = wanted.and_then(|event| session.cone(event)),
+        }
+    }
+
+    /// Gives each beat of `events` its name as a heading.
+    fn name_beats(&mut self, session: &Session, stretch: &mut Stretch, events: Range<u32>) {
+        // Heartbeats make no beat, so they are no reason to tell the run again.
+        let sent = stretch.messages.iter().filter(|it| !it.heartbeat).flat_map(|it| [it.record.sent, it.record.ended]);
+        let news = sent.chain(stretch.marks.iter().map(|mark| mark.event)).filter(|event| events.contains(event)).max();
+        let known = &self.beats.0;
+        if news.is_some_and(|news| events.start < known.start || news >= known.end) {
+            let wanted = events.start.saturating_sub(events.len() as u32 / 4)..events.end;
+            self.beats = (wanted.clone(), beats::between(session, wanted));
+        }
+        let trace = session.head().trace();
+        stretch
+            .headings
+            .extend(self.beats.1.iter().map(|beat| Heading::of(beat, trace, Title::Name(beat.name.clone()))));
+    }
+}
+
+/// Returns the weight of a message by its relation to the selected event.
+fn weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
+    let arrived = record.status == MessageStatus::Arrived;
+    if arrived && cone.past(record.sent) && cone.past(record.ended) {
+        Weight::Strong
+    } else if arrived && (record.sent == cone.event() || cone.future(record.sent)) && cone.future(record.ended) {
+        Weight::Plain
+    } else {
+        Weight::Faint
+    }
+}
+
+/// Replaces the heartbeats of each event by a tick on the sender's line, and leaves out their replies.
+fn fold_heartbeats(stretch: &mut Stretch) {
+    let mut ticks: Vec<_> = stretch
+        .messages
+        .iter()
+        .filter(|it| it.heartbeat && !it.kind.reply)
+        .map(|it| (it.record.sent, it.record.from))
+        .collect();
+    ticks.dedup();
+    stretch.marks.extend(ticks.into_iter().map(|(event, node)| Mark {
+        event,
+        node,
+        kind: MarkKind::Heartbeat,
+        text: "".into(),
+    }));
+    stretch.messages.retain(|message| !message.heartbeat);
+}
+
+/// Stresses the messages by which the round that began in the event `round` led to `commit`, and counts its quorum.
+fn explain(stretch: &mut Stretch, round: u32, commit: u32) {
+    let counted = |it: &&Message| {
+        let in_time = it.record.status == MessageStatus::Arrived && it.record.ended <= commit;
+        in_time && it.purpose == Some(Purpose::Stored) && it.answers.is_some_and(|(_, sent)| sent == round)
+    };
+    let mut answers: Vec<Message> = stretch.messages.iter().filter(counted).cloned().collect();
+    answers.sort_by_key(|answer| answer.record.ended);
+    for message in &mut stretch.messages {
+        let needed = answers.iter().any(|it| it.id == message.id || it.answers == Some((message.id, round)));
+        message.weight = if needed { Weight::Strong } else { Weight::Faint };
+    }
+    stretch.marks.retain(|mark| mark.kind != MarkKind::Delivery || mark.event == commit);
+    let Some(leader) = answers.first().map(|answer| answer.record.to) else { return };
+    let remark = |event, node, text: String| Mark { event, node, kind: MarkKind::Remark, text: text.into() };
+    let count = |event, node, place: usize| {
+        let dots = "●".repeat(place + 1) + &"○".repeat(answers.len() - place);
+        let name = format!("{dots} {}", words::has_it(node, place == 0, place == answers.len()));
+        Heading { event, node: leader, title: Title::Name(name) }
+    };
+    stretch.marks.push(remark(round, leader, words::sends(leader)));
+    stretch.headings.push(count(round, leader, 0));
+    for (place, Message { record, .. }) in answers.iter().enumerate() {
+        stretch.marks.push(remark(record.sent, record.from, words::writes(record.from)));
+        // The last one matters most, and gets its room first.
+        stretch.headings.insert(0, count(record.ended, record.from, place + 1));
+    }
+}
+
+/// Returns the event nearest to a point, if one is near enough.
+fn nearest(frame: &Frame<'_>, events: Range<u32>, at: Point) -> Option<u32> {
+    let row = frame.rows.iter().position(|row| (row - at.y).abs() < frame.lane / 2.0)?;
+    let node = NodeId(row as u8);
+    let own = events.filter(|event| frame.trace.events[*event as usize].node == node);
+    let distances = own.map(|event| ((frame.at(event, node).x - at.x).abs(), event));
+    distances.filter(|(distance, _)| *distance <= NEAR).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, event)| event)
+}
+
+/// Draws the selected event with its quorum, and the event under the pointer with its words.
+fn highlight(drawing: &mut Drawing, session: &Session, window: &Window, frame: &Frame<'_>, hover: Option<u32>) {
+    let place =
+        |event: u32| Some(frame.at(event, frame.trace.events.get(event as usize)?.node)).filter(|at| frame.shows(at.x));
+    if window.round.is_none() {
+        for (event, width) in
+            window.quorum.iter().map(|event| (*event, 1.5)).chain(window.selected.map(|event| (event, 3.0)))
+        {
+            if let Some(at) = place(event) {
+                drawing.add(Form::Circle(at, 8.0), Style::stroked(Stroke::solid(Ink::Text, width)));
+            }
+        }
+    }
+    let Some((event, at)) = hover.and_then(|event| Some((event, place(event)?))) else { return };
+    drawing.add(Form::Circle(at, 4.0), Style::filled(Ink::Text));
+    let words = describe(session.head(), &frame.trace.events[event as usize]);
+    let lines = FONT.wrap(&words, window.size.0 as i32 - 20);
+    let width = f64::from(lines.iter().map(|line| FONT.width(line)).max().unwrap_or(0)) + 12.0;
+    let height = line_height(FONT) * lines.len() as f64 + 12.0;
+    let middle = point((at.x + 10.0 + width / 2.0).min(window.size.0 - 1.0 - width / 2.0), at.y - 8.0 - height / 2.0);
+    let card = Area::around(middle, width, height);
+    drawing.add(Form::Box(card, 6.0), Style::hollow(Ink::Text, 1.0));
+    for (line, words) in lines.iter().enumerate() {
+        let y = card.top + 6.0 + line_height(FONT) * (line as f64 + 0.5);
+        drawing.write(Text::new(words, point(middle.x, y), Align::Middle, FONT), Ink::Text);
+    }
+}

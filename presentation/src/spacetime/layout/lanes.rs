@@ -1,0 +1,206 @@
+//! The nodes' lines, what lasts on them, the signs of events, and the headings above.
+
+use super::{Draft, room};
+use crate::figure::text::Font;
+use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height, point};
+use crate::spacetime::signs::{DOWN, FAULT, LEADS, Sign, VIOLATION};
+use crate::spacetime::stretch::{Mark, MarkKind, Span, State, Title};
+
+/// The radius of a heading's number.
+const NUMBER: f64 = 8.5;
+
+impl Draft<'_> {
+    /// Returns the ends of a span within the area; `None` if it lies outside.
+    fn ends(&self, span: &Span) -> Option<(f64, f64)> {
+        let frame = self.frame;
+        let left = frame.place(span.from).acts.max(frame.area.left);
+        let right = span.to.map_or(frame.end, |to| frame.place(to).acts).min(frame.area.right);
+        (left < right).then_some((left, right))
+    }
+
+    /// Draws the times without a leader, the nodes' lines, and the times in which nodes lead or are down.
+    pub(super) fn lanes(&mut self) {
+        let (frame, area) = (self.frame, self.frame.area);
+        let spans: Vec<_> = self.stretch.spans.iter().filter_map(|span| Some((span, self.ends(span)?))).collect();
+        for (_, (left, right)) in spans.iter().filter(|(span, _)| matches!(span.state, State::Leaderless)) {
+            self.back.add(Form::Box(Area { left: *left, right: *right, ..area }, 0.0), Style::filled(Ink::Shade));
+            self.layout.signs.insert(Sign::Leaderless);
+        }
+        for (node, y) in frame.rows.iter().copied().enumerate() {
+            let (mut x, stroke) = (area.left, Stroke::solid(Ink::Soft, 1.0));
+            for (span, (left, right)) in &spans {
+                if matches!(span.state, State::Down(down) if down.index() == node) {
+                    self.back.line(point(x, y), point(*left, y), stroke);
+                    self.back.line(point(*left, y), point(*right, y), DOWN);
+                    self.layout.signs.insert(Sign::Down);
+                    x = *right;
+                }
+            }
+            self.back.line(point(x, y), point(area.right, y), stroke);
+        }
+        for (span, (left, right)) in spans {
+            let State::Leads(node) = span.state else { continue };
+            let y = frame.y(node);
+            self.layout.signs.insert(Sign::Leads);
+            if frame.far {
+                self.block(span, Area::around(point((left + right) / 2.0, y), right - left, self.block_height()));
+            } else {
+                self.back.line(point(left, y), point(right, y), LEADS);
+            }
+        }
+    }
+
+    fn block_height(&self) -> f64 {
+        (self.frame.lane * 0.7).clamp(8.0, 48.0)
+    }
+
+    /// Draws the time of a leader as a block, with the lines of its words that fit.
+    fn block(&mut self, span: &Span, block: Area) {
+        let (font, width) = (self.frame.font, block.right - block.left);
+        let block = block.widened((2.0 - width).max(0.0) / 2.0);
+        self.back.add(Form::Box(block, 6.0_f64.min(width / 2.0)), Style::filled(Ink::Soft));
+        let height = line_height(font) + 2.0;
+        let fits = |words: &&String| f64::from(Font(font.0, true).width(words)) + 20.0 <= width;
+        let lines: Vec<_> = span.words.iter().take((self.block_height() / height) as usize).take_while(fits).collect();
+        for (line, words) in lines.iter().enumerate() {
+            let y = block.middle().y + height * (line as f64 - (lines.len() - 1) as f64 / 2.0);
+            let text = Text::new(words, point(block.left + 10.0, y), Align::Left, Font(font.0, line == 0));
+            if self.room.take(text.area) {
+                self.front.write(text, Ink::Paper);
+            }
+        }
+    }
+
+    /// Draws the signs of events, and the lines of faults and violations.
+    pub(super) fn marks(&mut self) {
+        let (frame, area) = (self.frame, self.frame.area);
+        let mut marks: Vec<&Mark> = self.stretch.marks.iter().collect();
+        marks.sort_by_key(|mark| mark.kind);
+        for mark in marks {
+            let at = frame.at(mark.event, mark.node);
+            if !frame.shows(at.x) {
+                continue;
+            }
+            let sign = match mark.kind {
+                MarkKind::Crash => Sign::Crash,
+                MarkKind::Restart => Sign::Restart,
+                MarkKind::Delivery => Sign::Delivery,
+                MarkKind::Timeout => Sign::Timeout,
+                MarkKind::Heartbeat => Sign::Heartbeat,
+                MarkKind::Folded => {
+                    for y in frame.rows {
+                        self.sign(Sign::Folded, point(frame.place(mark.event).arrives - 12.0, *y));
+                    }
+                    continue;
+                }
+                MarkKind::Violation | MarkKind::Network | MarkKind::NodeFault => {
+                    let violation = mark.kind == MarkKind::Violation;
+                    let line = (
+                        point(at.x, area.top),
+                        if mark.kind == MarkKind::NodeFault { at } else { point(at.x, area.bottom) },
+                    );
+                    // Faults that come together share a line.
+                    if !self.room.guides.iter().any(|(_, end)| (end.x - at.x).abs() < 4.0 && end.y >= line.1.y) {
+                        self.back.line(line.0, line.1, if violation { VIOLATION } else { FAULT });
+                        self.room.guides.push(line);
+                        self.layout.signs.insert(if violation { Sign::Violation } else { Sign::Fault });
+                    }
+                    continue;
+                }
+                MarkKind::Elected | MarkKind::Remark | MarkKind::Scheduling => continue,
+            };
+            let drawn = self.sign(sign, at);
+            self.layout.left_out += usize::from(!drawn);
+        }
+    }
+
+    /// Returns the middles of the lines of text that fit above the area, from the lowest one on.
+    fn header_lines(&self) -> impl Iterator<Item = f64> + use<> {
+        let (top, height) = (self.frame.area.top, line_height(self.frame.font) + 6.0);
+        (0..(self.frame.header / height) as u32).map(move |line| top - height * (f64::from(line) + 0.5))
+    }
+
+    /// Draws the headings, each with a line down to its event.
+    pub(super) fn headings(&mut self) {
+        let frame = self.frame;
+        for heading in &self.stretch.headings {
+            let event = frame.at(heading.event, heading.node);
+            if !frame.shows(event.x) {
+                continue;
+            }
+            let mut places = Vec::new();
+            for y in self.header_lines() {
+                match &heading.title {
+                    Title::Number(number) => places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|shift| {
+                        let at = point(event.x + shift * (2.0 * NUMBER + 1.0), y);
+                        let text = Text::new(&number.to_string(), at, Align::Middle, frame.font);
+                        (Area::around(at, 2.0 * NUMBER, 2.0 * NUMBER), text)
+                    })),
+                    Title::Name(name) => {
+                        places.extend([(Align::Left, -2.0), (Align::Right, 2.0)].map(|(align, by)| {
+                            let text = Text::new(name, point(event.x + by, y), align, Font(frame.font.0, true));
+                            (text.area.widened(3.0), text)
+                        }))
+                    }
+                }
+            }
+            let pole = |area: &Area| Area {
+                left: event.x - 0.5,
+                right: event.x + 0.5,
+                top: area.bottom,
+                bottom: frame.area.top,
+            };
+            let numbered = matches!(heading.title, Title::Number(_));
+            let free = |(area, _): &(Area, Text)| {
+                let inside = frame.shows(area.left) && frame.shows(area.right);
+                inside && self.room.is_free(area) && (numbered || self.room.is_free(&pole(area)))
+            };
+            let Some((area, text)) = places.into_iter().find(free) else {
+                self.layout.left_out += 1;
+                continue;
+            };
+            self.room.taken.push(area);
+            let (stroke, corner) = (Stroke::solid(Ink::Guide, 0.7), point(event.x, frame.area.top));
+            if numbered {
+                self.back.line(area.middle(), corner, stroke);
+                self.front.add(Form::Circle(area.middle(), NUMBER - 0.5), Style::hollow(Ink::Text, 0.9));
+            } else {
+                self.back.line(point(event.x, area.bottom), corner, stroke);
+                self.room.taken.push(pole(&area));
+            }
+            if !self.room.guides.iter().any(|(_, end)| (end.x - event.x).abs() < 1.0 && end.y >= event.y) {
+                self.back.line(corner, event, stroke);
+            }
+            self.room.guides.push((corner, event));
+            self.front.write(text, Ink::Text);
+        }
+    }
+
+    /// Says how long there was no leader, and how long a node was down, where there is room.
+    pub(super) fn span_words(&mut self) {
+        let frame = self.frame;
+        for span in self.stretch.spans.iter().filter(|_| frame.worded) {
+            let (Some((left, right)), Some(words)) = (self.ends(span), span.words.first()) else { continue };
+            let (places, ink): (Vec<Text>, _) = match span.state {
+                State::Leaderless => {
+                    let at = |y| Text::new(words, point((left + right) / 2.0, y), Align::Middle, frame.font);
+                    (self.header_lines().map(at).collect(), Ink::Alarm)
+                }
+                State::Down(node) => {
+                    let at = point(left + 12.0, frame.y(node) - 4.0 - line_height(frame.font) / 2.0);
+                    let text = Text::new(words, at, Align::Left, frame.font);
+                    let fits = text.area.right < right && frame.lane > 2.0 * line_height(frame.font);
+                    (fits.then_some(text).into_iter().collect(), Ink::Soft)
+                }
+                State::Leads(_) => continue,
+            };
+            let free = |text: &Text| {
+                let inside = frame.shows(text.area.left) && frame.shows(text.area.right);
+                inside && room::crossing(&self.room.arrows, &text.area) == 0 && self.room.take(text.area.widened(4.0))
+            };
+            if let Some(text) = places.into_iter().find(free) {
+                self.front.write(text, ink);
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! The layout of a space–time diagram: from a stretch and a frame to shapes. The history lays out its window with it, and a
+//! figure each of its strips.
+//!
+//! Signs get their room first, then headings, then labels. Whatever finds no free room is left out and reported, so nothing
+//! covers anything else.
+
+mod arrows;
+mod axis;
+mod labels;
+mod lanes;
+mod room;
+
+pub(crate) use axis::{Axis, Place};
+pub(crate) use labels::Label;
+
+use super::shapes::{Area, Drawing, point};
+use super::signs::Sign;
+use super::stretch::Stretch;
+use crate::figure::text::Font;
+use crate::geometry::Point;
+use consensus_engine::protocol::NodeId;
+use consensus_engine::simulation::Trace;
+use room::Room;
+use std::collections::BTreeSet;
+
+/// Where a diagram is drawn, and in which manner.
+pub(crate) struct Frame<'a> {
+    pub trace: &'a Trace,
+    pub axis: Axis<'a>,
+    /// The ends of the nodes' lines, and the room above and below them that labels may use.
+    pub area: Area,
+    /// The room for headings above the area.
+    pub header: f64,
+    /// The height of each node's line, by its number.
+    pub rows: &'a [f64],
+    /// The distance between two lines.
+    pub lane: f64,
+    pub font: Font,
+    /// The position of the end of the run as far as it is known. It may lie outside the area.
+    pub end: f64,
+    /// The longest arrow. A message that takes longer is drawn as two short arrows.
+    pub longest: f64,
+    /// The most arrows of which a label may hide a part.
+    pub most_hidden: usize,
+    /// Whether lasting states have words.
+    pub worded: bool,
+    /// Whether the time of a leader is a block, and events have no labels.
+    pub far: bool,
+}
+
+impl Frame<'_> {
+    fn y(&self, node: NodeId) -> f64 {
+        self.rows.get(node.index()).copied().unwrap_or(0.0)
+    }
+
+    fn place(&self, event: u32) -> Place {
+        self.axis.place(self.trace, event)
+    }
+
+    /// Returns the point at which `node` acts in an event.
+    pub fn at(&self, event: u32, node: NodeId) -> Point {
+        point(self.place(event).acts, self.y(node))
+    }
+
+    pub fn shows(&self, x: f64) -> bool {
+        (self.area.left..=self.area.right).contains(&x)
+    }
+}
+
+/// A label that has no room, or that hides a part of an arrow.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Cramped {
+    pub event: u32,
+    /// The width of its narrowest form.
+    pub width: f64,
+    /// The number of arrows that it hides; `None` if it is left out.
+    pub hides: Option<usize>,
+}
+
+/// A diagram that is laid out.
+#[derive(Default)]
+pub(crate) struct Layout {
+    pub drawing: Drawing,
+    /// The signs in it.
+    pub signs: BTreeSet<Sign>,
+    pub cramped: Vec<Cramped>,
+    /// The number of signs and headings that have no room.
+    pub left_out: usize,
+}
+
+/// The layout while it is made. Its layers are painted in this order.
+struct Draft<'a> {
+    frame: &'a Frame<'a>,
+    stretch: &'a Stretch,
+    room: Room,
+    back: Drawing,
+    arrows: Drawing,
+    ends: Drawing,
+    front: Drawing,
+    /// The labels of the messages that were sent earlier.
+    arrivals: Vec<Label>,
+    /// The labels so far, each with its event.
+    labelled: Vec<(Point, Area)>,
+    layout: Layout,
+}
+
+/// Lays out the part of `stretch` that lies within `frame`. `labels` are those of [`Label::all`].
+pub(crate) fn lay_out(stretch: &Stretch, labels: &[Label], frame: &Frame<'_>) -> Layout {
+    let (room, back, arrows, ends, front, arrivals, labelled, layout) = Default::default();
+    let mut draft = Draft { frame, stretch, room, back, arrows, ends, front, arrivals, labelled, layout };
+    draft.lanes();
+    draft.marks();
+    draft.messages();
+    draft.headings();
+    if !frame.far {
+        draft.labels(labels);
+    }
+    draft.span_words();
+    draft.ticks();
+    let Draft { back, arrows, ends, front, mut layout, .. } = draft;
+    for layer in [back, arrows, ends, front] {
+        layout.drawing.append(layer);
+    }
+    layout
+}
+
+impl Draft<'_> {
+    /// Draws a sign if its room is free. Returns whether it was.
+    fn sign(&mut self, sign: Sign, at: Point) -> bool {
+        let area = sign.area(at);
+        let free = self.room.take(area);
+        if free {
+            sign.draw(&mut self.front, at);
+            self.front.marks.push(area);
+            self.layout.signs.insert(sign);
+        }
+        free
+    }
+}

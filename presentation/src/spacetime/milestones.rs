@@ -1,0 +1,123 @@
+//! The marks and the lasting states that the trace itself tells: faults, elections, violations, leaders and crashed nodes.
+//! What has been read is kept from frame to frame.
+
+use super::commits::Commits;
+use super::stretch::{Mark, MarkKind, Span, State};
+use super::{leaderless, words};
+use crate::english::short_seconds;
+use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::session::{describe, describe_milestone};
+use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
+use std::ops::Range;
+
+/// The milestones of a run.
+#[derive(Default)]
+pub(crate) struct Milestones {
+    marks: Vec<Mark>,
+    /// The crashed nodes, each with the events of its crash and of its restart.
+    outages: Vec<(NodeId, u32, Option<u32>)>,
+    commits: Commits,
+    /// The number of milestones that have been read.
+    read: usize,
+}
+
+impl Milestones {
+    /// Reads the new milestones.
+    pub fn read(&mut self, world: &World) {
+        let trace = world.trace();
+        for milestone in trace.milestones.from(self.read.min(trace.milestones.len())) {
+            let Some(event) = trace.events.get(milestone.event as usize) else { continue };
+            let kind = match (milestone.kind, event.kind) {
+                (MilestoneKind::Delivered { .. }, _) => continue,
+                (MilestoneKind::Elected { .. }, _) => MarkKind::Elected,
+                (MilestoneKind::Violated { .. }, _) => MarkKind::Violation,
+                (_, EventKind::Crash) => MarkKind::Crash,
+                (_, EventKind::Start) => MarkKind::Restart,
+                (_, EventKind::Drop | EventKind::Delay | EventKind::Rule | EventKind::TakeOver) => MarkKind::Scheduling,
+                (_, kind) if kind.local() => MarkKind::NodeFault,
+                _ => MarkKind::Network,
+            };
+            let detail = trace.details.get(trace.details.partition_point(|(of, _)| *of < milestone.event));
+            let text = match (milestone.kind, detail) {
+                (MilestoneKind::Fault, Some((of, detail))) if *of == milestone.event => {
+                    format!("{} {detail}", describe(world, event))
+                }
+                (MilestoneKind::Fault, _) => describe(world, event),
+                _ => describe_milestone(world, milestone.node, milestone.kind),
+            };
+            let node = if kind == MarkKind::Elected { milestone.node } else { event.node };
+            let open = self.outages.iter_mut().rev().find(|(down, ..)| *down == node).filter(|it| it.2.is_none());
+            match (kind, open) {
+                (MarkKind::Crash, None) => self.outages.push((node, milestone.event, None)),
+                (MarkKind::Restart, Some((.., to))) => *to = Some(milestone.event),
+                _ => {}
+            }
+            self.marks.push(Mark { event: milestone.event, node, kind, text: text.into() });
+        }
+        self.read = trace.milestones.len();
+        self.commits.read(trace);
+    }
+
+    /// Returns the marks of `events`.
+    pub fn marks(&self, events: Range<u32>) -> &[Mark] {
+        let [first, end] = [events.start, events.end].map(|event| self.marks.partition_point(|it| it.event < event));
+        &self.marks[first..end.max(first)]
+    }
+
+    /// Returns the states that last at some time during `events`, with the words for the history. `now` is in µs.
+    pub fn spans(&self, world: &World, events: Range<u32>, now: u64) -> Vec<Span> {
+        let trace = world.trace();
+        let time = |event: u32| trace.events.get(event as usize).map_or(now, |event| event.at);
+        let (begins, ends) = (events.start.checked_sub(1).map_or(0, time), time(events.end));
+        let mut spans = Vec::new();
+        for (from, to) in leaderless::from_leadership(world, 0, u64::MAX) {
+            if from <= ends && to >= begins {
+                let length = short_seconds(to.min(now).saturating_sub(from));
+                spans.push(Span {
+                    state: State::Leaderless,
+                    from: self.first_at(trace, from, None),
+                    to: (to != u64::MAX).then(|| self.election_at(trace, to, None)),
+                    words: vec![words::leaderless_for(&length)],
+                });
+            }
+        }
+        for led in world.leaderships().iter().filter(|it| it.from <= ends && it.to.is_none_or(|to| to >= begins)) {
+            let mut words = vec![words::leads(led.node)];
+            if world.scenario().protocol.problem == Problem::Replication {
+                words.push(words::entries_committed(self.commits.by(led.node, led.from, led.to.unwrap_or(now))));
+            }
+            let from = self.election_at(trace, led.from, Some(led.node));
+            let to = led.to.map(|to| self.first_at(trace, to, Some(led.node)).max(from));
+            spans.push(Span { state: State::Leads(led.node), from, to, words });
+        }
+        for &(node, from, to) in &self.outages {
+            if from < events.end && to.is_none_or(|to| to >= events.start) {
+                let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
+                spans.push(Span { state: State::Down(node), from, to, words });
+            }
+        }
+        spans.retain(|span| span.from < events.end && span.to.is_none_or(|to| to >= events.start));
+        spans
+    }
+
+    /// Returns the event that ends a leadership at the time `at`: a crash, or else the first one of `node` or of any node.
+    fn first_at(&self, trace: &Trace, at: u64, node: Option<NodeId>) -> u32 {
+        let mut events = events_at(trace, at);
+        let (first, is_it) = (events.start, |other: NodeId| node.is_none_or(|node| node == other));
+        let crash = self.marks(events.clone()).iter().find(|mark| mark.kind == MarkKind::Crash && is_it(mark.node));
+        let own = || events.find(|event| is_it(trace.events[*event as usize].node));
+        crash.map(|mark| mark.event).or_else(own).unwrap_or(first)
+    }
+
+    /// Returns the event in which `node`, or any node, is elected at the time `at`.
+    fn election_at(&self, trace: &Trace, at: u64, node: Option<NodeId>) -> u32 {
+        let events = events_at(trace, at);
+        let is_it = |mark: &&Mark| mark.kind == MarkKind::Elected && node.is_none_or(|node| node == mark.node);
+        self.marks(events.clone()).iter().find(is_it).map_or(events.start, |mark| mark.event)
+    }
+}
+
+/// Returns the events at the time `at`, µs.
+fn events_at(trace: &Trace, at: u64) -> Range<u32> {
+    trace.events.partition_point(|it| it.at < at) as u32..trace.events.partition_point(|it| it.at <= at) as u32
+}

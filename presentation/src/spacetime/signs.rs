@@ -1,0 +1,179 @@
+//! The signs of a space–time diagram, and its legend. Each sign differs from the others in shape or line, so none depends
+//! on colour.
+
+use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height, point};
+use super::{contents, words};
+use crate::figure::text::Font;
+use crate::geometry::Point;
+use consensus_engine::erased::AnyProtocol;
+use std::collections::BTreeSet;
+
+pub(crate) const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
+pub(crate) const FAULT: Stroke = Stroke { ink: Ink::Alarm, width: 1.1, dashes: &[9.0, 3.0, 2.0, 3.0] };
+pub(crate) const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
+pub(crate) const LEADS: Stroke = Stroke::solid(Ink::Soft, 5.0);
+/// The length of an arrow's head.
+pub(crate) const HEAD: f64 = 8.0;
+
+/// A sign, in the order of the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Sign {
+    Message,
+    Reply,
+    Leads,
+    Heartbeat,
+    Delivery,
+    Leaderless,
+    Timeout,
+    Crash,
+    Down,
+    Restart,
+    Fault,
+    Violation,
+    Folded,
+    Lost,
+    /// The arrival of a message whose sending is too far away to be joined to it.
+    Earlier,
+    InFlight,
+}
+
+impl Sign {
+    /// Returns the room that it needs on a node's line.
+    pub fn area(self, at: Point) -> Area {
+        match self {
+            Sign::Heartbeat => Area::around(at, 4.0, 10.0),
+            Sign::Lost => Area::around(at, 7.0, 7.0),
+            Sign::Timeout => Area::around(at, 9.0, 11.0),
+            _ => Area::around(at, 11.0, 11.0),
+        }
+    }
+
+    /// Returns the dashes of its arrow.
+    pub fn dashes(self) -> &'static [f64] {
+        match self {
+            Sign::Reply => &[4.5, 2.5],
+            Sign::Lost => &[1.4, 2.6],
+            _ => &[],
+        }
+    }
+
+    /// Draws a sign that stands at one point.
+    pub fn draw(self, drawing: &mut Drawing, at: Point) {
+        let by = |(x, y): (f64, f64)| point(at.x + x, at.y + y);
+        let polygon = |corners: [(f64, f64); 4]| Form::Polygon(corners.map(by).to_vec());
+        match self {
+            Sign::Crash | Sign::Lost => {
+                let (arm, width) = if self == Sign::Crash { (5.0, 2.6) } else { (2.8, 1.5) };
+                for slope in [arm, -arm] {
+                    drawing.line(by((-arm, -slope)), by((arm, slope)), Stroke::solid(Ink::Alarm, width));
+                }
+            }
+            Sign::Restart => drawing.add(Form::Circle(at, 4.5), Style::hollow(Ink::Text, 2.0)),
+            Sign::Delivery => {
+                drawing.add(polygon([(0.0, -5.0), (5.0, 0.0), (0.0, 5.0), (-5.0, 0.0)]), Style::hollow(Ink::Text, 1.5));
+            }
+            Sign::Timeout => {
+                let hourglass = polygon([(-4.0, -5.0), (4.0, -5.0), (-4.0, 5.0), (4.0, 5.0)]);
+                drawing.add(hourglass, Style::hollow(Ink::Text, 1.2));
+            }
+            Sign::Heartbeat => drawing.line(by((0.0, -5.5)), by((0.0, 5.5)), Stroke::solid(Ink::Soft, 1.5)),
+            Sign::Folded => {
+                drawing.add(polygon([(-1.0, -5.0), (5.0, -5.0), (1.0, 5.0), (-5.0, 5.0)]), Style::filled(Ink::Paper));
+                for x in [-1.0, 5.0] {
+                    drawing.line(by((x, -5.0)), by((x - 4.0, 5.0)), Stroke::solid(Ink::Text, 1.2));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Draws it for the legend, to the right of a point. Returns its width.
+    fn sample(self, drawing: &mut Drawing, from: Point) -> f64 {
+        let (to, beside) = (point(from.x + 24.0, from.y), point(from.x + 6.0, from.y));
+        match self {
+            Sign::Message | Sign::Reply | Sign::Lost | Sign::Earlier | Sign::InFlight => {
+                drawing.line(from, to, Stroke { ink: Ink::Text, width: 1.1, dashes: self.dashes() });
+                match self {
+                    Sign::Lost => self.draw(drawing, to),
+                    _ => head(drawing, from, to, Ink::Text, self == Sign::InFlight),
+                }
+                if self == Sign::Earlier {
+                    tail(drawing, point(from.x + 2.0, from.y), Ink::Text);
+                }
+            }
+            Sign::Leads => drawing.line(from, to, LEADS),
+            Sign::Down => drawing.line(from, to, DOWN),
+            Sign::Fault => drawing.line(from, to, FAULT),
+            Sign::Violation => drawing.line(from, to, VIOLATION),
+            Sign::Leaderless => {
+                let area = Area::around(point(from.x + 12.0, from.y), 24.0, 12.0);
+                drawing.add(Form::Box(area, 0.0), Style::filled(Ink::Shade));
+            }
+            _ => {
+                self.draw(drawing, beside);
+                return 12.0;
+            }
+        }
+        26.0
+    }
+
+    fn meaning(self, protocol: &AnyProtocol) -> &'static str {
+        match self {
+            Sign::Message => "message",
+            Sign::Reply => "reply",
+            Sign::Leads => protocol.leader_word(),
+            Sign::Heartbeat => "heartbeat",
+            Sign::Delivery => contents::delivers(protocol.problem).1,
+            Sign::Leaderless => words::NO_LEADER,
+            Sign::Timeout => "timeout",
+            Sign::Crash => "crash",
+            Sign::Down => "down",
+            Sign::Restart => "restart",
+            Sign::Fault => "fault or repair",
+            Sign::Violation => "violation",
+            Sign::Folded => "repetitions left out",
+            Sign::Lost => words::LOST,
+            Sign::Earlier => "sent earlier",
+            Sign::InFlight => words::IN_FLIGHT,
+        }
+    }
+}
+
+/// Draws the head of an arrow from `from` to `tip`.
+pub(crate) fn head(drawing: &mut Drawing, from: Point, tip: Point, ink: Ink, hollow: bool) {
+    let length = from.distance(tip).max(0.1);
+    let (x, y) = ((from.x - tip.x) / length, (from.y - tip.y) / length);
+    let corner = |side: f64| point(tip.x + HEAD * x - side * y, tip.y + HEAD * y + side * x);
+    let style = if hollow { Style::hollow(ink, 1.0) } else { Style::filled(ink) };
+    drawing.add(Form::Polygon(vec![tip, corner(2.9), corner(-2.9)]), style);
+}
+
+/// Draws the beginning of an arrow whose message was sent earlier.
+pub(crate) fn tail(drawing: &mut Drawing, at: Point, ink: Ink) {
+    drawing.add(Form::Circle(at, 2.3), Style::hollow(ink, 1.0));
+}
+
+/// Lays out the legend in lines that begin at `corner`. Returns it with its height.
+pub(crate) fn legend(
+    signs: &BTreeSet<Sign>,
+    protocol: &AnyProtocol,
+    corner: Point,
+    width: f64,
+    font: Font,
+) -> (Drawing, f64) {
+    let (mut drawing, row) = (Drawing::default(), line_height(font) + 4.0);
+    let (mut x, mut y) = (0.0, 0.0);
+    for sign in signs {
+        let meaning = sign.meaning(protocol);
+        let own = sign.sample(&mut Drawing::default(), corner) + 5.0;
+        let whole = own + f64::from(font.width(meaning));
+        if x > 0.0 && x + whole > width {
+            (x, y) = (0.0, y + row);
+        }
+        let at = point(corner.x + x, corner.y + y + row / 2.0);
+        sign.sample(&mut drawing, at);
+        drawing.write(Text::new(meaning, point(at.x + own, at.y), Align::Left, font), Ink::Soft);
+        x += whole + 10.0;
+    }
+    (drawing, if signs.is_empty() { 0.0 } else { y + row })
+}

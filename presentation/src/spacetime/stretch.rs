@@ -1,0 +1,133 @@
+//! What a space–time diagram shows of a stretch of a run, before anything has a place.
+
+use super::shapes::Ink;
+use crate::beats::Beat;
+use consensus_engine::protocol::{MessageKind, NodeId, Purpose};
+use consensus_engine::simulation::{MessageRecord, Trace};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// How much attention something gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Weight {
+    Faint,
+    Plain,
+    Strong,
+}
+
+/// A message between two nodes.
+#[derive(Clone, Debug)]
+pub(crate) struct Message {
+    pub id: u32,
+    pub record: MessageRecord,
+    pub kind: &'static MessageKind,
+    /// `None` if all that were sent with it were lost at once, so that nothing is known of its contents.
+    pub purpose: Option<Purpose>,
+    /// What it carries, in parentheses; empty if there is nothing to say.
+    pub contents: Rc<str>,
+    /// The colour of the command that it carries.
+    pub colour: Option<u8>,
+    /// For a reply: the message that it answers, and the event in which that was sent.
+    pub answers: Option<(u32, u32)>,
+    /// Whether it is a heartbeat or the reply to one.
+    pub heartbeat: bool,
+    pub weight: Weight,
+}
+
+impl Message {
+    pub fn ink(&self) -> Ink {
+        match (self.purpose, self.colour) {
+            (Some(Purpose::Refuse), _) if self.kind.reply => Ink::Alarm,
+            (_, Some(colour)) => Ink::Command(colour),
+            _ if self.heartbeat => Ink::Soft,
+            (Some(Purpose::AskToLead | Purpose::Support), _) => Ink::Vote,
+            _ => Ink::Text,
+        }
+    }
+}
+
+/// What a mark stands for, in the order in which marks get their room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MarkKind {
+    Violation,
+    Crash,
+    Restart,
+    Elected,
+    Delivery,
+    /// Words that explain the event.
+    Remark,
+    /// A timeout that begins an election.
+    Timeout,
+    /// Another fault of one node.
+    NodeFault,
+    /// A change of the network.
+    Network,
+    /// A change that its message shows, or that concerns the script only.
+    Scheduling,
+    /// Repetitions that end here are left out.
+    Folded,
+    Heartbeat,
+}
+
+/// An event that gets a sign or words.
+#[derive(Clone, Debug)]
+pub(crate) struct Mark {
+    pub event: u32,
+    pub node: NodeId,
+    pub kind: MarkKind,
+    /// A sentence without a full stop. Unless it is about the network or a violation, it begins with the node.
+    pub text: Rc<str>,
+}
+
+/// A state that lasts.
+#[derive(Clone, Debug)]
+pub(crate) enum State {
+    Leads(NodeId),
+    Down(NodeId),
+    Leaderless,
+}
+
+/// The time of a state.
+#[derive(Clone, Debug)]
+pub(crate) struct Span {
+    pub state: State,
+    /// The events with which it begins and ends; `None` while it lasts.
+    pub from: u32,
+    pub to: Option<u32>,
+    /// The lines that describe it where there is room.
+    pub words: Vec<String>,
+}
+
+/// A heading above an event.
+#[derive(Clone, Debug)]
+pub(crate) struct Heading {
+    pub event: u32,
+    pub node: NodeId,
+    pub title: Title,
+}
+
+/// What a heading says.
+#[derive(Clone, Debug)]
+pub(crate) enum Title {
+    /// The number of a sentence below the diagram.
+    Number(usize),
+    Name(String),
+}
+
+/// The contents of a diagram. Each list is in the order of its events.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Stretch {
+    pub events: Range<u32>,
+    pub messages: Vec<Message>,
+    pub marks: Vec<Mark>,
+    pub spans: Vec<Span>,
+    pub headings: Vec<Heading>,
+}
+
+impl Heading {
+    /// Returns the heading of a beat, above its last event.
+    pub fn of(beat: &Beat, trace: &Trace, title: Title) -> Heading {
+        let event = beat.events.end.saturating_sub(1);
+        Heading { event, node: trace.events.get(event as usize).map_or(NodeId(0), |event| event.node), title }
+    }
+}
