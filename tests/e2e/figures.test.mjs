@@ -46,7 +46,16 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   await refused(page, /must begin before its end/);
   await page.getByLabel("From", { exact: true }).fill("4400");
   await page.keyboard.press("Tab");
-  assert.equal(String(await saved(page, "Save Mermaid")), headless("export", address, "--from-ms=4400", "--format=mermaid"));
+  assert.equal(String(await saved(page, "Save Mermaid")), headless("export", address, "--from-ms=4400", "--format=mermaid", "--heartbeats=false"));
+  await page.getByLabel("From", { exact: true }).fill("3200");
+  await page.getByLabel("To", { exact: true }).fill("3360");
+  await page.getByLabel("Width, mm").fill("120");
+  await page.getByLabel("PreVote", { exact: true }).uncheck();
+  await page.getByLabel(/^Bare/).check();
+  await page.getByRole("status").filter({ hasText: /may still tell the outcome/ }).waitFor();
+  const bare = String(await saved(page, "Save SVG"));
+  assert.match(bare, /width="120mm".*RequestVote/s);
+  assert.doesNotMatch(bare, /PreVote\(|becomes leader|Cut off with|outcome/);
   await assertAccessible(page);
   assertQuiet(page);
   await page.context().close();
@@ -86,7 +95,7 @@ test("a chapter prints the run of each frame without being scrolled", async () =
 
 test("in the figures of a run, no text covers another one or leaves the paper", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
-  const { faults, refusal } = await page.evaluate(async (files) => {
+  const { faults, refusal, bare, advice } = await page.evaluate(async (files) => {
     const { Run } = await import(new URL("playground.js", document.baseURI).href);
     const place = document.body.appendChild(document.createElement("div"));
     const faults = [];
@@ -104,13 +113,17 @@ test("in the figures of a run, no text covers another one or leaves the paper", 
         }
       }
     }
+    const choices = { bare: true, widthMm: 120, messages: ["RequestVote"] };
+    const [bare, advice] = [new Run(files[0]).export(choices), new Run(files[0]).exportAdvice(choices)];
     try {
       return new Run(files[0]).export({ form: "svg" });
     } catch (error) {
-      return { faults, refusal: error.message };
+      return { faults, bare, advice, refusal: error.message };
     }
   }, CHAPTER.map(scenarioFile));
   assert.deepEqual(faults, []);
+  assert.equal(bare, headless("export", CHAPTER[0], "--bare", "--width-mm=120", "--messages=RequestVote"));
+  assert.match(advice[0], /may still tell the outcome/);
   assert.equal(refusal, 'export has no option "form"');
   assertQuiet(page);
   await page.context().close();

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, node, open, openFile, openScenario, press, setUp,
-  speed, until,
+  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, node, open, openFile, openScenario, playUntil, press,
+  setUp, until,
 } from "./lib.mjs";
 
 let stage;
@@ -127,10 +127,8 @@ test("on a projector nothing is smaller than 20 px", async () => {
     const { smallest, smallestText } = await counts(page);
     assert(smallest >= 20, `${smallest} px: ${smallestText}`);
     await assertAccessible(page);
-    await button(page, "Play").click();
     await button(page, next).click();
-    await drawn(page);
-    if (await button(page, "Pause").count()) await button(page, "Pause").click();
+    if (next !== "Heal the network") await playUntil(page, "a node is elected");
   }
   assertQuiet(page);
   await page.context().close();
@@ -154,15 +152,11 @@ const spoiltNames = (page) =>
 test("among 25 nodes the names of the commands stand whole above the first row", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   for (const protocol of ["raft", "reliable"]) {
-    const scenario = { version: 1, protocol, nodes: 25, clients: { count: 3, operations: 90, think_ms: 70 } };
+    const scenario = { version: 1, protocol, nodes: 25, opens_at_ms: 2500, clients: { count: 3, operations: 90, think_ms: 70 } };
     await openFile(page, JSON.stringify({ ...scenario, network: { model: "partially-synchronous" }, stop: { at_ms: 30_000 } }));
     await until(page, () => document.querySelectorAll("[id^=node-]").length === 25);
-    await press(page, "End");
-    await speed(page, "Real time");
-    await button(page, "Play").click();
     // Names of three characters, such as A10.
     await until(page, () => /[A-C]\d\d/.test(document.querySelector(".lane:first-child .list")?.textContent));
-    await button(page, "Pause").click();
     assert.deepEqual(await spoiltNames(page), [], protocol);
   }
   await page.context().close();

@@ -48,3 +48,19 @@ fn a_png_has_three_times_the_size_and_the_text() {
     assert!(good(&["export", "fifo-two-orders"]).contains(&format!("viewBox=\"0 0 {} ", width / 3)));
     assert_ne!(one, other);
 }
+
+#[test]
+fn a_diagram_has_a_width_and_a_choice_of_messages() {
+    let svg = good(&["export", "paxos-duel", "--width-mm", "120", "--messages", "Prepare,Nack"]);
+    assert!(svg.contains("width=\"120mm\"") && svg.contains("Only Prepare and Nack messages"), "{svg}");
+    assert!(bad(&["export", "paxos-duel", "--messages", "Vote"]).starts_with("Paxos has no message \"Vote\""));
+    assert!(bad(&["export", "paxos-duel", "--width-mm", "20"]).contains("from 80 to 400"));
+}
+
+#[test]
+fn advice_goes_to_standard_error() {
+    let output = program(&["export", "paxos-own-value", "--bare"]).output().unwrap();
+    let (svg, advice) = (text(&output.stdout), text(&output.stderr));
+    assert!(output.status.success() && advice.starts_with("The last messages may still tell"), "{advice}");
+    assert!(svg.contains("Accept") && !svg.contains("outcome") && !svg.contains("Agreement"), "{svg}");
+}

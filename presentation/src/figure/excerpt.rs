@@ -1,18 +1,19 @@
 //! Chooses what a space–time diagram or a sequence diagram shows: the events, the messages, and the sentences below.
 
-use super::{Moment, Options, words};
+use super::{Moment, Options, story, words};
 use crate::beats::{self, Beat};
 use crate::english::upper;
 use crate::perspective::Perspective;
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, State, Stretch, Title};
 use crate::spacetime::transcript::Transcript;
+use crate::spacetime::words::violated;
 use crate::stage::cluster::{Cluster, Status};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
-use consensus_engine::protocol::{NodeId, Problem, Purpose};
-use consensus_engine::session::{Session, describe_milestone};
-use consensus_engine::simulation::{MessageRecord, MessageStatus, MilestoneKind, World};
+use consensus_engine::protocol::{NodeId, Purpose};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use indexmap::IndexSet;
 use std::ops::Range;
 
@@ -23,8 +24,10 @@ const DRAWN: usize = 300;
 /// The most events that are played again.
 const READ: usize = 20_000;
 /// The most numbered sentences, and the most faults in one of them.
-const SENTENCES: usize = 30;
+const SENTENCES: usize = 48;
 const FAULTS: usize = 6;
+/// The most beats that are told in full. More have their names only.
+const IN_FULL: usize = 18;
 
 /// The beginning of a stretch.
 #[derive(Clone, Copy)]
@@ -65,6 +68,8 @@ pub struct Excerpt {
     pub times: (u64, u64),
     /// What the numbers of the headings stand for.
     pub sentences: Vec<String>,
+    /// Whether these are names, which are short.
+    pub brief: bool,
     /// The state at the beginning, and what is left out, for the reader.
     pub notes: Vec<String>,
     /// What the author should know.
@@ -95,7 +100,8 @@ impl Excerpt {
             excerpt.stretch.messages = transcript.messages(world.trace(), events.clone()).collect();
             excerpt.stretch.marks.extend(transcript.marks(events.clone()));
         }
-        let all = filter.kinds.is_some() || filter.options.heartbeats == Some(true);
+        let all = filter.options.heartbeats == Some(true)
+            || excerpt.stretch.messages.iter().any(|it| it.heartbeat && filter.wants(it));
         excerpt.choose_messages(world, &beats, filter, all || matches!(beginning, Beginning::Chosen(_)));
         if bare {
             excerpt.conceal_outcome();
@@ -116,64 +122,36 @@ impl Excerpt {
     /// Keeps the wanted messages: `all` of them if they are not too many, and otherwise those of which `beats` tell.
     fn choose_messages(&mut self, world: &World, beats: &[Beat], filter: &Filter<'_>, all: bool) {
         let told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-        let Stretch { messages, events, .. } = &mut self.stretch;
+        let (protocol, Stretch { messages, events, .. }) = (world.scenario().protocol, &mut self.stretch);
         // A message that only passes through the stretch has neither end in it.
         messages.retain(|it| events.contains(&it.record.sent) || events.contains(&it.record.ended));
-        let had_heartbeats = messages.iter().any(|message| message.heartbeat);
+        messages.iter_mut().for_each(|it| it.heartbeat &= it.kind.heartbeat || !told.contains(&it.id));
+        let heartbeats = |messages: &[Message]| messages.iter().any(|message| message.heartbeat);
+        let had_heartbeats = heartbeats(messages);
         messages.retain(|message| filter.wants(message));
         let wanted = messages.len();
         if wanted > DRAWN {
             messages.retain(|message| !message.heartbeat);
         }
-        let without_heartbeats = had_heartbeats && messages.iter().all(|message| !message.heartbeat);
-        let news = messages.len();
-        let story = !beats.is_empty() && (!all || news > DRAWN);
-        if story {
-            // A broadcast is drawn whole.
-            let rounds: IndexSet<_> =
-                messages.iter().filter(|it| told.contains(&it.id)).map(|it| (it.record.sent, it.record.kind)).collect();
-            messages.retain(|message| rounds.contains(&(message.record.sent, message.record.kind)));
+        let (news, without_heartbeats) = (messages.len(), had_heartbeats && !heartbeats(messages));
+        if !beats.is_empty() && (!all || news > DRAWN) {
+            story::reduce(&mut self.stretch, world, beats);
         }
-        self.crowded |= messages.len() > DRAWN;
+        self.crowded |= self.stretch.messages.len() > DRAWN;
         if self.crowded {
-            messages.clear();
+            self.stretch.messages.clear();
+            self.notes.push(words::NO_MESSAGES.to_owned());
         }
-        let drawn = messages.len();
-        self.notes.extend(match filter.kinds {
-            _ if self.crowded => Some(words::NO_MESSAGES.to_owned()),
-            _ if drawn < news => Some(words::only_story(without_heartbeats)),
-            Some(kinds) => Some(words::only_kinds(world.scenario().protocol, kinds)),
-            None => without_heartbeats.then(|| words::NO_HEARTBEATS.to_owned()),
-        });
+        let drawn = self.stretch.messages.len();
+        if !self.crowded {
+            self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
+            self.notes.extend(words::not_drawn(protocol.problem, without_heartbeats, drawn < news));
+        }
         self.advice.extend(match drawn {
             _ if self.crowded => Some(words::too_many(DRAWN)),
             _ if all && drawn < wanted => Some(words::drawn_of(drawn, wanted)),
             _ => None,
         });
-        if story {
-            self.fold(world, beats);
-        }
-    }
-
-    /// Leaves out the marks of repetitions, and the commits that no drawn message has brought about.
-    fn fold(&mut self, world: &World, beats: &[Beat]) {
-        let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
-        let Stretch { messages, marks, .. } = &mut self.stretch;
-        let ends = messages.iter().flat_map(|it| [it.record.sent, it.record.ended]);
-        let drawn: IndexSet<u32> = ends.chain(beats.iter().map(|beat| beat.events.end.saturating_sub(1))).collect();
-        let folded = |event: u32| beats.iter().any(|beat| beat.folded && beat.events.contains(&event));
-        let sent_after = |event: u32| messages.iter().any(|it| trace.events[it.record.sent as usize].cause == event);
-        marks.retain(|mark| match mark.kind {
-            _ if drawn.contains(&mark.event) => true,
-            MarkKind::Timeout => sent_after(mark.event),
-            MarkKind::Delivery => !log || drawn.contains(&trace.events[mark.event as usize].cause),
-            MarkKind::Elected => !folded(mark.event),
-            _ => true,
-        });
-        for beat in beats.iter().filter(|beat| beat.folded) {
-            let Heading { event, node, .. } = Heading::of(beat, trace, Title::Number(0));
-            marks.push(Mark { event, node, kind: MarkKind::Folded, text: "".into() });
-        }
     }
 
     /// Leaves out who leads, what is delivered, and what is violated.
@@ -190,7 +168,7 @@ impl Excerpt {
         let Some(BrokenGuarantee { name, event, .. }) = self.broken else { return };
         let (node, marks) = (world.trace().events[event as usize].node, &mut self.stretch.marks);
         marks.retain(|mark| mark.kind != MarkKind::Violation || mark.event != event);
-        let text = describe_milestone(world, node, MilestoneKind::Violated { property: name }).into();
+        let text = violated(name).into();
         marks.push(Mark { event, node, kind: MarkKind::Violation, text });
     }
 
@@ -198,8 +176,10 @@ impl Excerpt {
     fn number(&mut self, world: &World, beats: &[Beat]) {
         let trace = world.trace();
         let time = |mark: &Mark| trace.events[mark.event as usize].at;
-        let mut all: Vec<(Heading, String)> =
-            beats.iter().map(|beat| (Heading::of(beat, trace, Title::Number(0)), beat.sentence.clone())).collect();
+        self.brief = beats.len() > IN_FULL;
+        let told = |beat: &Beat| if self.brief { format!("{}.", upper(&beat.name)) } else { beat.sentence.clone() };
+        let mut all: Vec<_> =
+            beats.iter().map(|beat| (Heading::of(beat, trace, Title::Number(0)), told(beat))).collect();
         let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
         let faults: Vec<&Mark> = self.stretch.marks.iter().filter(is_fault).collect();
         let mut unlisted = 0;
@@ -216,9 +196,15 @@ impl Excerpt {
             }
         }
         all.sort_by_key(|(heading, _)| heading.event);
-        for (heading, sentence) in all {
-            self.sentences.push(sentence);
-            self.stretch.headings.push(Heading { title: Title::Number(self.sentences.len()), ..heading });
+        for together in all.chunk_by(|a, b| a.0.event == b.0.event) {
+            self.sentences.push(together.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
+            self.stretch.headings.push(Heading { title: Title::Number(self.sentences.len()), ..together[0].0 });
+        }
+        // The last beat says how the guarantee was broken.
+        if let Some(broken) =
+            self.broken.as_mut().filter(|it| self.sentences.iter().any(|told| told.contains(&upper(&it.why))))
+        {
+            broken.why.clear();
         }
         self.notes.extend((unlisted > 0).then(|| words::unlisted(unlisted)));
     }

@@ -10,9 +10,11 @@
 mod excerpt;
 mod mermaid;
 mod options;
+mod point;
 mod rows;
 mod sheet;
 mod spacetime;
+mod story;
 mod svg;
 mod symbol;
 pub(crate) mod text;
@@ -201,7 +203,9 @@ impl<'a> Figure<'a> {
         let point =
             self.point().and_then(|point| Some((point.start, replay(self.given, Moment::Event(point.end)).ok()?.0)));
         let (session, beginning, shown) = match (&point, self.request.from) {
-            (Some((first, session)), _) => (session, Beginning::Point(*first), session.world().now()),
+            (Some((opening, session)), _) => {
+                (session, Beginning::Point(point::beginning(session, *opening)), session.world().now())
+            }
             (None, Some(from)) => (self.session(), Beginning::Chosen(from), self.shown),
             (None, None) => (self.session(), Beginning::Recent { end_chosen: self.request.to.is_some() }, self.shown),
         };

@@ -51,6 +51,11 @@ impl Sheet {
         }
     }
 
+    /// Returns the height of a drawing for a page, mm.
+    pub fn height_mm(&self) -> f64 {
+        f64::from(self.height) * 160.0 / PER_160_MM as f64
+    }
+
     /// Returns the SVG document.
     pub fn finish(self, world: &World, title: &str) -> String {
         let scenario = world.scenario();

@@ -1,12 +1,13 @@
 //! The words in figures, and those of the dialog that makes them.
 
+use crate::details::words::guarantee;
 use crate::english::{count, joined, seconds, thousands, upper};
 pub(super) use crate::spacetime::contents::{NO_OP, contents};
 pub(super) use crate::spacetime::words::{IN_FLIGHT, LOST};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 use std::ops::Range;
@@ -50,7 +51,6 @@ pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the way of the value that passed through most nodes";
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
-pub(super) const NO_HEARTBEATS: &str = "Heartbeats are not drawn.";
 pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
 pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
@@ -92,9 +92,10 @@ pub(super) fn begins_too_late(world: &World, shown: u64) -> String {
 /// Returns the heading and the text for a broken guarantee.
 pub(super) fn broken(broken: &BrokenGuarantee) -> (String, String) {
     let promise = if broken.outside.is_some() { stage::HOLDS_IN_MODEL } else { stage::SHOULD_HOLD };
-    let why = upper(broken.why.trim_end_matches('.'));
-    let text = format!("{promise}{}. {why}.{}", broken.says, stage::more_broken(broken.more));
-    (format!("{}: {}", stage::BROKEN, broken.name), text)
+    let why =
+        if broken.why.is_empty() { String::new() } else { format!(" {}.", upper(broken.why.trim_end_matches('.'))) };
+    let text = format!("{promise}{}.{why}{}", broken.says, stage::more_broken(broken.more));
+    (format!("{}: {}", stage::BROKEN, guarantee(broken.name)), text)
 }
 
 pub(super) fn at_start(state: &str) -> String {
@@ -113,11 +114,15 @@ pub(super) fn is(node: NodeId, state: &str) -> String {
     format!("{node} is {state}")
 }
 
-pub(super) fn only_story(without_heartbeats: bool) -> String {
-    format!(
-        "{} and repeated messages are not drawn.",
-        if without_heartbeats { "Heartbeats, routine" } else { "Routine" }
-    )
+/// Says that heartbeats, or messages of which no beat tells, are left out.
+pub(super) fn not_drawn(problem: Problem, heartbeats: bool, routine: bool) -> Option<String> {
+    let first = if problem == Problem::Broadcast { "Acknowledgements" } else { "Heartbeats" };
+    match (heartbeats, routine) {
+        (true, true) => Some(format!("{first} and other routine messages are not drawn.")),
+        (true, false) => Some(format!("{first} are not drawn.")),
+        (false, true) => Some("Routine messages are not drawn.".to_owned()),
+        (false, false) => None,
+    }
 }
 
 pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {

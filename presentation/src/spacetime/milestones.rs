@@ -43,6 +43,7 @@ impl Milestones {
                     format!("{} {detail}", describe(world, event))
                 }
                 (MilestoneKind::Fault, _) => describe(world, event),
+                (MilestoneKind::Violated { property }, _) => words::violated(property),
                 _ => describe_milestone(world, milestone.node, milestone.kind),
             };
             let node = if kind == MarkKind::Elected { milestone.node } else { event.node };

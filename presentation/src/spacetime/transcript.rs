@@ -142,7 +142,7 @@ impl Transcript {
 }
 
 /// Returns the event to which a node reacts in `event`. It may have written to its disk first.
-fn trigger(trace: &Trace, mut event: u32) -> u32 {
+pub(crate) fn trigger(trace: &Trace, mut event: u32) -> u32 {
     while let Some(write) =
         trace.events.get(event as usize).filter(|it| it.kind == EventKind::Write && it.cause < event)
     {

@@ -121,6 +121,11 @@ pub(crate) fn leaderless_for(time: &str) -> String {
     format!("{NO_LEADER} for {time}")
 }
 
+pub(crate) fn violated(property: &str) -> String {
+    let name = crate::details::words::guarantee(property);
+    if name == property { format!("{name} is violated") } else { format!("Violated: {name}") }
+}
+
 pub(crate) fn event_number(event: u32) -> String {
     format!("event {event}")
 }

@@ -32,8 +32,10 @@ const HIDDEN: f64 = 55.0;
 const MISSING: f64 = 2000.0;
 /// The least horizontal length of an arrow on an axis of time that nobody has asked for.
 const LEGIBLE: f64 = 8.0;
-/// The height of the text on a page, mm.
-const PAGE_MM: f64 = 240.0;
+/// The height of the text on a page, without the room for a title and notes, mm.
+const PAGE_MM: f64 = 230.0;
+/// The least width of a column of names.
+const COLUMN: f64 = 220.0;
 /// The most marks that the description lists.
 const DESCRIBED: usize = 60;
 
@@ -80,8 +82,7 @@ pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64
     let unlabelled = strips.iter().flat_map(|strip| &strip.cramped).filter(|label| label.hides.is_none()).count();
     let missing = unlabelled + strips.iter().map(|strip| strip.left_out).sum::<usize>();
     advice.extend((missing > 0).then(|| words::without_room(missing, !wanted)));
-    let height_mm = f64::from(sheet.height) * width_mm as f64 / f64::from(width);
-    advice.extend((height_mm > PAGE_MM).then(|| words::TALL.to_owned()));
+    advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
     (sheet, advice)
 }
 
@@ -206,19 +207,25 @@ impl Diagram<'_> {
         let (mut below, height) =
             signs::legend(&used, self.world.scenario().protocol, point(0.0, y), self.width, SMALL);
         y += height + 6.0;
-        for (number, sentence) in (1..).zip(&self.excerpt.sentences) {
-            let at = point(8.5, y + 8.5);
+        let sentences = &self.excerpt.sentences;
+        let columns = if self.excerpt.brief { (self.width / COLUMN).max(1.0) as usize } else { 1 };
+        let (top, width, rows) = (y, self.width / columns as f64, sentences.len().div_ceil(columns));
+        let mut bottom = y;
+        for (place, sentence) in sentences.iter().enumerate() {
+            y = if place % rows == 0 { top } else { y };
+            let (at, number) = (point((place / rows) as f64 * width + 8.5, y + 8.5), (place + 1).to_string());
             below.add(Form::Circle(at, 8.0), Style::hollow(Ink::Text, 0.9));
-            below.write(Text::new(&format!("{number}"), at, Align::Middle, SMALL), Ink::Text);
-            for line in SMALL.wrap(sentence, self.width as i32 - 24) {
-                below.write(Text::new(&line, point(24.0, y + 8.5), Align::Left, SMALL), Ink::Text);
-                y += line_height(SMALL) + 2.0;
+            below.write(Text::new(&number, at, Align::Middle, SMALL), Ink::Text);
+            for line in SMALL.wrap(sentence, width as i32 - 24) {
+                below.write(Text::new(&line, point(at.x + 13.5, y + 8.5), Align::Left, SMALL), Ink::Text);
+                y += line_height(SMALL) + 1.0;
             }
-            y += 4.0;
+            y += 4.5;
+            bottom = bottom.max(y);
             sheet.description += &format!("{number}: {sentence} ");
         }
         paint::paint(&mut sheet.svg, &below, 0.0);
-        sheet.height = y as i32 - 8;
+        sheet.height = bottom as i32 - 2;
         if self.excerpt.sentences.is_empty() {
             let marks = self.excerpt.stretch.marks.iter().filter(|mark| mark.kind != MarkKind::Folded);
             marks.take(DESCRIBED).for_each(|mark| sheet.description += &format!("{}. ", upper(&mark.text)));

@@ -42,7 +42,8 @@ impl Label {
                 MarkKind::Elected | MarkKind::Delivery => (mark.text.split_once(' ').unwrap_or_default().1, Ink::Text),
                 _ => continue,
             };
-            let cut = words.find(" of ").or(words.find(" is ")).or(words.find(' ').filter(|_| words.len() > 12));
+            let middle = words.match_indices(' ').map(|(at, _)| at).min_by_key(|at| at.abs_diff(words.len() / 2));
+            let cut = words.find(" of ").or(words.find(" is ")).or(middle.filter(|_| words.len() > 12));
             let mut forms = vec![vec![words.to_owned()]];
             forms.extend(cut.map(|cut| vec![words[..cut].to_owned(), words[cut + 1..].to_owned()]));
             labels.push(Label { anchors: vec![(mark.event, mark.node)], on_arrival: false, forms, bold: true, ink });

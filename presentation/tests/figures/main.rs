@@ -1,5 +1,8 @@
 //! Figures are well-formed, say what the run and the page say, and keep a user's text as text.
 
+mod history;
+mod print;
+
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
@@ -152,7 +155,10 @@ fn a_proposal_without_a_value_is_no_refusal() {
 fn a_stretch_names_its_faults_and_those_that_last() {
     let session = shipped("raft-split-brain", 3400);
     let sides = "the network is partitioned into {n0, n4} and {n1, n2, n3}";
-    assert!(words(&svg(&session, &from(2950))).to_lowercase().contains(&format!("(1) 3.000 s: {sides}")));
+    let mut bare = consensus_presentation::figure::Options::default();
+    bare.bare = true;
+    let faults = words(&Figure::with(&session, 0, &from(2950), &bare).unwrap().svg());
+    assert!(faults.to_lowercase().contains(&format!("1 {sides}")), "{faults}");
     let later = words(&svg(&session, &from(3100)));
     assert!(
         later.contains(&format!("At the beginning, {sides}")) && later.contains("becomes leader of term 2"),
@@ -163,10 +169,13 @@ fn a_stretch_names_its_faults_and_those_that_last() {
 #[test]
 fn a_long_stretch_says_what_it_leaves_out() {
     let session = shipped("raft-split-brain", 12_000);
-    assert!(words(&svg(&session, &from(0))).contains("too many to draw"));
-    assert!(mermaid(&session, &from(0)).unwrap_err().contains("choose a shorter one"));
-    assert!(words(&svg(&session, &from(9000))).contains("Heartbeats, their replies"));
-    assert!(!words(&svg(&session, &from(11_900))).contains("The stretch has"));
+    let whole = Figure::of(&session, 0, &from(0)).unwrap();
+    assert!(words(&whole.svg()).contains("other routine messages are not drawn"));
+    assert!(whole.advice()[0].starts_with("Only "), "{:?}", whole.advice());
+    assert!(words(&svg(&session, &from(11_900))).contains("Heartbeats are not drawn"));
+    let long = shipped("raft-first-run", 100_000);
+    assert!(words(&svg(&long, &from(0))).contains("Messages are not drawn"));
+    assert!(mermaid(&long, &from(0)).unwrap_err().contains("choose a shorter one"));
 }
 
 #[test]

@@ -1,0 +1,48 @@
+//! Reduces a stretch to the story that its beats tell.
+
+use crate::beats::Beat;
+use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title};
+use crate::spacetime::transcript::trigger;
+use consensus_engine::protocol::Problem;
+use consensus_engine::simulation::{EventKind, World};
+use indexmap::IndexSet;
+
+/// Keeps the messages of which `beats` tell, the marks that belong to them, and the messages that lead to either.
+pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
+    let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
+    let Stretch { messages, marks, events, .. } = stretch;
+    let folded = |event: u32| beats.iter().any(|beat| beat.folded && beat.events.contains(&event));
+    let last_events = || beats.iter().filter(|beat| !beat.folded).map(|beat| beat.events.end.saturating_sub(1));
+    // The message on whose arrival a node acts in an event.
+    let cause = |event: u32| {
+        let event = trace.events.get(trigger(trace, event) as usize)?;
+        (event.kind == EventKind::Arrive).then_some(event.data)
+    };
+    let mut told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+    told.extend(last_events().filter_map(cause));
+    let results = marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !log);
+    told.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
+    for message in messages.iter().rev().filter(|it| events.contains(&it.record.sent) && !folded(it.record.sent)) {
+        if told.contains(&message.id) {
+            told.extend(cause(message.record.sent));
+        }
+    }
+    // A broadcast is drawn whole, if it is sent within the stretch.
+    let round = |message: &Message| (message.record.sent, message.record.kind);
+    let rounds: IndexSet<_> = messages.iter().filter(|it| told.contains(&it.id)).map(round).collect();
+    messages.retain(|it| told.contains(&it.id) || events.contains(&it.record.sent) && rounds.contains(&round(it)));
+
+    let ends = messages.iter().flat_map(|it| [trigger(trace, it.record.sent), it.record.sent, it.record.ended]);
+    let drawn: IndexSet<u32> = ends.chain(last_events()).collect();
+    marks.retain(|mark| match mark.kind {
+        _ if drawn.contains(&mark.event) => true,
+        MarkKind::Timeout => false,
+        MarkKind::Delivery => drawn.contains(&trigger(trace, mark.event)) || !log && !folded(mark.event),
+        MarkKind::Elected => !folded(mark.event),
+        _ => true,
+    });
+    for beat in beats.iter().filter(|beat| beat.folded) {
+        let Heading { event, node, .. } = Heading::of(beat, trace, Title::Number(0));
+        marks.push(Mark { event, node, kind: MarkKind::Folded, text: "".into() });
+    }
+}

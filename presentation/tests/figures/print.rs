@@ -1,0 +1,172 @@
+//! Space–time diagrams on paper: they show the point, can be read, and follow the author's choices.
+
+use super::{assert_plain, from, shipped, spacetime, texts, words};
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::library;
+use consensus_engine::session::Session;
+use consensus_engine::simulation::Random;
+use consensus_engine::swarm;
+use consensus_presentation::beats;
+use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request};
+use roxmltree::{Document, Node};
+
+/// Returns a shipped scenario at its end, as the command line opens it.
+fn finished(name: &str) -> Session {
+    let mut session = shipped(name, 0);
+    session.run();
+    session
+}
+
+fn options(choose: impl FnOnce(&mut Options)) -> Options {
+    let mut options = Options::default();
+    choose(&mut options);
+    options
+}
+
+fn draw(session: &Session, request: &Request, options: &Options) -> (String, Vec<String>) {
+    let figure = Figure::with(session, 0, request, options).unwrap();
+    (figure.svg(), figure.advice().to_vec())
+}
+
+/// Returns the left, top, right and bottom of a text, with about the widths of Helvetica.
+fn text_box(text: Node<'_, '_>) -> [f64; 4] {
+    let number = |name: &str| text.attribute(name).unwrap().parse::<f64>().unwrap();
+    let moved = text.parent().unwrap().attribute("transform").unwrap_or("translate(0 0)");
+    let by: Vec<f64> = moved[10..moved.len() - 1].split(' ').map(|it| it.parse().unwrap()).collect();
+    let (x, y, size) = (number("x") + by[0], number("y") + by[1], number("font-size"));
+    let letters =
+        text.text().unwrap().chars().map(|letter| if " iljIJftr.,:;'’()-/!".contains(letter) { 0.28 } else { 0.54 });
+    let width = letters.sum::<f64>() * size;
+    let left = match text.attribute("text-anchor") {
+        Some("middle") => x - width / 2.0,
+        Some("end") => x - width,
+        _ => x,
+    };
+    [left, y - 0.75 * size, left + width, y + 0.2 * size]
+}
+
+/// Asserts that the figure is `width_mm` wide, and that each text has at least 7 pt, is on the paper and covers no other.
+/// Returns its height, mm.
+fn assert_legible(svg: &str, width_mm: u64, case: &str) -> f64 {
+    assert_plain(svg);
+    let document = Document::parse(svg).unwrap();
+    let root = document.root_element();
+    assert_eq!(root.attribute("width"), Some(&*format!("{width_mm}mm")), "{case}");
+    let view: Vec<f64> = root.attribute("viewBox").unwrap().split(' ').map(|it| it.parse().unwrap()).collect();
+    let mm = width_mm as f64 / view[2];
+    let mut boxes: Vec<(&str, [f64; 4])> = Vec::new();
+    for text in root.descendants().filter(|node| node.has_tag_name("text")) {
+        let (words, a) = (text.text().unwrap(), text_box(text));
+        let points = text.attribute("font-size").unwrap().parse::<f64>().unwrap() * mm / 25.4 * 72.0;
+        assert!(points >= 7.0, "{case}: {words} has {points} pt");
+        assert!(a[0] >= 0.0 && a[1] >= 0.0 && a[2] <= view[2] && a[3] <= view[3], "{case}: {words} is cut off");
+        let covered = boxes.iter().find(|(_, b)| a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]);
+        assert!(covered.is_none(), "{case}: {words} covers {covered:?}");
+        boxes.push((words, a));
+    }
+    view[3] * mm
+}
+
+#[test]
+fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
+    for scenario in library::all().chain(library::BUGS) {
+        let (name, session) = (scenario.stem, shipped(scenario.stem, 0));
+        let (svg, advice) = draw(&session, &spacetime(), &options(|it| it.whole_point = true));
+        let height = assert_legible(&svg, 160, name);
+        assert!(advice.is_empty() && height <= 250.0, "{name}: {height} mm, {advice:?}");
+        let (said, labels) = (words(&svg), texts(&svg, "text"));
+        let told = beats::between(&session, beats::point(&session));
+        let last = told.last().unwrap_or_else(|| panic!("{name} has no point"));
+        assert!(said.contains(&format!(" to {})", last.events.end - 1)), "{name}: {said}");
+        let mut at_point = shipped(name, 0);
+        at_point.seek(last.events.end);
+        assert_eq!(said.contains("Broken: "), at_point.world().monitor().violated().is_some(), "{name}");
+        let labelled = |name: &str| labels.iter().any(|it| it.split(['(', ' ']).any(|word| word == name));
+        for kind in session.scenario().protocol.message_kinds() {
+            let is_heartbeat = ["Heartbeat", "HeartbeatResponse", "Alive", "PING", "PONG"].contains(&kind.name);
+            let in_label = |it: &String| it.rsplit("× ").next().unwrap().split('(').next() == Some(kind.name);
+            assert!(!is_heartbeat || !labels.iter().any(in_label), "{name}: {}", kind.name);
+            assert!(!labels.iter().any(|it| it.starts_with(&format!("{}(", kind.short))), "{name}: {}", kind.short);
+        }
+        let kinds = session.scenario().protocol.message_kinds();
+        let round = told.iter().filter(|beat| !beat.folded).flat_map(|beat| &beat.messages).find(|it| it.from != it.to);
+        assert!(round.is_none() || kinds.iter().any(|kind| labelled(kind.name)), "{name} has no message");
+    }
+}
+
+#[test]
+fn any_stretch_of_any_run_can_be_read() {
+    for seed in 0..120 {
+        let protocol = registry::ALL[seed as usize % registry::ALL.len()];
+        let mut random = Random::stream(seed, 39);
+        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        session.seek(random.within(1, 900) as u32);
+        let first = session.world().events().saturating_sub(random.within(1, 120) as u32);
+        let steps = [None, Some(true), Some(false)][random.below(3) as usize];
+        let request = Request { from: (seed % 4 > 0).then_some(Moment::Event(first)), steps, ..spacetime() };
+        let width = random.within(100, 240);
+        let options = options(|it| (it.width_mm, it.heartbeats) = (Some(width), Some(random.below(4) == 0)));
+        let (svg, advice) = draw(&session, &request, &options);
+        let case = format!("{} with seed {seed}", protocol.id);
+        assert_legible(&svg, width, &case);
+        assert!(steps == Some(false) || advice.iter().all(|it| !it.contains("no room")), "{case}: {advice:?}");
+        assert!(!words(&svg).contains("Choose"), "{case}");
+    }
+}
+
+#[test]
+fn a_finished_scenario_shows_its_point_and_a_moment_what_led_to_it() {
+    let duel = draw(&finished("paxos-duel"), &spacetime(), &Options::default()).0;
+    assert_eq!(duel, draw(&shipped("paxos-duel", 0), &spacetime(), &Options::default()).0);
+    assert!(["Prepare(ballot", "Promise", "Nack", "not to scale"].iter().all(|it| words(&duel).contains(it)), "{duel}");
+    let later = words(&draw(&shipped("raft-split-brain", 9000), &spacetime(), &Options::default()).0);
+    assert!(later.contains(" to 8.") && !later.contains("from 3."), "{later}");
+}
+
+#[test]
+fn heartbeats_and_kinds_of_message_can_be_chosen() {
+    let session = shipped("raft-split-brain", 3450);
+    let said = |options: Options| words(&draw(&session, &from(3200), &options).0);
+    let usual = said(Options::default());
+    assert!(usual.contains("RequestVoteResponse") && usual.contains("Heartbeats are not drawn"), "{usual}");
+    assert!(!usual.contains("(term 1)") && said(options(|it| it.heartbeats = Some(true))).contains("(term 1)"));
+    let votes = said(options(|it| it.messages = Some(vec!["requestvote".to_owned()])));
+    assert!(votes.contains("Only RequestVote messages are drawn") && !votes.contains("Response"), "{votes}");
+    let unknown = options(|it| it.messages = Some(vec!["Prepare".to_owned()]));
+    let refusal = Figure::with(&session, 0, &Request::default(), &unknown).err().unwrap();
+    assert!(refusal.starts_with("Raft has no message \"Prepare\"; its messages are RequestVote, "), "{refusal}");
+    let rows = Request { kind: Some(Kind::Rows), ..Request::default() };
+    assert!(Figure::with(&session, 0, &rows, &options(|it| it.bare = true)).is_err());
+}
+
+#[test]
+fn a_bare_figure_tells_no_outcome() {
+    let bare = options(|it| it.bare = true);
+    for name in ["paxos-own-value", "paxos-one-value", "raft-split-brain", "raft-commit-older-term", "fifo-two-orders"]
+    {
+        let session = finished(name);
+        let (svg, advice) = draw(&session, &Request::default(), &bare);
+        let diagram = Figure::with(&session, 0, &Request::default(), &bare).unwrap().mermaid().unwrap();
+        let full = draw(&session, &spacetime(), &Options::default()).0;
+        let title = session.scenario().title.clone();
+        let telling =
+            ["becomes", "decide", "Decided", "commit", "deliver", "iolat", "Broken", "missing", "seed", &title];
+        assert!(telling.iter().filter(|word| full.contains(*word)).count() >= 3, "{name}");
+        for word in telling {
+            assert!(!svg.contains(word) && !diagram.contains(word), "{name}: {word}");
+        }
+        assert!(svg.matches("z\" fill").count() >= 2 && advice[0].contains("may still tell the outcome"), "{name}");
+        assert_legible(&svg, 160, name);
+    }
+}
+
+#[test]
+fn advice_stays_out_of_the_figure() {
+    let session = shipped("raft-split-brain", 3450);
+    let (svg, advice) = draw(&session, &Request { steps: Some(false), ..from(0) }, &Options::default());
+    assert!(
+        advice.iter().any(|it| it.starts_with("There is no room for") && it.ends_with("the axis of steps.")),
+        "{advice:?}"
+    );
+    assert!(!svg.contains("no room") && !svg.contains("shorter"));
+}
