@@ -1,7 +1,7 @@
 //! Chooses what a space–time diagram or a sequence diagram shows: the events, the messages, and the sentences below.
 
 use super::{Moment, Options, story, words};
-use crate::beats::{self, Beat};
+use crate::beats::{self, Beat, BeatClaim};
 use crate::english::upper;
 use crate::perspective::Perspective;
 use crate::spacetime::milestones::Milestones;
@@ -177,7 +177,12 @@ impl Excerpt {
         let trace = world.trace();
         let time = |mark: &Mark| trace.events[mark.event as usize].at;
         self.brief = beats.len() > IN_FULL;
-        let told = |beat: &Beat| if self.brief { format!("{}.", upper(&beat.name)) } else { beat.sentence.clone() };
+        // The name of a fault does not say which nodes it concerns.
+        let told = |beat: &Beat| match beat.claim {
+            BeatClaim::Faults(..) => beat.sentence.clone(),
+            _ if self.brief => format!("{}.", upper(&beat.name)),
+            _ => beat.sentence.clone(),
+        };
         let mut all: Vec<_> =
             beats.iter().map(|beat| (Heading::of(beat, trace, Title::Number(0)), told(beat))).collect();
         let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);

@@ -8,10 +8,11 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::MilestoneKind;
+use std::ops::Range;
 
 /// The longest time from a fault to the opening moment of a scenario that is about it, µs.
 const RECENT_US: u64 = 1_500_000;
-/// The number of beginnings that are tried.
+/// The number of beginnings that are tried before the opening moment, and if none of them fits, after it.
 const TRIES: usize = 6;
 /// The greatest height of the drawing, mm, and the most messages in it.
 const HEIGHT_MM: f64 = 205.0;
@@ -21,8 +22,11 @@ const MESSAGES: usize = 90;
 /// author's options do not matter, so a bare figure shows the same stretch as its solution.
 pub fn beginning(session: &Session, opening: u32) -> u32 {
     let (world, earliest) = (session.world(), earliest(session, opening));
-    let beats = beats::between(session, earliest..opening);
-    let spread = beats.iter().step_by(beats.len().div_ceil(TRIES).max(1)).skip(1).map(|beat| beat.events.start);
+    let spread = |events: Range<u32>| {
+        let beats = beats::between(session, events.clone());
+        let starts = beats.iter().step_by(beats.len().div_ceil(TRIES).max(1)).skip(1).map(|beat| beat.events.start);
+        std::iter::once(events.start).chain(starts).filter(|first| events.contains(first)).collect::<Vec<_>>()
+    };
     let options = Options::default();
     let filter = Filter { options: &options, kinds: None, heartbeats: false };
     let fits = |first: &u32| {
@@ -32,7 +36,7 @@ pub fn beginning(session: &Session, opening: u32) -> u32 {
             advice.is_empty() && sheet.height_mm() <= HEIGHT_MM
         }
     };
-    std::iter::once(earliest).chain(spread).filter(|first| *first < opening).find(fits).unwrap_or(opening)
+    [earliest..opening, opening..world.events()].into_iter().flat_map(spread).find(fits).unwrap_or(opening)
 }
 
 /// Returns the first event that can matter for the point.

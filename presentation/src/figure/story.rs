@@ -19,14 +19,13 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
         (event.kind == EventKind::Arrive).then_some(event.data)
     };
     let mut told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-    told.extend(last_events().filter_map(cause));
+    let is_sent_here = |id: &u32| trace.messages.get(*id as usize).is_some_and(|it| events.contains(&it.sent));
+    told.extend(last_events().filter_map(cause).filter(is_sent_here));
     let results = marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !log);
     told.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
-    for message in messages.iter().rev().filter(|it| events.contains(&it.record.sent) && !folded(it.record.sent)) {
-        if told.contains(&message.id) {
-            told.extend(cause(message.record.sent));
-        }
-    }
+    let replies = messages.iter().filter(|it| told.contains(&it.id) && !folded(it.record.sent));
+    let questions: Vec<u32> = replies.filter_map(|reply| Some(reply.answers?.0)).filter(is_sent_here).collect();
+    told.extend(questions);
     // A broadcast is drawn whole, if it is sent within the stretch.
     let round = |message: &Message| (message.record.sent, message.record.kind);
     let rounds: IndexSet<_> = messages.iter().filter(|it| told.contains(&it.id)).map(round).collect();

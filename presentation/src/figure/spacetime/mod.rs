@@ -28,7 +28,7 @@ const SPACED: usize = 900;
 /// The most labels that are placed in the search for room, in each of its two passes.
 const TRIES: usize = 15_000;
 /// The length of axis that it is worth to uncover an arrow, and to find a place for a label.
-const HIDDEN: f64 = 55.0;
+const HIDDEN: f64 = 70.0;
 const MISSING: f64 = 2000.0;
 /// The least horizontal length of an arrow on an axis of time that nobody has asked for.
 const LEGIBLE: f64 = 8.0;

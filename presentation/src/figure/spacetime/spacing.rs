@@ -26,12 +26,10 @@ pub struct Room([f64; 3]);
 impl Room {
     /// Returns the ways to make more room for a label of this width.
     pub fn larger(self, width: f64) -> impl Iterator<Item = Room> {
-        let parts = [(1, 0.2), (1, 0.45), (1, 0.75), (1, 1.1), (0, 0.5), (0, 1.1), (2, 0.5), (2, 1.1)];
-        parts.into_iter().map(move |(side, part)| {
-            let mut room = self;
-            room.0[side] += part * width;
-            room
-        })
+        let between = [0.2, 0.45, 0.75, 1.1].map(|part| [0.0, part, 0.0]);
+        let around = [[0.5, 0.0, 0.0], [1.1, 0.0, 0.0], [0.0, 0.0, 0.5], [0.0, 0.0, 1.1], [0.6, 0.6, 0.6]];
+        let add = move |parts: [f64; 3]| Room([0, 1, 2].map(|side| self.0[side] + parts[side] * width));
+        between.into_iter().chain(around).map(add)
     }
 }
 
