@@ -44,7 +44,6 @@ pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of a s
 pub(super) const TOO_LONG_FOR_MERMAID: &str = "the stretch is too long for a sequence diagram; choose a shorter one";
 
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
-pub(super) const LAST_COMMITTED: &str = "last committed";
 pub(super) const ACCEPTED: &str = "accepted";
 pub(super) const DECIDED: &str = "accepted and decided";
 pub(super) const CHOSEN: &str = "the acceptances that choose the value";
