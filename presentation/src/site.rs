@@ -114,11 +114,13 @@ pub const ENDED: &str = "The run has ended. Step back to change it.";
 /// The browser could not read a file.
 pub const NOT_READ: &str = "The file could not be read.";
 /// There is no previous mark.
+#[doc(hidden)]
 pub const NO_MARK: &str = "No important event comes before this one. Press Home to go to the start.";
 /// The search for the next mark has given up, and the cursor is where it did.
+#[doc(hidden)]
 pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
 /// The next stop of a clicker is too far away.
-pub const NO_STOP_NEAR: &str = "No election, fault or violation follows soon. Press Space to play on.";
+pub const NO_STOP_NEAR: &str = "Nothing new happens soon. Press Space to play on.";
 /// A step forward or back was not possible: the run has ended, it waits for a person, or it has just begun.
 pub const AT_END: &str = "The run has ended. Step back, or press Home to go to its start.";
 pub const AT_REST: &str = "Nothing more happens by itself. Step back, or press Home to go to the start.";

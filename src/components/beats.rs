@@ -31,19 +31,13 @@ fn arrow(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// Returns the names of the last beats. Those that follow are left out, so that a class can guess them.
+/// Returns the names of the beats that lead to the present one. Those that follow are left out, so that a class can guess them.
 pub fn trail(actions: &Actions) -> Html {
     actions.playback.query(|player| {
-        let told = player.told();
+        let Some((_, earlier)) = player.told().split_last() else { return html! {} };
         // The newest one comes first: the style sheet turns the line round, and cuts off its old end.
-        let beat = |(back, beat): (usize, &consensus_presentation::beats::Beat)| {
-            html! { <li aria-current={(back == 0).then_some("step")}>{ beat.name.clone() }</li> }
-        };
-        html! {
-            if !told.is_empty() {
-                <ol class="trail" reversed=true aria-label={words::TRAIL}>{ for told.iter().rev().take(TRAIL).enumerate().map(beat) }</ol>
-            }
-        }
+        let names = earlier.iter().rev().take(TRAIL).map(|beat| html! { <li>{ beat.name.clone() }</li> });
+        html! { <ol class="trail" reversed=true aria-label={words::TRAIL}>{ for names }</ol> }
     })
 }
 

@@ -18,6 +18,7 @@ pub(crate) mod headline;
 mod item;
 mod observer;
 mod phrases;
+mod point;
 mod reader;
 mod reasons;
 mod selection;
@@ -27,5 +28,6 @@ pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};
 pub use claim::{Answer, BeatClaim, Fault, Fold, Reason, Silence, Tally};
+pub use point::point;
 pub(crate) use story::Story;
-pub use story::{between, point};
+pub use story::between;

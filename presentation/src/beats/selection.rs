@@ -77,101 +77,136 @@ impl Choice {
 #[derive(Default)]
 pub struct Selection {
     threads: BTreeMap<Thread, Choice>,
+    /// The groups that were told since the last fault.
     groups: BTreeSet<u32>,
-    /// Since the last fault.
+    /// How often each routine was met since the last fault.
     told: BTreeMap<Routine, usize>,
     /// Whether a leader has been elected, and nothing has been committed since.
     awaits_commit: bool,
+    /// The last event of the thread that is being told, so that commands are told one at a time.
+    busy_until: BTreeMap<Routine, u32>,
+    /// The number of attempts in a row that were folded.
+    folded_attempts: usize,
+}
+
+/// What the items of a part say about its threads.
+struct Survey<'a> {
+    outlook: &'a Outlook<'a>,
+    winners: BTreeSet<Thread>,
+    decisive: BTreeSet<Thread>,
+    /// The last event of each thread.
+    ends: BTreeMap<Thread, u32>,
+    /// The event from which on there is nothing but commands, if they go on beyond the part.
+    calm_from: Option<u32>,
+    /// Whether the part has a few commands only, and then a fault.
+    is_prelude: bool,
+}
+
+impl<'a> Survey<'a> {
+    fn of(outlook: &'a Outlook<'a>) -> Survey<'a> {
+        let part = outlook.part();
+        let is_news = |it: &&Item| {
+            it.thread.is_none_or(|it| it.kind != ThreadKind::Command)
+                && !matches!(it.claim, BeatClaim::Committed { .. })
+        };
+        let threads_from = |event: u32| part.iter().filter(|it| it.opens && it.event >= event).count();
+        let calm_from = part.iter().rfind(is_news).map_or(0, |it| it.event + 1);
+        let winners = outlook.items.iter().filter(|it| it.wins()).filter_map(|it| it.thread);
+        Survey {
+            outlook,
+            winners: winners.filter(|it| !it.kind.spreads_commands()).collect(),
+            decisive: decisive(outlook),
+            ends: part.iter().filter_map(|it| Some((it.thread?, it.event))).collect(),
+            calm_from: (!outlook.leads_somewhere && threads_from(calm_from) > 2).then_some(calm_from),
+            is_prelude: threads_from(0) <= PRELUDE
+                && part.iter().find(is_news).is_some_and(|it| matches!(it.claim, BeatClaim::Faults(_))),
+        }
+    }
+
+    fn routine(&self, thread: Thread) -> Routine {
+        match thread.kind {
+            ThreadKind::Attempt if self.winners.contains(&thread) => Routine::Success,
+            ThreadKind::Attempt => Routine::Failure,
+            ThreadKind::Command => {
+                Routine::Command((self.outlook.problem == Problem::Replication).then_some(thread.node))
+            }
+            ThreadKind::Repair => Routine::Repair,
+            ThreadKind::Round => Routine::Round,
+            ThreadKind::Other => Routine::Other(thread.node),
+        }
+    }
+
+    /// Returns whether an attempt begins during the decisive election, at a node that takes no part in that.
+    fn is_aside(&self, attempt: Thread) -> bool {
+        let during = |it: &&Thread| (it.number..self.ends.get(it).copied().unwrap_or(0)).contains(&attempt.number);
+        let takes_part =
+            |it: &Thread| self.outlook.part().iter().any(|item| item.thread == Some(*it) && item.node == attempt.node);
+        self.decisive.iter().filter(during).any(|it| it.kind == ThreadKind::Attempt && !takes_part(it))
+    }
 }
 
 impl Selection {
     /// Returns the choice for each item of the part.
     pub fn choose(&mut self, outlook: &Outlook<'_>) -> Vec<Choice> {
-        let part = outlook.part();
-        let threads =
-            |wanted: fn(&Item) -> bool| outlook.items.iter().filter(move |it| wanted(it)).filter_map(|it| it.thread);
-        let winners: BTreeSet<Thread> = threads(Item::wins).filter(|it| !it.kind.spreads_commands()).collect();
-        let ends: BTreeMap<Thread, u32> = part.iter().filter_map(|it| Some((it.thread?, it.event))).collect();
-        let decisive = decisive(outlook);
-        // Behind this event, there is nothing but commands.
-        let is_routine = |it: &&Item| {
-            it.thread.is_some_and(|it| it.kind == ThreadKind::Command)
-                || matches!(it.claim, BeatClaim::Committed { .. })
-        };
-        let calm_from = part.iter().rfind(|it| !is_routine(it)).map_or(0, |it| it.event + 1);
-        let is_calm =
-            !outlook.leads_somewhere && part.iter().filter(|it| it.opens && it.event >= calm_from).count() > 2;
-        // A story that begins shortly before a fault begins with that fault.
-        let is_prelude = self.threads.is_empty()
-            && !outlook.manual
-            && part.iter().filter(|it| it.opens).count() <= PRELUDE
-            && part.iter().find(|it| !is_routine(it)).is_some_and(|it| matches!(it.claim, BeatClaim::Faults(_)));
-        // An attempt that begins during the decisive election, at a node that takes no part in it, would only interrupt.
-        let is_aside = |attempt: Thread| {
-            let during = |it: &&Thread| (it.number..ends.get(it).copied().unwrap_or(0)).contains(&attempt.number);
-            let takes_part =
-                |it: &Thread| part.iter().any(|item| item.thread == Some(*it) && item.node == attempt.node);
-            decisive.iter().filter(during).any(|it| it.kind == ThreadKind::Attempt && !takes_part(it))
-        };
-        // The last event of the commands that are being told.
-        let mut busy: BTreeMap<Routine, u32> = BTreeMap::new();
-        let (mut folded_attempts, late) = (0, usize::from(outlook.problem != Problem::Consensus));
-        let mut choose = |item: &Item| {
-            let Some(thread) = item.thread else { return self.choose_single(outlook, item) };
-            let routine = match thread.kind {
-                ThreadKind::Attempt if winners.contains(&thread) => Routine::Success,
-                ThreadKind::Attempt => Routine::Failure,
-                ThreadKind::Command => {
-                    Routine::Command((outlook.problem == Problem::Replication).then_some(thread.node))
-                }
-                ThreadKind::Repair => Routine::Repair,
-                ThreadKind::Round => Routine::Round,
-                ThreadKind::Other => Routine::Other(thread.node),
-            };
-            if !self.threads.contains_key(&thread) {
-                let is_command = thread.kind == ThreadKind::Command;
-                let in_turn =
-                    outlook.manual || item.opens && busy.get(&routine).is_none_or(|until| *until < item.event);
-                let choice = match () {
-                    () if decisive.contains(&thread) => Choice::Told,
-                    () if is_command && is_prelude => Choice::Skipped,
-                    () if is_command && !in_turn => Choice::Folded,
-                    () if routine == Routine::Failure && is_aside(thread) => Choice::Folded,
-                    // The rest of a thread that began before the story uses up no quota.
-                    () if !item.opens && thread.kind == ThreadKind::Attempt && self.told.is_empty() => Choice::Told,
-                    () if self.count(outlook, routine) => Choice::Told,
-                    () if is_command && is_calm && item.event >= calm_from => Choice::Again,
-                    () => Choice::Folded,
-                };
-                if choice.is_told() {
-                    busy.insert(routine, ends[&thread]);
-                }
-                self.threads.insert(thread, choice);
+        let mut survey = Survey::of(outlook);
+        // Only a story's first part can be a prelude: one that begins shortly before a fault begins with that fault.
+        survey.is_prelude &= self.threads.is_empty() && !outlook.manual;
+        outlook.part().iter().map(|item| self.choose_item(&survey, item)).collect()
+    }
+
+    fn choose_item(&mut self, survey: &Survey<'_>, item: &Item) -> Choice {
+        let Some(thread) = item.thread else { return self.choose_single(survey.outlook, item) };
+        let choice = self.threads.get(&thread).copied().unwrap_or_else(|| self.choose_thread(survey, thread, item));
+        if item.opens && thread.kind == ThreadKind::Attempt {
+            self.folded_attempts = if choice == Choice::Folded { self.folded_attempts + 1 } else { 0 };
+        }
+        let is_decisive = survey.decisive.contains(&thread);
+        // Candidates for a log often begin at the same time. Proposers take turns.
+        let is_overtaken = self.folded_attempts > usize::from(survey.outlook.problem != Problem::Consensus);
+        match (choice, &item.claim) {
+            // A late answer would lead back to before a fold.
+            (Choice::Told, BeatClaim::Answered { .. })
+                if is_overtaken && !is_decisive && !thread.kind.spreads_commands() =>
+            {
+                Choice::Folded
             }
-            if item.opens && thread.kind == ThreadKind::Attempt {
-                folded_attempts = if self.threads[&thread] == Choice::Folded { folded_attempts + 1 } else { 0 };
+            // A thread may win long after it was taken for a failure.
+            (Choice::Folded, _) if item.wins() && is_decisive => {
+                self.threads.insert(thread, Choice::Told);
+                self.choose_single(survey.outlook, item)
             }
-            match (self.threads[&thread], &item.claim) {
-                // A late answer would lead back to before a fold.
-                (Choice::Told, BeatClaim::Answered { .. }) if folded_attempts > late && !decisive.contains(&thread) => {
-                    Choice::Folded
-                }
-                // A thread may win long after it was taken for a failure.
-                (Choice::Folded, _) if item.wins() && decisive.contains(&thread) => {
-                    self.threads.insert(thread, Choice::Told);
-                    self.choose_single(outlook, item)
-                }
-                (Choice::Folded, BeatClaim::Committed { .. }) | (Choice::Told, BeatClaim::Leads { .. }) => {
-                    self.choose_single(outlook, item)
-                }
-                (Choice::Told, BeatClaim::Committed { .. }) => {
-                    self.awaits_commit = false;
-                    Choice::Told
-                }
-                (choice, _) => choice,
+            (Choice::Folded, BeatClaim::Committed { .. }) | (Choice::Told, BeatClaim::Leads { .. }) => {
+                self.choose_single(survey.outlook, item)
             }
+            (Choice::Told, BeatClaim::Committed { .. }) => {
+                self.awaits_commit = false;
+                Choice::Told
+            }
+            (Choice::Skipped, _) if !survey.is_prelude => Choice::Folded,
+            _ => choice,
+        }
+    }
+
+    /// Chooses for a thread, at its `first` item in the story.
+    fn choose_thread(&mut self, survey: &Survey<'_>, thread: Thread, first: &Item) -> Choice {
+        let (routine, is_command) = (survey.routine(thread), thread.kind == ThreadKind::Command);
+        let is_free = self.busy_until.get(&routine).is_none_or(|until| *until < first.event);
+        let choice = match () {
+            () if survey.decisive.contains(&thread) => Choice::Told,
+            () if is_command && survey.is_prelude => Choice::Skipped,
+            () if is_command && !survey.outlook.manual && !(first.opens && is_free) => Choice::Folded,
+            () if routine == Routine::Failure && survey.is_aside(thread) => Choice::Folded,
+            // The rest of a thread that began before the story uses up no quota.
+            () if !first.opens && thread.kind == ThreadKind::Attempt && self.told.is_empty() => Choice::Told,
+            () if self.count(survey.outlook, routine) => Choice::Told,
+            () if is_command && survey.calm_from.is_some_and(|from| first.event >= from) => Choice::Again,
+            () => Choice::Folded,
         };
-        part.iter().map(&mut choose).collect()
+        if choice.is_told() {
+            self.busy_until.insert(routine, survey.ends[&thread]);
+        }
+        self.threads.insert(thread, choice);
+        choice
     }
 
     /// Chooses an item without regard to a thread.

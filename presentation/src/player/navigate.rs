@@ -70,6 +70,7 @@ impl Player {
     }
 
     /// Goes to the next messages, for those who do not want to see them move.
+    #[doc(hidden)]
     pub fn next_messages(&mut self) {
         let at = self.navigate(flights::next);
         self.show_at(at);

@@ -8,6 +8,7 @@ pub const LABEL: &str = "Time";
 pub const PLAY: &str = "Play";
 pub const PAUSE: &str = "Pause";
 pub const AGAIN: &str = "Play again from the start";
+#[doc(hidden)]
 pub const NEXT_MESSAGES: &str = "Next messages";
 pub const SCRUB: &str = "The story so far: drag to go back";
 pub const SPEED: &str = "Speed";

@@ -1,11 +1,16 @@
-//! Reads the events of a run, and finds the items of its story: [`rounds`] those about messages, and [`results`] all others.
+//! Reads the events of a run, and finds the items of its story: [`requests`] and [`answers`] those about messages, which
+//! [`rounds`] and [`threads`] relate to each other, and [`results`] all others.
 
+mod answers;
+mod requests;
 mod results;
 mod rounds;
+mod threads;
 
 use super::item::{Item, Thread};
 use super::observer::Observer;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use super::phrases;
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, World};
 use indexmap::{IndexMap, IndexSet};
@@ -99,6 +104,14 @@ impl Reader {
     /// Returns whether a script or a person picks each message. Then the order of single messages matters.
     pub fn is_manual(&self) -> bool {
         self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
+    }
+
+    fn has_phrases(&self) -> bool {
+        phrases::exist(self.world().scenario().protocol)
+    }
+
+    fn is_log(&self) -> bool {
+        self.world().scenario().protocol.problem == Problem::Replication
     }
 
     fn new_group(&mut self) -> u32 {

@@ -1,0 +1,43 @@
+//! The stretch of a run that shows what its scenario is about.
+
+use super::beat::Beat;
+use super::claim::BeatClaim;
+use super::story::Story;
+use crate::scenarios::moment;
+use consensus_engine::protocol::Problem;
+use consensus_engine::scenario::Recording;
+use consensus_engine::session::Session;
+use std::ops::Range;
+
+/// The most beats from the opening of a scenario to its point.
+const POINT: usize = 15;
+
+/// Returns the events from the moment at which the scenario opens to its point: the violation that it leads to, or else the
+/// last result before the story turns to the next fault or repeats itself. The session stays as it is.
+pub fn point(session: &Session) -> Range<u32> {
+    let Ok(mut opened) = Session::open(Recording { cursor: Some(0), ..session.recording() }) else { return 0..0 };
+    moment::open(&mut opened);
+    let start = opened.world().events();
+    let mut story = Story::new(&opened, start..u32::MAX);
+    story.get(3 * POINT);
+    let beats = story.known();
+    let violation = beats.iter().take(3 * POINT).find(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
+    let news = &beats[..beats.iter().take_while(|beat| !beat.repeats).count()];
+    let is_result = |beat: &Beat| match &beat.claim {
+        BeatClaim::Delivered { .. } | BeatClaim::Committed { .. } | BeatClaim::Removed { .. } => true,
+        BeatClaim::Leads { .. } | BeatClaim::CaughtUp { .. } | BeatClaim::Recovered { .. } => true,
+        BeatClaim::Answered { answers, .. } => answers.iter().all(|answer| !answer.yes),
+        _ => false,
+    };
+    let leads = news.iter().take(POINT + 5).position(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
+    let early = &news[..news.len().min(POINT.max(leads.map_or(0, |place| place + 1)))];
+    // What follows a fold behind the first result is another episode.
+    let is_log = session.scenario().protocol.problem == Problem::Replication;
+    let episode = match leads.or_else(|| early.iter().position(is_result)) {
+        Some(first) if is_log => first + early[first..].iter().take_while(|beat| !beat.folded).count(),
+        _ => early.len(),
+    };
+    let last = early[..episode].iter().rfind(|beat| is_result(beat));
+    let last = violation.or(last).or_else(|| early.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended));
+    start..last.or(early.last()).map_or(start, |beat| beat.events.end)
+}

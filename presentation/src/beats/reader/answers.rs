@@ -1,0 +1,58 @@
+//! Finds the answers to a round, and keeps their tally.
+
+use super::Reader;
+use crate::beats::beat::BeatMessage;
+use crate::beats::claim::{Answer, BeatClaim};
+use crate::beats::item::{Item, ThreadKind};
+use crate::beats::observer::Handler;
+use crate::beats::phrases::Part;
+use crate::beats::reasons::{self, Use};
+use consensus_engine::protocol::Purpose;
+
+impl Reader {
+    pub(super) fn read_answers(&mut self, event: u32, handler: &Handler, sent: Vec<BeatMessage>) {
+        let Some(place) = self.cause(handler) else { return };
+        let (node, asker) = (handler.event.node, self.rounds[place].from);
+        self.by_message.extend(sent.iter().map(|message| (message.id, place)));
+        // Copies for other learners say nothing new.
+        let Some(message) = sent.into_iter().find(|message| message.to == asker) else { return };
+        let yes = message.contents.purpose != Purpose::Refuse;
+        let reason = reasons::first(self.world(), handler, if yes { Use::Addition } else { Use::Refusal });
+        let (frontier, is_log) = (self.world().frontier(), self.is_log());
+        let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
+        let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[place].epoch));
+        let round = &mut self.rounds[place];
+        // In a repair, each node gets the entries that it lacks.
+        let own =
+            handler.about.as_ref().filter(|_| round.thread.kind == ThreadKind::Repair).map(|it| &it.contents.commands);
+        let commands = own.unwrap_or(&round.commands).clone();
+        let position = commands.last().map_or(0, |(position, _)| *position);
+        let decided =
+            if is_log { round.part == Part::Command && (1..=frontier).contains(&position) } else { frontier > 0 };
+        // A Raft follower that answers with an older index has not got these entries.
+        let partial = yes
+            && round.part == Part::Command
+            && (commands.is_empty() && is_log || (1..position).contains(&message.contents.stored));
+        if partial || handler.event.peer != asker || round.answered.contains(&(node, yes)) {
+            return;
+        }
+        round.answered.push((node, yes));
+        let counts = commands.last() == round.commands.last();
+        if let Some(tally) = round.tally.as_mut().filter(|_| yes && counts) {
+            tally.have.insert(node);
+        }
+        if node == asker || round.settled || has_moved_on || decided && yes {
+            return;
+        }
+        let claim = BeatClaim::Answered {
+            kind: round.kind,
+            asker,
+            epoch: round.epoch,
+            commands: commands.iter().map(|(_, command)| *command).collect(),
+            answers: vec![Answer { from: node, yes, reason }],
+            tally: round.tally.filter(|_| !decided && counts),
+        };
+        let (thread, group, parent) = (Some(round.thread), Some(round.replies), Some(round.group));
+        self.items.push(Item { thread, group, parent, messages: vec![message], ..Item::new(event, node, claim) });
+    }
+}

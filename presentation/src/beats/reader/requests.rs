@@ -1,0 +1,151 @@
+//! Finds the messages that ask for something or spread something, and the timeouts that cause them.
+
+use super::Reader;
+use super::rounds::Round;
+use crate::beats::beat::BeatMessage;
+use crate::beats::claim::{BeatClaim, Silence};
+use crate::beats::item::{Item, Thread, ThreadKind};
+use crate::beats::observer::Handler;
+use crate::beats::phrases::Part;
+use crate::beats::reasons::{self, Use};
+use consensus_engine::protocol::{Contents, NodeRole, NodeSet, Problem, Purpose};
+use consensus_engine::simulation::EventKind;
+
+/// The number of rounds, or of entries of a log, among which a repetition is recognised.
+const RECENT: usize = 16;
+
+impl Reader {
+    /// Reads messages of one kind that a handler has sent. `silent`: an election tells of them already.
+    pub(super) fn read_request(
+        &mut self,
+        event: u32,
+        handler: &Handler,
+        part: Part,
+        sent: Vec<BeatMessage>,
+        silent: bool,
+    ) {
+        // The refusals of a new leader's first messages show where logs differ.
+        let probes = silent && self.is_manual();
+        let (mut sent, repeated): (Vec<_>, Vec<_>) =
+            sent.into_iter().partition(|it| probes || self.is_news(handler, part, it));
+        repeated.iter().filter(|_| part == Part::Command).for_each(|message| self.repeat(message));
+        let Some(first) = sent.first().cloned() else { return };
+        let Some((thread, parent)) = self.thread(event, handler, part, &first) else { return };
+        let (node, known) = (first.from, self.rounds.len());
+        let depth = self.depth(thread, part, &sent, parent);
+        let owner = match part {
+            Part::Call | Part::Round => None,
+            Part::Report => Some(first.to),
+            _ => Some(node),
+        };
+        let key = (thread.kind, thread.number, first.kind, first.contents.epoch, owner, depth);
+        let place = *self.by_key.entry(key).or_insert(known);
+        if place == known {
+            self.open(thread, part, &sent, depth, parent);
+        }
+        self.by_message.extend(sent.iter().map(|message| (message.id, place)));
+        if !thread.kind.spreads_commands() {
+            self.last_round[node.index()] = Some(place);
+        }
+        let opens = match thread.kind {
+            ThreadKind::Round => self.rounds[..known].iter().rev().take(RECENT).all(|round| round.thread != thread),
+            _ => place == known && (thread.number, thread.node) == (event, node) && parent.is_none(),
+        };
+        let parent = parent.filter(|parent| *parent != place).map(|parent| self.rounds[parent].replies);
+        // What follows the first decision only spreads it.
+        let is_over = self.world().scenario().protocol.problem == Problem::Consensus && self.world().frontier() > 0;
+        let round = &mut self.rounds[place];
+        let many = matches!(part, Part::Call | Part::Report | Part::Round);
+        sent.retain(|it| {
+            it.from != it.to && if many { !round.senders.contains(node) } else { !round.receivers.contains(it.to) }
+        });
+        round.senders.insert(node);
+        round.receivers.0 |= sent.iter().map(|message| message.to).collect::<NodeSet>().0;
+        if round.settled || silent || sent.is_empty() || is_over {
+            return;
+        }
+        let joins = part == Part::Call && place != known;
+        let (group, epoch) = (if joins { round.replies } else { round.group }, round.epoch);
+        let times_out = opens && thread.kind == ThreadKind::Attempt && handler.times_out();
+        if times_out {
+            let claim = BeatClaim::TimedOut { node, event: handler.number, silence: self.silence(handler) };
+            self.items.push(Item { thread: Some(thread), opens, ..Item::new(event, node, claim) });
+        }
+        let claim = BeatClaim::Sent {
+            kind: first.kind,
+            from: NodeSet::from_iter([node]),
+            to: sent.iter().map(|message| message.to).collect(),
+            epoch,
+            joins,
+            reason: reasons::first(self.world(), handler, Use::Remark),
+        };
+        let (thread, opens, group) = (Some(thread), opens && !times_out, Some(group));
+        self.items.push(Item { thread, opens, group, parent, messages: sent, ..Item::new(event, node, claim) });
+    }
+
+    /// Returns how many rounds of commands have come before these messages in their thread.
+    fn depth(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
+        if thread.kind != ThreadKind::Repair {
+            return parent.filter(|_| part == Part::Command).map_or(0, |parent| self.rounds[parent].depth + 1);
+        }
+        let count = |message: &BeatMessage| {
+            let sends = self.repairs.entry((message.contents.epoch, message.to)).or_default();
+            *sends += 1;
+            *sends
+        };
+        sent.iter().map(count).max().unwrap_or(0)
+    }
+
+    /// Lets the answer to a message that brings commands once more count for the round that first brought one of them.
+    fn repeat(&mut self, message: &BeatMessage) {
+        let Contents { epoch, commands, .. } = &message.contents;
+        let repeats = |round: &Round| {
+            (round.from, round.epoch) == (message.from, *epoch)
+                && round.commands.last().is_some_and(|last| commands.contains(last))
+        };
+        let recent = self.rounds.len().saturating_sub(RECENT);
+        if let Some(round) = self.rounds[recent..].iter().position(repeats) {
+            self.by_message.insert(message.id, recent + round);
+        }
+    }
+
+    /// Returns whether a message is more than a heartbeat or a repetition.
+    fn is_news(&self, handler: &Handler, part: Part, message: &BeatMessage) -> bool {
+        let Contents { purpose, commands, .. } = &message.contents;
+        let cluster = self.world().cluster();
+        match (part, commands.last()) {
+            (Part::Call, _) => *purpose != Purpose::Alive,
+            (Part::Command, None) => *purpose == Purpose::Store && !self.has_phrases(),
+            (Part::Command, Some((position, command)))
+                if self.by_command.contains_key(command) || command.is_noop() =>
+            {
+                let has = cluster.log_entry(message.to, *position).is_some_and(|entry| entry.command == *command);
+                let earlier = (1..*position).rev().take(RECENT).filter_map(|at| cluster.log_entry(message.from, at));
+                let is_retry = self.world().application(message.from).knows(*command)
+                    || earlier.into_iter().any(|it| it.command == *command);
+                match self.world().scenario().protocol.problem {
+                    Problem::Replication if self.has_phrases() && self.is_manual() => !has,
+                    Problem::Replication if self.has_phrases() => handler.event.kind == EventKind::Ask && !is_retry,
+                    _ => handler.event.kind != EventKind::Fire,
+                }
+            }
+            _ => true,
+        }
+    }
+
+    fn silence(&self, handler: &Handler) -> Silence {
+        let (node, before) = (handler.event.node, &handler.before);
+        match before.leader.filter(|leader| *leader != node) {
+            _ if before.leads => Silence::OwnQuorum,
+            _ if before.role.is_some_and(|role| role.in_election() || role == NodeRole::ProspectiveLeader) => {
+                Silence::Election
+            }
+            Some(leader) if self.is_log() => {
+                let heard = self.heard.get(&(node, leader)).filter(|_| !self.is_manual());
+                let for_us = heard.and_then(|at| handler.event.at.checked_sub(*at));
+                Silence::Leader { leader, for_us, up: self.world().up().contains(leader) }
+            }
+            _ => Silence::Unknown,
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! Finds the chain of causes to which a request belongs.
+
+use super::Reader;
+use super::rounds::Round;
+use crate::beats::beat::BeatMessage;
+use crate::beats::item::{Thread, ThreadKind};
+use crate::beats::observer::Handler;
+use crate::beats::phrases::Part;
+use consensus_engine::protocol::NodeId;
+use consensus_engine::simulation::EventKind;
+
+impl Reader {
+    /// Returns the thread of a request, and the round that has caused it. Returns `None` for a request that repeats one
+    /// from before the reading began.
+    pub(super) fn thread(
+        &self,
+        event: u32,
+        handler: &Handler,
+        part: Part,
+        first: &BeatMessage,
+    ) -> Option<(Thread, Option<usize>)> {
+        let node = first.from;
+        let new = |kind| Some((Thread { kind, number: event, node }, None));
+        let after = |round: usize| Some((self.rounds[round].thread, Some(round)));
+        let (cause, own) = (self.cause(handler), self.last_round[node.index()]);
+        let repeats = handler.event.kind == EventKind::Fire && !handler.times_out();
+        match part {
+            Part::Round => {
+                let thread = Thread { kind: ThreadKind::Round, number: first.contents.epoch as u32, node: NodeId(0) };
+                Some((thread, own))
+            }
+            Part::Command if self.repairs_logs(handler, part) => {
+                Some((Thread { kind: ThreadKind::Repair, number: first.contents.epoch as u32, node }, cause))
+            }
+            Part::Command => {
+                let spreads = |round: &usize| !self.is_election(*round) || !self.is_log();
+                let is_new = first.contents.commands.last().is_some_and(|(_, it)| !self.by_command.contains_key(it));
+                let cause = cause.filter(spreads).filter(|round| !is_new || self.is_election(*round));
+                cause.map_or_else(|| new(ThreadKind::Command), after)
+            }
+            Part::Call => {
+                let fits = |round: &Round| (round.kind, round.epoch) == (first.kind, first.contents.epoch);
+                let joinable = |round: &Round| !(handler.times_out() && round.senders.contains(node));
+                let last = self.rounds.iter().rposition(|round| round.part == Part::Call && fits(round));
+                let last = last.filter(|last| {
+                    let round = &self.rounds[*last];
+                    // Without an epoch, only the cause tells a late message from a new election.
+                    round.epoch > 0 || joinable(round) && (!round.settled || cause == Some(*last) || repeats)
+                });
+                last.map_or_else(|| if repeats { None } else { new(ThreadKind::Attempt) }, after)
+            }
+            Part::Election | Part::Request if repeats => {
+                let same = |it: &Round| (it.from, it.kind, it.epoch) == (node, first.kind, first.contents.epoch);
+                self.rounds.iter().rposition(same).and_then(after)
+            }
+            Part::Election => {
+                cause.filter(|round| self.asks(*round, node)).map_or_else(|| new(ThreadKind::Attempt), after)
+            }
+            _ if handler.event.kind == EventKind::Start => new(ThreadKind::Other),
+            _ if !self.has_phrases() => cause.map_or_else(|| new(ThreadKind::Other), after),
+            _ => cause.or(own).map_or_else(|| if repeats { None } else { new(ThreadKind::Attempt) }, after),
+        }
+    }
+
+    /// Returns whether `node` has begun an open round and has won it, so that its next request continues the election.
+    fn asks(&self, round: usize, node: NodeId) -> bool {
+        let round = &self.rounds[round];
+        round.from == node && !round.settled && round.tally.is_none_or(|tally| tally.have.len() >= tally.need)
+    }
+
+    /// Returns whether a leader sends entries for another reason than a client's request, where single messages are told.
+    pub(super) fn repairs_logs(&self, handler: &Handler, part: Part) -> bool {
+        part == Part::Command
+            && self.is_log()
+            && self.has_phrases()
+            && self.is_manual()
+            && handler.event.kind != EventKind::Ask
+    }
+}

@@ -1,0 +1,81 @@
+//! The words for faults and repairs.
+
+use super::{NAMED, Words};
+use crate::beats::claim::Fault;
+use crate::beats::template::{Blanks, nodes};
+use crate::english::{count, joined, number};
+use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::session::describe;
+use consensus_engine::simulation::EventKind;
+use indexmap::IndexSet;
+
+impl Words<'_> {
+    pub(super) fn faults(&self, faults: &[Fault]) -> (String, String) {
+        let leader = self.world.scenario().protocol.leader_word();
+        let is_log = self.world.scenario().protocol.problem == Problem::Replication;
+        let all = |kind: EventKind| faults.iter().all(|fault| fault.event.kind == kind);
+        let blanks = Blanks { from: faults.iter().map(|fault| fault.event.node).collect(), ..Blanks::default() };
+        let clauses: IndexSet<String> = faults.iter().map(|fault| describe(self.world, &fault.event)).collect();
+        let clauses: Vec<String> = clauses.into_iter().collect();
+        let listed = match clauses.len() {
+            ..=NAMED => joined(&clauses),
+            more => format!("{}, and there are {} more changes", clauses[..2].join(", "), number(more - 2)),
+        };
+        match faults {
+            _ if all(EventKind::Crash) => {
+                let sentence = match faults.iter().find(|fault| fault.led && is_log) {
+                    Some(fault) => {
+                        format!("The {leader} {} falls silent. No message tells the others why.", fault.event.node)
+                    }
+                    None => blanks.fill("{from} fall{s} silent. No message tells the others why."),
+                };
+                (blanks.fill("{from} {has} crashed"), sentence)
+            }
+            _ if all(EventKind::Start) => (
+                blanks.fill("{from} restart{s}"),
+                blanks.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}."),
+            ),
+            [Fault { sides, .. }] if sides.len() > 1 => {
+                let sides: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
+                (listed, format!("No message passes between these sides: {}.", sides.join("; ")))
+            }
+            [Fault { sides, .. }] if sides.len() == 1 => {
+                ("all nodes are on one side".to_owned(), "This partition separates no node from the others.".to_owned())
+            }
+            [Fault { event, .. }] if event.kind == EventKind::Heal => {
+                (listed, "Every link carries messages again.".to_owned())
+            }
+            _ if all(EventKind::Cut) || all(EventKind::Join) => {
+                let links: IndexSet<NodeSet> =
+                    faults.iter().map(|it| NodeSet::from_iter([it.event.node, it.event.peer])).collect();
+                let both = faults.len() == 2 * links.len();
+                let pairs: Vec<String> = match both {
+                    true => links.iter().map(|link| format!("between {}", nodes(*link))).collect(),
+                    false => faults.iter().map(|it| format!("from {} to {}", it.event.node, it.event.peer)).collect(),
+                };
+                let (name, passes, and) = match all(EventKind::Cut) {
+                    true => (count(pairs.len(), "link is cut", "links are cut"), "No message passes", ", or "),
+                    false => {
+                        (count(pairs.len(), "link is restored", "links are restored"), "Messages pass again", ", and ")
+                    }
+                };
+                let more = if pairs.len() > NAMED { ", among others" } else { "" };
+                (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(NAMED)].join(and)))
+            }
+            _ if all(EventKind::Drop) => {
+                (count(faults.len(), "message is dropped", "messages are dropped"), format!("{listed}."))
+            }
+            _ if all(EventKind::Delay) => {
+                (count(faults.len(), "message is delayed", "messages are delayed"), format!("{listed}."))
+            }
+            [fault] => {
+                let details = self.world.trace().details.iter().rev().find(|(event, _)| *event == fault.number);
+                (
+                    listed.clone(),
+                    format!("{listed}{}.", details.map_or(String::new(), |(_, words)| format!(" {words}"))),
+                )
+            }
+            _ => (format!("{} changes at once", number(clauses.len())), format!("{listed}.")),
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! The words for a round of messages, and for the answers to it.
+
+use super::{NAMED, Words, one};
+use crate::beats::beat::{BeatMessage, Fate};
+use crate::beats::claim::{Answer, BeatClaim, Reason, Tally};
+use crate::beats::phrases::{self, Part};
+use crate::beats::template::{Blanks, nodes};
+use crate::english::{number, upper};
+use consensus_engine::protocol::{NodeId, NodeSet, Purpose};
+use consensus_engine::simulation::EventKind;
+use indexmap::IndexMap;
+
+impl Words<'_> {
+    pub(super) fn sent(&self, kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool) -> (String, String) {
+        let protocol = self.world.scenario().protocol;
+        let first = &self.messages[0].contents;
+        let phrase = phrases::of(protocol, kind, first.purpose);
+        let commands = |message: &BeatMessage| message.contents.commands.iter().map(|(_, it)| *it).collect::<Vec<_>>();
+        let same = self.messages.iter().all(|message| message.contents.commands == first.commands);
+        let others = usize::from(self.world.scenario().nodes) - 1;
+        let blanks = Blanks {
+            from,
+            to: if to.len() == others && others > 1 && phrase.part != Part::Report {
+                "all others".to_owned()
+            } else {
+                nodes(to)
+            },
+            epoch: self.epoch(epoch).unwrap_or_default(),
+            what: if same { self.commands(&commands(&self.messages[0])) } else { "entries".to_owned() },
+            kind: phrases::kind_name(protocol, kind),
+            ..Blanks::default()
+        };
+        if joins {
+            let name = format!("{} {}", nodes(from), blanks.fill(phrase.reply));
+            return (
+                name.clone(),
+                format!("{name}. {}", upper(&blanks.fill("{it} send{s} {kind} to the others, too."))),
+            );
+        }
+        if phrase.part != Part::Round {
+            return (blanks.fill(phrase.name), blanks.fill(phrase.sentence));
+        }
+        let mut senders: IndexMap<String, NodeSet> = IndexMap::new();
+        for message in self.messages {
+            let what = if message.contents.commands.is_empty() {
+                "no value".to_owned()
+            } else {
+                self.commands(&commands(message))
+            };
+            senders.entry(what).or_default().insert(message.from);
+        }
+        let clause = |(what, from): (String, NodeSet)| {
+            format!("{} {}", nodes(from), Blanks { from, what, ..Blanks::default() }.fill(phrase.reply))
+        };
+        let clauses: Vec<String> = senders.into_iter().map(clause).collect();
+        let told = if clauses.len() <= NAMED + 1 { format!(" {}.", upper(&clauses.join("; "))) } else { String::new() };
+        (blanks.fill(phrase.name), format!("{}{told}", phrase.sentence))
+    }
+
+    /// Returns what some nodes answer, as in "n0 and n2 vote for n1".
+    pub(super) fn answer(&self, claim: &BeatClaim, from: NodeSet, yes: bool) -> String {
+        let BeatClaim::Answered { kind, asker, epoch, commands, .. } = claim else { return String::new() };
+        let protocol = self.world.scenario().protocol;
+        let reply = self.messages.iter().find(|message| from.contains(message.from));
+        let blanks = Blanks {
+            from,
+            to: asker.to_string(),
+            epoch: self.epoch(*epoch).unwrap_or_default(),
+            what: if commands.is_empty() { "the entries".to_owned() } else { self.commands(commands) },
+            reply: reply.map_or("", |message| phrases::kind_name(protocol, message.kind)),
+            ..Blanks::default()
+        };
+        let words = match phrases::of(protocol, *kind, Purpose::Store).reply {
+            _ if !yes && phrases::exist(protocol) => "refuse{s}",
+            "" => "answer{s}",
+            words => words,
+        };
+        format!("{} {}", nodes(from), blanks.fill(words))
+    }
+
+    pub(super) fn answers(
+        &self,
+        claim: &BeatClaim,
+        asker: NodeId,
+        answers: &[Answer],
+        tally: Option<Tally>,
+    ) -> (String, String) {
+        // Nodes with the same reason share a clause.
+        let mut alike: IndexMap<(bool, String, u8), (NodeSet, &Option<Reason>)> = IndexMap::new();
+        for (answer, message) in answers.iter().zip(self.messages) {
+            let key = (!answer.yes, self.reason(&answer.reason, one(asker), Some(asker)), message.kind);
+            alike.entry(key).or_insert((NodeSet::default(), &answer.reason)).0.insert(answer.from);
+        }
+        alike.sort_by(|a, _, b, _| a.0.cmp(&b.0));
+        let clause = |((refuses, ..), (from, reason)): (&(bool, String, u8), &(NodeSet, &Option<Reason>))| {
+            let (answer, reason) = (self.answer(claim, *from, !refuses), self.reason(reason, *from, Some(asker)));
+            match refuses {
+                _ if reason.is_empty() => format!("{}.", upper(&answer)),
+                true => format!("{}, because {reason}.", upper(&answer)),
+                false => format!("{}, and {reason}.", upper(&answer)),
+            }
+        };
+        let mut sentences: Vec<String> = alike.iter().map(clause).collect();
+        sentences.extend(tally.map(|Tally { have, need }| {
+            let only = if have.len() < need { "only " } else { "" };
+            let makes = match (have.contains(asker), have.len()) {
+                (_, 0) => "No node has agreed so far".to_owned(),
+                (true, 1) => format!("So far, {asker} has only itself"),
+                (true, all) => format!("With {asker} itself, that makes {only}{}", number(all)),
+                (false, all) => format!("That makes {only}{}", number(all)),
+            };
+            format!("{makes}; a quorum is {}.", number(need))
+        }));
+        sentences.push(self.losses());
+        let of = |yes: bool| answers.iter().filter(|it| it.yes == yes).map(|it| it.from).collect::<NodeSet>();
+        let name = match (of(true), of(false)) {
+            (yes, NodeSet(0)) if phrases::exist(self.world.scenario().protocol) => self.answer(claim, yes, true),
+            (NodeSet(0), no) if phrases::exist(self.world.scenario().protocol) => {
+                Blanks { from: no, to: asker.to_string(), ..Blanks::default() }.fill("{from} say{s} no to {to}")
+            }
+            _ => format!("the answers to {asker}"),
+        };
+        (name, sentences.join(" "))
+    }
+
+    /// Says which of the beat's messages the network has lost already. One that has come to a crashed node is no news.
+    pub(super) fn losses(&self) -> String {
+        let trace = self.world.trace();
+        let is_lost = |message: &&BeatMessage| {
+            let ended = trace.events.get(trace.messages[message.id as usize].ended as usize);
+            message.fate == Fate::Lost && ended.is_some_and(|event| event.kind != EventKind::Lose)
+        };
+        let lost: Vec<&BeatMessage> = self.messages.iter().filter(is_lost).collect();
+        let ends = |end: fn(&BeatMessage) -> NodeId| lost.iter().map(|message| end(message)).collect::<NodeSet>();
+        let (from, to) = (ends(|it| it.from), ends(|it| it.to));
+        match lost.len() {
+            0 => String::new(),
+            1 if self.messages.len() == 1 => "The message is lost.".to_owned(),
+            all if all == self.messages.len() => "All these messages are lost.".to_owned(),
+            1 => format!("The message from {} to {} is lost.", nodes(from), nodes(to)),
+            _ if self.messages.iter().all(|it| from == one(it.from)) => {
+                format!("The messages to {} are lost.", nodes(to))
+            }
+            some => format!("{} of these messages are lost.", upper(&number(some))),
+        }
+    }
+}
