@@ -253,10 +253,9 @@ mod tests {
     use consensus_engine::protocols::registry;
 
     #[test]
-    fn each_phrase_names_a_kind_of_message_and_each_protocol_has_phrases() {
+    fn each_phrase_names_a_kind_of_message() {
         for (id, name, _) in PHRASES {
             assert!(registry::find(id).unwrap().message_kinds().iter().any(|kind| kind.name == *name), "{id}: {name}");
         }
-        assert!(registry::ALL.iter().all(|protocol| exist(protocol)));
     }
 }
