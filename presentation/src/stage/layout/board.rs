@@ -2,6 +2,7 @@
 
 use super::bands::{Bands, CommitLine, Note};
 use super::cards::Inbox;
+use super::flow::BEAT_MARGIN;
 use super::legend::{Entry, Legend};
 use super::roles::{self, RoleLine};
 use super::sizes::{self, Room, Sizes};
@@ -144,7 +145,7 @@ pub struct Gutter {
     pub font: f64,
     /// The place of each node, by its number.
     pub(crate) discs: Vec<Rect>,
-    /// By node: the left edge of its inbox, where a way to it ends.
+    /// By node: where a way to it ends: at the node, or at the inbox in front of it.
     pub(crate) tails: Vec<f64>,
     /// The edge to the left of which the ways turn.
     pub(crate) clear: f64,
@@ -157,7 +158,8 @@ pub struct Gutter {
 impl Gutter {
     /// Returns the gutter beside nodes with these inboxes, both by node.
     pub(crate) fn new(area: Rect, font: f64, discs: Vec<Rect>, inboxes: &[&Inbox]) -> Gutter {
-        let tail = |(disc, inbox): (&Rect, &&Inbox)| inbox.area().map_or(disc.x, |area| area.x);
+        let tail = |(disc, inbox): (&Rect, &&Inbox)| {
+ inbox.area().filter(|own| own.right() + 1.0 >= area.right()).map_or(disc.x, |own| own.x) };
         let tails: Vec<f64> = discs.iter().zip(inboxes).map(tail).collect();
         let clear = tails.iter().copied().fold(area.right(), f64::min);
         let taken = inboxes.iter().filter_map(|inbox| inbox.area()).collect();
@@ -219,7 +221,7 @@ impl Board {
         by_node.sort_by_key(|row| row.node);
         let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, y), room.font, discs, &inboxes);
-        if content.inboxes.expected && !sizes.compact && !sizes.many {
+        if content.inboxes.expected && !content.inboxes.told && !sizes.compact && !sizes.many {
             gutter.clear = gutter.clear.min(sizes.gutter - (100.0 * room.unit()).min(0.35 * sizes.gutter));
         }
         gutter.taken.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
@@ -259,10 +261,18 @@ impl Row {
             }
             false => Rect::new(sizes.gutter + sizes.slot + 10.0, y, sizes.role - 12.0, sizes.row),
         };
-        // During a beat, its messages need a part of the gutter.
-        let share = if content.inboxes.told && !sizes.compact { 0.6 } else { 1.0 };
-        let width = (share * sizes.gutter).max(sizes.gutter.min(150.0 * room.unit()));
-        let inbox = Inbox::of(content.inboxes, node, Rect::new(sizes.gutter - width, y, width, sizes.row), sizes.card);
+        let (gutter, unit) = (sizes.gutter, room.unit());
+        let (x, width) = match (content.inboxes.told, content.inboxes.by_hand) {
+            (false, _) => (0.0, gutter),
+            // The buttons stay at their node, and leave a part of the gutter to the beat.
+            (true, true) => {
+                let width = (0.6 * gutter).max(gutter.min(180.0 * unit));
+                (gutter - width, width)
+            }
+            // The inbox steps back, so that the ways of the beat reach the nodes.
+            (true, false) => (0.0, (BEAT_MARGIN * gutter).max(52.0 * unit).min(gutter)),
+        };
+        let inbox = Inbox::of(content.inboxes, node, Rect::new(x, y, width, sizes.row), sizes.card);
         Row { node, area, disc, role: roles::lines(content, node, role_area, room.font, sizes), role_area, inbox }
     }
 }

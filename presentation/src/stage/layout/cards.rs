@@ -95,7 +95,7 @@ impl Inbox {
         let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
         let most = match () {
             () if touched => usize::MAX,
-            () if height < 24.0 => 0,
+            () if height < 24.0 || inboxes.told => 0,
             () if waiting.iter().any(|message| message.late) => 1,
             () => 3,
         };

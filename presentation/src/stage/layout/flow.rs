@@ -10,6 +10,8 @@ use crate::stage::traffic::{DETAILED, Moving, Traffic};
 use crate::stage::words;
 use consensus_engine::protocol::NodeId;
 
+/// The part of the gutter that the ways of a beat leave to labels and inboxes.
+pub(super) const BEAT_MARGIN: f64 = 0.42;
 /// The size of an arrowhead that stands for a message, px.
 const SMALL: f64 = 9.0;
 /// The smallest font for the name of a command, px.
@@ -103,7 +105,7 @@ impl Flow {
         flow.highlighted = traffic.highlighted.iter().map(|node| gutter.discs[node.index()]).collect();
         // The labels of a beat stand to the left of its ways.
         let room = gutter.clear - gutter.area.x;
-        let margin = if traffic.inboxes.told { 0.42 * room } else { 0.1 * room }.max(sign_size(gutter) / 2.0);
+        let margin = if traffic.inboxes.told { BEAT_MARGIN * room } else { 0.1 * room }.max(sign_size(gutter) / 2.0);
         for (from, to, cut) in &traffic.links {
             let (arc, kind) = (Arc::between(gutter, *from, *to, false, margin), [WayKind::Link, WayKind::Cut]);
             flow.ways.push(Way { arc, kind: kind[usize::from(*cut)], end: End::Open });
