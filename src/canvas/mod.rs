@@ -1,6 +1,5 @@
 //! Painters for what moves in each frame. They work outside the virtual DOM.
 
-mod arcs;
 mod flights;
 mod signs;
 mod spacetime;

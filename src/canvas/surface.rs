@@ -38,14 +38,6 @@ impl Surface {
         true
     }
 
-    /// Strokes a straight line.
-    pub fn line(&self, from: (f64, f64), to: (f64, f64)) {
-        self.ctx.begin_path();
-        self.ctx.move_to(from.0, from.1);
-        self.ctx.line_to(to.0, to.1);
-        self.ctx.stroke();
-    }
-
     /// Begins a path with a circle.
     pub fn circle(&self, x: f64, y: f64, radius: f64) {
         self.ctx.begin_path();

@@ -21,7 +21,7 @@ use consensus_presentation::geometry::Point;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::stage::cluster::{Cluster, Status};
 use consensus_presentation::stage::inboxes::Inboxes;
-use consensus_presentation::stage::layout::{self, Board, Content};
+use consensus_presentation::stage::layout::{self, Board, Content, Room};
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
@@ -66,7 +66,8 @@ pub fn Stage(
     let shared = use_memo((), |()| Shared::default());
     let waiting = use_painter(&canvas, &shared);
     let (inboxes, playing) = (&waiting.0, waiting.1);
-    let room = place::use_room(&rows);
+    let measured = place::use_room(&rows);
+    let room = measured.unwrap_or(Room::new(1000.0, 400.0, 13.5));
 
     let mut content = Content::new(cluster, logs, picture, *problem, inboxes);
     (content.broken, content.opened, content.bets) = (broken.as_deref(), *opened, bets);
@@ -80,11 +81,11 @@ pub fn Stage(
         earlier.borrow_mut().note(&board.legend);
     }
     place::use_sizes(&stage, &board);
-    use_effect_with((board.gutter.clone(), board.sizes.columns), {
+    use_effect_with((board.gutter.clone(), measured.map(|_| board.sizes.columns)), {
         let (playback, shared) = (actions.playback.clone(), shared.clone());
         move |(gutter, columns)| {
             shared.gutter.replace(gutter.clone());
-            playback.set_options(|options| options.columns = *columns);
+            playback.set_options(|options| options.columns = columns.unwrap_or(options.columns));
             playback.repaint();
         }
     });

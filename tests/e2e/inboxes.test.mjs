@@ -80,7 +80,7 @@ test("keys deliver and drop messages, and the focus stays in the row", async () 
   await press(page, "Enter");
   await press(page, "Escape");
   assert.equal(await page.locator(".tray").count(), 0);
-  await press(page, "Shift+Tab");
+  await press(page, "Tab");
   await press(page, "Space");
   assert.deepEqual(await delivered(page, 3), ["2+2?", "OK"]);
   assert.match(await focused(), /^n3/);

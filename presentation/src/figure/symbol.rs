@@ -1,6 +1,6 @@
 //! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
 
-use super::svg::{ALARM, At, DASHED, DOTTED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
+use super::svg::{ALARM, At, DASHED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
 use super::text::{BODY, BOLD, SMALL, shortened};
 use crate::colour::Label;
 use crate::stage::logs::Look;
@@ -59,37 +59,6 @@ impl Cell {
     }
 }
 
-/// How a message is drawn.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Arrow {
-    Request,
-    Reply,
-    Lost,
-    InFlight,
-}
-
-impl Arrow {
-    /// Draws a message in the colour of the command that it carries.
-    pub fn draw(self, svg: &mut Svg, from: At, to: At, colour: Option<u8>) {
-        let line = match (self, colour) {
-            (_, Some(_)) => own(colour).1,
-            (Arrow::Reply, None) => SOFT,
-            _ => INK,
-        };
-        let (width, dashes) = match self {
-            Arrow::Reply => (1.0, DASHED),
-            Arrow::Lost => (1.1, DOTTED),
-            Arrow::Request | Arrow::InFlight => (1.2, SOLID),
-        };
-        svg.line(from, to, Pen(line, width, dashes));
-        match self {
-            Arrow::Lost => svg.cross(to, 3, Pen(ALARM, 1.6, SOLID)),
-            Arrow::InFlight => svg.head(from, to, PAPER, Pen(line, 1.0, SOLID)),
-            Arrow::Request | Arrow::Reply => svg.head(from, to, line, NO_PEN),
-        }
-    }
-}
-
 /// Draws the sign of a message around a point. A command has a cell instead.
 pub fn draw_glyph(svg: &mut Svg, glyph: Glyph, (x, y): At) {
     let pen = |colour| Pen(colour, 1.8, SOLID);
@@ -109,7 +78,7 @@ pub fn draw_glyph(svg: &mut Svg, glyph: Glyph, (x, y): At) {
     }
 }
 
-/// What stands in a row, on the line of a node, or in the key.
+/// What stands in a row or in the key.
 #[derive(Clone)]
 pub enum Symbol {
     Empty,
@@ -120,14 +89,9 @@ pub enum Symbol {
     No,
     /// A tossed coin with its result.
     Coin(String),
-    Arrow(Arrow),
+    Arrow,
     /// The sign of a message.
     Sign(Glyph),
-    Crash,
-    Restart,
-    Delivery,
-    Leads,
-    Leaderless,
 }
 
 impl Symbol {
@@ -139,12 +103,12 @@ impl Symbol {
             Symbol::Words(words) => BODY.width(words),
             Symbol::Yes(words) => 18 + BODY.width(words),
             Symbol::Coin(_) | Symbol::Sign(_) => 22,
-            Symbol::Arrow(_) | Symbol::Leads | Symbol::Leaderless => 28,
-            Symbol::No | Symbol::Crash | Symbol::Restart | Symbol::Delivery => 14,
+            Symbol::Arrow => 28,
+            Symbol::No => 14,
         }
     }
 
-    /// Draws it to the right of a point. A cell and a bar take all of `width`.
+    /// Draws it to the right of a point. A cell and an arrow take all of `width`.
     pub fn draw(&self, svg: &mut Svg, (x, y): At, width: i32) {
         let middle = (x + width / 2, y);
         match self {
@@ -155,17 +119,16 @@ impl Symbol {
                 svg.path((x, y), "l4 5l8 -10", NONE, Pen(INK, 2.0, SOLID));
                 svg.text((x + 18, y), words, BODY, SOFT);
             }
-            Symbol::No | Symbol::Crash => svg.cross(middle, 6, Pen(ALARM, 2.8, SOLID)),
+            Symbol::No => svg.cross(middle, 6, Pen(ALARM, 2.8, SOLID)),
             Symbol::Coin(result) => {
                 svg.circle((x + 11, y), 11, PAPER, Pen(INK, 1.4, SOLID));
                 svg.centred((x + 11, y), result, BODY, INK);
             }
-            Symbol::Arrow(arrow) => arrow.draw(svg, (x, y), (x + width, y), None),
+            Symbol::Arrow => {
+                svg.line((x, y), (x + width, y), Pen(INK, 1.2, SOLID));
+                svg.head((x, y), (x + width, y), INK, NO_PEN);
+            }
             Symbol::Sign(glyph) => draw_glyph(svg, *glyph, middle),
-            Symbol::Restart => svg.circle(middle, 5, PAPER, Pen(INK, 2.2, SOLID)),
-            Symbol::Delivery => svg.path((middle.0, y - 6), "l6 6l-6 6l-6 -6z", PAPER, Pen(INK, 1.6, SOLID)),
-            Symbol::Leads => svg.rect((x, y - 3), (width, 6), 0, INK, NO_PEN),
-            Symbol::Leaderless => svg.rect((x, y - 9), (width, 18), 0, HAIR, NO_PEN),
         }
     }
 }

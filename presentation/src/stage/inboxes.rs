@@ -31,6 +31,8 @@ pub struct Inboxes {
     pub expected: bool,
     /// Whether a beat is being told.
     pub told: bool,
+    /// In a beat of answers: the node that has asked, how many nodes it has on its side, and how many it needs.
+    pub(crate) tally: Option<(NodeId, usize, usize)>,
     /// The shapes of the moving messages that the legend explains.
     pub glyphs: BTreeSet<Glyph>,
     /// Whether a lost message is on the stage.

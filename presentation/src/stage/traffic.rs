@@ -5,7 +5,7 @@ use super::flights::{Flight, News, flights, is_answer, matters};
 use super::inboxes::{Inboxes, Waiting};
 use super::signs::{Glyph, Sign};
 use super::words;
-use crate::beats::{Beat, Fate};
+use crate::beats::{Beat, BeatClaim, Fate};
 use crate::colour::{self, Names};
 use crate::english::short_seconds;
 use crate::network;
@@ -178,6 +178,9 @@ impl Traffic {
     /// Adds the messages of a beat, with one label for each broadcast.
     fn tell(&mut self, world: &World, beat: &Beat, progress: f64, names: &Names<'_>) {
         (self.highlighted, self.still) = (beat.nodes, true);
+        if let BeatClaim::Answered { asker, tally: Some(tally), .. } = &beat.claim {
+            self.inboxes.tally = (progress >= 1.0).then_some((*asker, tally.have.len(), tally.need));
+        }
         let told: Vec<_> = beat.messages.iter().filter(|it| it.from != it.to).collect();
         let mut captions: Vec<Caption> = Vec::new();
         for (place, message) in told.iter().enumerate() {
@@ -197,6 +200,11 @@ impl Traffic {
                 Some(caption) => caption.of.push(place),
                 None => captions.push(Caption { text: message.label.clone(), of: vec![place] }),
             }
+        }
+        if let Some(text) =
+            words::each(told.iter().map(|it| (it.from, it.label.as_str()))).filter(|_| captions.len() > 2)
+        {
+            captions = vec![Caption { text, of: (0..told.len()).collect() }];
         }
         // A label waits until its message has come to rest.
         if progress >= 1.0 {

@@ -183,6 +183,20 @@ pub fn card(message: &crate::stage::inboxes::Waiting, delivers: bool) -> String 
     format!("{verb} {}{name} from {} to {}{late}", message.kind.name, message.from, message.to)
 }
 
+/// Returns one label for a round of answers, if all their labels say the same of their senders: "each acknowledges A2".
+pub(crate) fn each<'a>(labels: impl Iterator<Item = (NodeId, &'a str)>) -> Option<String> {
+    let mut said = labels.map(|(sender, label)| label.strip_prefix(&format!("{sender} ")));
+    let first = said.next()??;
+    said.all(|other| other == Some(first)).then(|| format!("each {first}"))
+}
+
+/// Says how near a node is to a quorum: "●●○ 2 of 3". Larger quorums have no room for dots.
+pub(crate) fn tally(have: usize, need: usize) -> String {
+    let dots: String = (0..need).filter(|_| need <= 3).map(|dot| if dot < have { '●' } else { '○' }).collect();
+    let count = if have < need { format!("{have} of {need}") } else { "quorum".to_owned() };
+    format!("{dots} {count}").trim_start().to_owned()
+}
+
 /// Says when a message arrives.
 pub(crate) fn due(time: &str) -> String {
     format!("in {time}")

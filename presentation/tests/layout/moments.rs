@@ -73,7 +73,10 @@ impl Moment<'_> {
         let beat = self.telling.beat.filter(|beat| roomy && self.rests() && beat.messages.len() <= 8);
         let sent = beat.iter().flat_map(|beat| &beat.messages).filter(|it| it.from != it.to && !it.label.is_empty());
         let labels: BTreeSet<&str> = sent.map(|message| message.label.as_str()).collect();
-        let shown = labels.iter().filter(|text| flow.labels.iter().any(|label| label.lines.join(" ") == **text));
+        let is_shown = |text: &str| flow.labels.iter().any(|label| label.lines.join(" ") == text);
+        // Equal answers share a label, which has "each" in place of their senders.
+        let is_shared = |text: &str| text.split_once(' ').is_some_and(|(_, rest)| is_shown(&format!("each {rest}")));
+        let shown = labels.iter().filter(|text| is_shown(text) || is_shared(text));
         [
             ("buttons that deliver", cards().filter(|_| self.content.inboxes.by_hand).count()),
             ("cards with a count", cards().filter(|card| card.messages.len() > 1).count()),

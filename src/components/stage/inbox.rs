@@ -194,13 +194,14 @@ pub fn Tray(TrayProps { area, messages, by_hand, top, on_open }: &TrayProps) -> 
             </li>
         })
     };
-    let on_open = on_open.clone();
+    let (on_open, node) = (on_open.clone(), messages[0].to);
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
+            focus_node(node);
             on_open.set(None);
         }
     };
     html! {
-        <ul class="placed tray" aria-label={words::inbox(messages[0].to)} ref={place} {onkeydown}>{ for lines.iter().filter_map(line) }</ul>
+        <ul class="placed tray" aria-label={words::inbox(node)} ref={place} {onkeydown}>{ for lines.iter().filter_map(line) }</ul>
     }
 }

@@ -9,18 +9,18 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// Returns the size of an element and of its font, and renders the component again when they change.
+/// Returns the size of an element and of its font, and renders the component again when they change. A frame that is not
+/// displayed has no size.
 #[hook]
-pub fn use_room(node: &NodeRef) -> Room {
-    // A frame that is not displayed has no size.
-    let room = use_state_eq(|| Room::new(1000.0, 400.0, 13.5));
+pub fn use_room(node: &NodeRef) -> Option<Room> {
+    let room = use_state_eq(|| None);
     let (setter, node) = (room.setter(), node.clone());
     use_effect_with((), move |()| {
         let element = node.cast::<Element>();
         let measure = move || {
             if let Some(element) = node.cast::<Element>().filter(|element| element.client_width() > 0) {
                 let (width, height) = (element.client_width().into(), element.client_height().into());
-                setter.set(Room::new(width, height, dom::font_size(&element).max(10.0)));
+                setter.set(Some(Room::new(width, height, dom::font_size(&element).max(10.0))));
             }
         };
         measure();

@@ -5,7 +5,7 @@ use crate::colour::Label;
 use crate::english::thousands;
 use crate::figure::sheet::Sheet;
 use crate::figure::svg::INK;
-use crate::figure::symbol::{Arrow, Cell, Symbol};
+use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::text::shortened;
 use crate::figure::words;
 use crate::protocols::ben_or::votes::{Reason, Votes};
@@ -122,7 +122,7 @@ pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
         for step in steps {
             if let (Some(from), Some(to)) = (column(step.round - 1), column(step.round)) {
                 table.links.push(Link { from: (step.from, from), to: (step.to, to), colour: None });
-                sheet.explain(Symbol::Arrow(Arrow::Request), words::HIDDEN_VALUE);
+                sheet.explain(Symbol::Arrow, words::HIDDEN_VALUE);
             }
         }
     }

@@ -159,7 +159,8 @@ impl Gutter {
     /// Returns the gutter beside nodes with these inboxes, both by node.
     pub(crate) fn new(area: Rect, font: f64, discs: Vec<Rect>, inboxes: &[&Inbox]) -> Gutter {
         let tail = |(disc, inbox): (&Rect, &&Inbox)| {
- inbox.area().filter(|own| own.right() + 1.0 >= area.right()).map_or(disc.x, |own| own.x) };
+            inbox.area().filter(|own| own.right() + 1.0 >= area.right()).map_or(disc.x, |own| own.x)
+        };
         let tails: Vec<f64> = discs.iter().zip(inboxes).map(tail).collect();
         let clear = tails.iter().copied().fold(area.right(), f64::min);
         let taken = inboxes.iter().filter_map(|inbox| inbox.area()).collect();

@@ -41,6 +41,8 @@ pub(super) fn lines(content: &Content<'_>, id: NodeId, area: Rect, font: f64, si
     let mut facts = Vec::new();
     facts.extend(sizes.many.then(|| (id.to_string(), RoleKind::Fact)));
     facts.push((if outdated { words::OLD_LEADER.to_owned() } else { words::status(node) }, RoleKind::Status));
+    let tally = content.inboxes.tally.filter(|(asker, ..)| *asker == id);
+    facts.extend(tally.map(|(_, have, need)| (words::tally(have, need), RoleKind::Fact)));
     let bet = content.bets.iter().position(|bet| *bet == id);
     facts.extend(bet.map(|place| (learning::words::your_bet(place).to_string(), RoleKind::Bet)));
     match content.picture {

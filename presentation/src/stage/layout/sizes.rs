@@ -77,11 +77,12 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
         return [16.0, 18.0, 2.0 * room.font];
     }
     let least = match () {
-        () if head(content, room) > 0.0 && content.shows_terms() => 58.0,
+        () if head(content, room) > 0.0 && content.shows_terms() => 58.0 * room.unit(),
+        () if head(content, room) > 0.0 => 48.0 * room.unit(),
         () if is_compact(room) || content.inboxes.by_hand => FINGER + 4.0,
         () => (1.6 * room.font).max(38.0),
     };
-    let most = if is_compact(room) { 84.0 } else { 128.0 * room.unit() };
+    let most = if is_compact(room) { 84.0 } else { 128.0 } * room.unit();
     [least, least.max(56.0 * room.unit()), most]
 }
 

@@ -24,6 +24,7 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
         ' '..='~' => u32::from(advances[letter as usize - 32]),
         '“' | '”' | '’' | '·' => 66,
         '→' => 84,
+        '●' | '○' => 88,
         _ => 110,
     };
     (f64::from(text.chars().map(advance).sum::<u32>()) * size / 100.0).ceil()
