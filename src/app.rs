@@ -186,7 +186,7 @@ pub fn App(properties: &AppProps) -> Html {
                             rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} />
                         { lookahead::line(&state.lookahead) }
                         { broken_rule(&state.scenario) }
-                    } else if runs {
+                    } else if runs && !benched {
                         { beats::line(&actions) }
                     }
                     { main }

@@ -110,7 +110,7 @@ test("without a deck, a run ends with a sentence that says what to do", async ()
   const page = await open(stage, { ...PROJECTOR, address: "?view=lecture" });
   await lib.openScenario(page, "raft-split-brain");
   const stops = await clickUntil(page, "ArrowRight", "The run has ended. Step back, or press Home", moment);
-  assert(stops.length > 5 && stops.length < 25, `${stops.length} stops`);
+  assert(stops.length > 5 && stops.length < 40, `${stops.length} stops`);
   await press(page, "Home");
   await press(page, "ArrowLeft");
   await says(page.locator(".notice"), /^This is the start of the run/);

@@ -237,7 +237,8 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
         let answers = kind.reply && !kind.heartbeat;
         return listed.map_or(if answers { ANSWER } else { ROUTINE }, |(.., phrase)| *phrase);
     }
-    let sends = |part| phrase(part, "{from} sends {kind}", "{from} sends {kind} to {to}.", "answer{s} with {reply}");
+    let sends =
+        |part| phrase(part, "{from} sends {kind}", "{from} sends {kind} to {to}{with what}.", "answer{s} with {reply}");
     match purpose {
         Purpose::Alive => ROUTINE,
         Purpose::Stored | Purpose::Support | Purpose::Refuse => ANSWER,

@@ -5,6 +5,7 @@
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
 //! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{plural}` | the forms that agree with the subject |
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
+//! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
 use crate::english;
@@ -46,6 +47,8 @@ impl Blanks<'_> {
             "epoch" => self.epoch.clone(),
             "number" => self.epoch.rsplit(' ').next().unwrap_or_default().to_owned(),
             "what" => self.what.clone(),
+            "with what" if self.what.is_empty() => String::new(),
+            "with what" => format!(", with {}", self.what),
             "kind" => self.kind.to_owned(),
 
             "reply" => self.reply.to_owned(),

@@ -141,11 +141,13 @@ impl Player {
         true
     }
 
-    /// Tells the story of a slide again up to the cursor.
+    /// Tells the story of a slide again up to the first beat at the cursor.
     pub(super) fn resume_telling(&mut self) {
         let (cursor, beginning) = (self.session.world().events(), self.beginning());
         let mut telling = Telling::new(Story::new(&self.session, beginning..u32::MAX));
-        while telling.story.get(telling.reached).is_some_and(|beat| beat.events.end <= cursor && !beat.repeats) {
+        while telling.present().map_or(beginning, |beat| beat.events.end) < cursor
+            && telling.story.get(telling.reached).is_some_and(|beat| !beat.repeats)
+        {
             telling.reached += 1;
         }
         self.telling = telling.present().is_some_and(|beat| beat.events.end == cursor).then_some(telling);

@@ -89,7 +89,7 @@ fn a_protocol_without_phrases_is_told_by_the_purposes_of_its_messages() {
     assert_eq!(
         names,
         [
-            "n0 sends Append to all others.",
+            "n0 sends Append to all others, with C1.",
             "n1 and n2 answer with Ack. With n0 itself, that makes three; a quorum is three.",
             "n0 commits C1, and applies it to its state machine."
         ]

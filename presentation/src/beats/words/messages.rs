@@ -114,7 +114,9 @@ impl Words<'_> {
         sentences.push(self.losses());
         let of = |yes: bool| answers.iter().filter(|it| it.yes == yes).map(|it| it.from).collect::<NodeSet>();
         let name = match (of(true), of(false)) {
-            (yes, NodeSet(0)) if phrases::exist(self.world.scenario().protocol) => self.answer(claim, yes, true),
+            (yes, NodeSet(0)) if self.messages.iter().all(|it| it.kind == self.messages[0].kind) => {
+                self.answer(claim, yes, true)
+            }
             (NodeSet(0), no) if phrases::exist(self.world.scenario().protocol) => {
                 Blanks { from: no, to: asker.to_string(), ..Blanks::default() }.fill("{from} say{s} no to {to}")
             }

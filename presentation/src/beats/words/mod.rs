@@ -139,6 +139,8 @@ impl Words<'_> {
                 format!("The election in which {node} took part has not ended in time, so {node} tries again.")
             }
             Silence::OwnQuorum => format!("{node} has not heard from a quorum in time, and gives up."),
+            // A protocol need not show which node it takes for the leader.
+            Silence::Unknown if !phrases::exist(protocol) => format!("A timer of {node} runs out."),
             Silence::Unknown if protocol.problem == Problem::Replication => {
                 format!("{node} follows no {}, and its timer runs out.", protocol.leader_word())
             }
