@@ -201,9 +201,8 @@ impl Traffic {
                 None => captions.push(Caption { text: message.label.clone(), of: vec![place] }),
             }
         }
-        if let Some(text) =
-            words::each(told.iter().map(|it| (it.from, it.label.as_str()))).filter(|_| captions.len() > 2)
-        {
+        let is_crowded = captions.len() > if self.inboxes.waiting.is_empty() { 2 } else { 1 };
+        if let Some(text) = words::each(told.iter().map(|it| (it.from, it.label.as_str()))).filter(|_| is_crowded) {
             captions = vec![Caption { text, of: (0..told.len()).collect() }];
         }
         // A label waits until its message has come to rest.

@@ -149,6 +149,8 @@ pub struct Gutter {
     pub(crate) tails: Vec<f64>,
     /// The edge to the left of which the ways turn.
     pub(crate) clear: f64,
+    /// The right edge of the inboxes that stand away from their nodes.
+    pub(crate) stepped_back: f64,
     /// The cards and notes that signs and labels keep off.
     pub(crate) taken: Vec<Rect>,
     /// The heights of the walls between the sides of the network.
@@ -163,8 +165,9 @@ impl Gutter {
         };
         let tails: Vec<f64> = discs.iter().zip(inboxes).map(tail).collect();
         let clear = tails.iter().copied().fold(area.right(), f64::min);
-        let taken = inboxes.iter().filter_map(|inbox| inbox.area()).collect();
-        Gutter { area, font, discs, tails, clear, taken, walls: Vec::new() }
+        let taken: Vec<Rect> = inboxes.iter().filter_map(|inbox| inbox.area()).collect();
+        let stepped_back = taken.iter().map(|own| own.right()).filter(|x| x + 1.0 < area.right()).fold(0.0, f64::max);
+        Gutter { area, font, discs, tails, clear, stepped_back, taken, walls: Vec::new() }
     }
 }
 
