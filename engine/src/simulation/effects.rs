@@ -1,10 +1,9 @@
 //! Executes the effects of a handler in their order. A disk write holds back the effects behind it.
 
-use super::lapses::LapseCause;
 use super::network::{InFlight, Transmission};
 use super::queue::Due;
 use super::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
-use super::types::{Armed, LeadershipInterval};
+use super::types::{Armed, LapseCause, LeadershipInterval};
 use super::world::World;
 use crate::erased::cluster::Input;
 use crate::properties::{Assumption, Observation};

@@ -1,10 +1,10 @@
 //! Faults of nodes: crash and restart, pause, and clock skew.
 
 use super::application::Application;
-use super::lapses::LapseCause;
 use super::queue::Due;
 use super::script::FollowUp;
 use super::trace::{EventKind, MilestoneKind};
+use super::types::LapseCause;
 use super::world::World;
 use crate::properties::{Assumption, Observation};
 use crate::protocol::*;

@@ -5,43 +5,10 @@
 //! bounds to suspend. Lapses are only recorded: they change no event.
 
 use super::network::InFlight;
+use super::types::{Lapse, LapseCause};
 use super::world::World;
 use crate::protocol::NodeId;
 use crate::scenario::Model;
-
-/// What suspends the bounds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum LapseCause {
-    /// A partition, or a link that is cut in at least one direction.
-    Cut,
-    /// This node is paused.
-    Pause(NodeId),
-    /// A slowdown makes messages take longer than Δ.
-    Slowdown,
-    /// A message takes longer than Δ, because it is delayed or held.
-    LateMessage,
-    /// A message between two nodes that are up is dropped.
-    LostMessage,
-    /// The clock of this node jumps, or drifts beyond its bound.
-    Clock(NodeId),
-    /// The disk of this node takes longer than Δ for a write, in the synchronous model.
-    SlowDisk(NodeId),
-}
-
-/// A period in which the bounds do not hold. Faults that overlap make one lapse.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Lapse {
-    /// The fault with which it began.
-    pub cause: LapseCause,
-    /// The event of that fault; for a late or lost message, the event in which it was sent.
-    pub event: u32,
-    /// The start, µs.
-    pub from: u64,
-    /// The end, µs; `None` while it lasts.
-    pub to: Option<u64>,
-}
 
 impl World {
     /// Returns the lapses up to the time `at`, µs, the oldest first. A time before the last event counts as the time of that

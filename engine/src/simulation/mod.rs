@@ -36,11 +36,10 @@ mod world;
 
 pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
-pub use lapses::{Lapse, LapseCause};
 pub use network::{InFlight, Network};
 pub use random::Random;
 pub use timeline::{Branch, Timeline};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
-pub use types::{EndReason, LeadershipInterval, MessageCounts, Options, Period};
+pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
 pub use world::{Adversary, Judge, Pick, World};

@@ -145,3 +145,37 @@ pub(super) struct Withholding {
     /// In the order of their ids.
     pub messages: Vec<Withheld>,
 }
+
+/// What suspends the bounds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LapseCause {
+    /// A partition, or a link that is cut in at least one direction.
+    Cut,
+    /// This node is paused.
+    Pause(NodeId),
+    /// A slowdown makes messages take longer than Δ.
+    Slowdown,
+    /// A message takes longer than Δ, because it is delayed or held.
+    LateMessage,
+    /// A message between two nodes that are up is dropped.
+    LostMessage,
+    /// The clock of this node jumps, or drifts beyond its bound.
+    Clock(NodeId),
+    /// The disk of this node takes longer than Δ for a write, in the synchronous model.
+    SlowDisk(NodeId),
+}
+
+/// A period in which the bounds do not hold. Faults that overlap make one lapse.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Lapse {
+    /// The fault with which it began.
+    pub cause: LapseCause,
+    /// The event of that fault; for a late or lost message, the event in which it was sent.
+    pub event: u32,
+    /// The start, µs.
+    pub from: u64,
+    /// The end, µs; `None` while it lasts.
+    pub to: Option<u64>,
+}

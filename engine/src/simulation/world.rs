@@ -2,13 +2,12 @@
 
 use super::application::Application;
 use super::clients::Clients;
-use super::lapses::Lapse;
 use super::network::{InFlight, Network};
 use super::queue::{Due, Entry, Queue};
 use super::random::Random;
 use super::script::{FollowUp, Script};
 use super::trace::{Event, EventKind, Milestone, MilestoneKind, Trace};
-use super::types::{EndReason, LeadershipInterval, MessageCounts, Node, Options, Withholding};
+use super::types::{EndReason, Lapse, LeadershipInterval, MessageCounts, Node, Options, Withholding};
 use super::values::Values;
 use crate::erased::cluster::{Cluster, Input};
 use crate::persistent_map::PersistentMap;
