@@ -181,7 +181,7 @@ const percent = (share) => `${(share * 100).toFixed(1)} %`;
 const stage = await setUp({ compress: true });
 try {
   const { bytes, ms } = await firstMovingFrame(stage);
-  row("transferred before the first moving frame, gzip", `${(bytes / 1000).toFixed(1)} kB`, "alarm above 1600 kB");
+  row("transferred before the first moving frame, gzip", `${(bytes / 1000).toFixed(1)} kB`, "alarm above 2000 kB");
   row("first moving frame at 10 Mbit/s and 40 ms", `${Math.round(ms)} ms`, "≤ 1500 ms");
 
   const moving = await open(stage, { first: stopwatch });

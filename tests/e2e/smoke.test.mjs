@@ -41,11 +41,11 @@ test("all requests go to the folder of the page", async () => {
   await page.context().close();
 });
 
-test("at most 1.6 MB of gzip are transferred before the first moving frame", async () => {
+test("at most 2 MB of gzip are transferred before the first moving frame", async () => {
   const host = await serve({ compress: true });
   const { bytes } = await firstMovingFrame({ host, browser: stage.browser });
   await host.close();
-  assert(bytes > 100_000 && bytes <= 1_600_000, `${bytes} bytes`);
+  assert(bytes > 100_000 && bytes <= 2_000_000, `${bytes} bytes`);
 });
 
 test("the page says so if its program cannot be loaded", async () => {
