@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, node, open, openFile, openScenario, playUntil, press,
+  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, node, open, openFile, openScenario, press,
   setUp, until,
 } from "./lib.mjs";
 
@@ -105,15 +105,25 @@ test("axe-core finds nothing in any view, at any size, in light and dark", async
   await page.context().close();
 });
 
+/**
+ * Goes on, beat by beat, until something is on the page.
+ * @param {import("playwright-core").Page} page
+ * @param {import("playwright-core").Locator} wanted
+ */
+async function beatsUntil(page, wanted) {
+  await drawn(page);
+  for (let beat = 0; !(await wanted.isVisible()); beat += 1) {
+    assert(beat < 40, `no ${wanted} after 40 beats: ${await page.locator("h1").first().innerText()}`);
+    await press(page, "ArrowRight");
+  }
+}
+
 test("in a window of 1280 by 720 a decision is seen on all five nodes", async () => {
   const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
   await button(page, "Raft").click();
   await page.locator("#protocol-paxos").click();
-  const next = button(page, "Next messages");
-  while (await next.isEnabled()) {
-    await next.click();
-    await drawn(page);
-  }
+  await beatsUntil(page, page.getByRole("heading", { name: /^(All five decided|The run ends)/ }));
+  await press(page, "End");
   await headline(page, /^All five decided/);
   const { y } = await page.locator(".clock").boundingBox();
   const last = await node(page, 4).boundingBox();
@@ -127,8 +137,9 @@ test("on a projector nothing is smaller than 20 px", async () => {
     const { smallest, smallestText } = await counts(page);
     assert(smallest >= 20, `${smallest} px: ${smallestText}`);
     await assertAccessible(page);
+    await beatsUntil(page, button(page, next));
     await button(page, next).click();
-    if (next !== "Heal the network") await playUntil(page, "a node is elected");
+    await drawn(page);
   }
   assertQuiet(page);
   await page.context().close();
