@@ -86,6 +86,7 @@ impl Milestones {
             let mut words = vec![words::leads(led.node)];
             if world.scenario().protocol.problem == Problem::Replication {
                 words.push(words::entries_committed(self.commits.by(led.node, led.from, led.to.unwrap_or(now))));
+                words.push(words::WITH_NO_OPS.to_owned());
             }
             let from = self.election_at(trace, led.from, Some(led.node));
             let to = led.to.map(|to| self.first_at(trace, to, Some(led.node)).max(from));

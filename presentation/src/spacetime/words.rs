@@ -15,6 +15,7 @@ pub const STEPS: &str = "One step per event";
 pub const WHY: &str = "What led here?";
 pub const GO: &str = "Go there";
 pub const NO_LEADER: &str = "no leader";
+pub(crate) const WITH_NO_OPS: &str = "no-ops included";
 pub(crate) const LOST: &str = "lost";
 pub(crate) const IN_FLIGHT: &str = "in flight";
 pub const KEYS: &str = "With the diagram in focus, + and − zoom, Page Up and Page Down move it.";

@@ -70,13 +70,16 @@ fn every_shipped_scenario_has_plain_figures_from_its_first_event_on() {
         for event in [0, 20, 300] {
             session.seek(event);
             let broken = session.world().monitor().violated().is_some();
+            let last = session.world().events().saturating_sub(1);
             let rows = svg(&session, &Request::default());
             assert_plain(&rows);
             assert_eq!(words(&rows).contains("Broken: "), broken);
             for steps in [false, true] {
-                assert_plain(&svg(&session, &Request { steps: Some(steps), ..from(0) }));
+                let from = event.checked_sub(20).map_or(Moment::Time(0), |first| Moment::Event(first.min(last)));
+                assert_plain(&svg(&session, &Request { steps: Some(steps), from: Some(from), ..spacetime() }));
             }
-            assert!(mermaid(&session, &spacetime()).unwrap().starts_with("sequenceDiagram\n"));
+            let until_here = Request { to: Some(Moment::Event(event)), ..spacetime() };
+            assert!(mermaid(&session, &until_here).unwrap().starts_with("sequenceDiagram\n"));
         }
     }
 }

@@ -27,6 +27,8 @@ const AXIS: f64 = 26.0;
 const SPACED: usize = 900;
 /// The most labels that are placed in the search for room, in each of its two passes.
 const TRIES: usize = 15_000;
+/// How often all labels that still have no place get more room at once.
+const LAST_RESORTS: usize = 12;
 /// The length of axis that it is worth to uncover an arrow, and to find a place for a label.
 const HIDDEN: f64 = 70.0;
 const MISSING: f64 = 2000.0;
@@ -102,7 +104,7 @@ impl Diagram<'_> {
             lane: self.lane,
             font: SMALL,
             end: f64::INFINITY,
-            longest: (self.width - NAMES) * 0.7,
+            longest: (self.width - NAMES) * 0.9,
             most_hidden: usize::MAX,
             worded: false,
             far: false,
@@ -143,7 +145,21 @@ impl Diagram<'_> {
         (spacing.len() <= SPACED).then(|| {
             // On one long strip, more room changes its neighbourhood only. Wrapping then cramps a few labels at the edges.
             self.make_room(&mut spacing, Spacing::unwrapped, |_| true);
-            self.make_room(&mut spacing, Spacing::strips, |label| label.hides.is_none())
+            let mut layouts = self.make_room(&mut spacing, Spacing::strips, |label| label.hides.is_none());
+            // In a long stretch, the search ends before every label has had its turn.
+            for _ in 0..LAST_RESORTS {
+                let missing: Vec<_> =
+                    layouts.iter().flat_map(|it| &it.cramped).filter(|it| it.hides.is_none()).collect();
+                if missing.is_empty() {
+                    break;
+                }
+                for label in missing {
+                    let ample = spacing.room(label.event).larger(label.width / 2.0).last().unwrap_or_default();
+                    spacing.set_room(label.event, ample);
+                }
+                layouts = self.strips(&spacing.strips()).1;
+            }
+            layouts
         })
     }
 

@@ -24,7 +24,7 @@ const STRETCHED: f64 = 1.3;
 pub struct Room([f64; 3]);
 
 impl Room {
-    /// Returns the ways to make more room for a label of this width.
+    /// Returns the ways to make more room for a label of this width. The last one is the most generous.
     pub fn larger(self, width: f64) -> impl Iterator<Item = Room> {
         let between = [0.2, 0.45, 0.75, 1.1].map(|part| [0.0, part, 0.0]);
         let around = [[0.5, 0.0, 0.0], [1.1, 0.0, 0.0], [0.0, 0.0, 0.5], [0.0, 0.0, 1.1], [0.6, 0.6, 0.6]];

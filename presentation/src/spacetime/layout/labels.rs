@@ -225,7 +225,8 @@ impl Draft<'_> {
                 Align::Right => area.right,
             };
             let text = Text::new(words, point(x, area.top + line_height(font) * (line as f64 + 0.5)), *align, font);
-            if *hides != (0, 0) {
+            // The history has the line of the present behind it.
+            if *hides != (0, 0) || self.frame.worded {
                 self.front.add(Form::Box(text.area, 2.0), Style::filled(Ink::Paper));
             }
             self.front.write(text, label.ink);
