@@ -14,7 +14,7 @@ fn it_prints_the_rows_of_a_link_as_svg() {
 fn a_beginning_asks_for_the_space_time_diagram() {
     let svg = good(&["export", "paxos-own-value", "--from-event", "3", "--to-event", "20", "--title", "Mine"]);
     assert!(svg.contains("(events 3 to 19)") && svg.contains("<title>Mine</title>"), "{svg}");
-    let diagram = good(&["export", "paxos-own-value", "--format", "mermaid"]);
+    let diagram = good(&["export", "paxos-own-value", "--format", "mermaid", "--from-event", "0"]);
     assert!(diagram.starts_with("sequenceDiagram\n") && diagram.contains("Agreement is violated"), "{diagram}");
 }
 
