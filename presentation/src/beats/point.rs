@@ -21,7 +21,9 @@ pub fn point(session: &Session) -> Range<u32> {
     let mut story = Story::new(&opened, start..u32::MAX);
     story.get(3 * POINT);
     let beats = story.known();
-    let violation = beats.iter().take(3 * POINT).find(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
+    // A second violation shows what has come of the first one: two nodes disagree.
+    let violation =
+        beats[..beats.len().min(3 * POINT)].iter().rfind(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
     let news = &beats[..beats.iter().take_while(|beat| !beat.repeats).count()];
     let is_result = |beat: &Beat| match &beat.claim {
         BeatClaim::Delivered { .. } | BeatClaim::Committed { .. } | BeatClaim::Removed { .. } => true,

@@ -92,7 +92,7 @@ fn every_scenario_comes_to_its_point_within_15_presses() {
 fn the_point_of_a_broken_variant_is_its_violation_wherever_the_cursor_is() {
     let mut session = opened("raft-vote-ignores-log");
     let (point, beats) = (beats::point(&session), told(&session, 3000));
-    let violation = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
+    let violation = beats.iter().rfind(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
     assert_eq!(point, session.world().events()..violation.events.end);
     session.run();
     assert_eq!(beats::point(&session), point);

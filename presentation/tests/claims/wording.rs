@@ -23,7 +23,7 @@ pub fn one_moment(moment: &Moment<'_>) -> Checked {
         let sentence = claim.sentence(protocol);
         match *claim {
             Claim::Network(NetworkClaim::TakenForDead { leader, .. } | NetworkClaim::GaveUp { leader }) => {
-                let led = world.leaderships().iter().filter(|it| it.node == leader).last().unwrap();
+                let led = world.leaderships().iter().rev().find(|it| it.node == leader).unwrap();
                 let successor = world.leaderships().iter().find(|it| it.from > led.from && it.to.is_none());
                 let challenged = successor.is_some_and(|it| epochs().any(|epoch| epoch > it.epoch));
                 ensure!(titled != Some(leader), "“{sentence}”, but it leads");
