@@ -135,7 +135,8 @@ pub fn use_deck(actions: &Actions, state: &State) {
     let (actions, place) = (actions.clone(), state.deck.clone().and_then(Result::ok));
     // This runs for each frame: decks are compared by their places in memory.
     use_effect_with(place.as_ref().map(|place| (Rc::as_ptr(&place.slides), place.slide)), move |_| {
-        let before = place.map(|place| {
+        // The back button may have left the deck between the rendering and this effect.
+        let before = place.filter(|_| names_deck()).map(|place| {
             actions.open_slide(&place);
             let before = document().title();
             document().set_title(&place.slides.title);

@@ -88,8 +88,8 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   await playUntil(page, "a node is elected");
   await page.getByText(/commands? waits?$/).first().waitFor();
   await page.getByText("no message passes").first().waitFor();
-  await page.getByText("no quorum", { exact: true }).first().waitFor();
-  await page.getByText("a quorum", { exact: true }).first().waitFor();
+  await page.getByText(/: no quorum$/).first().waitFor();
+  await page.getByText(/: a quorum$/).first().waitFor();
   await headline(page, /^n\d and n\d both lead. Only n\d reaches a quorum/);
   await leaders(page, 2);
   await button(page, "Heal the network").first().click();

@@ -107,7 +107,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Call,
             "{from} looks for a leader",
-            "{from} sends {to} a Notification with its vote. A node changes its vote when it hears of a better candidate.",
+            "{from} sends {to} a Notification with its vote. Each node votes for itself until it hears of a better candidate, such as one with a newer history.",
             "join{s} the election",
         ),
     ),

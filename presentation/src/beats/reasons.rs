@@ -83,6 +83,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ("zab", "PROMISED_ELSEWHERE", Use::Refusal, "{it} {has} promised epoch {0} to {1}"),
     ("zab", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
     ("zab", "LATER_PROMISE", Use::StepDown, "{0} has promised the later epoch {1}"),
+    ("zab", "ELECTED", Use::Remark, "A quorum has come to vote for {2}."),
     ("zab", "CHOOSE_HISTORY", Use::Remark, "It has chosen that of {0}."),
     ("vr", "PRIMARY_STALLED", Use::StepDown, "it has been unable to commit for {1} ms"),
     ("vr", "START_VIEW_CHANGE", Use::StepDown, "it leaves for view {1}"),

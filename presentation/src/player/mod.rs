@@ -13,7 +13,7 @@ mod stops;
 mod telling;
 mod watch;
 
-use crate::beats;
+use crate::beats::{self, BeatClaim};
 use crate::details::Details;
 use crate::scenarios::moment;
 use crate::view::{View, ViewCache, ViewOptions};
@@ -148,6 +148,10 @@ impl Player {
         let mut view = View::with_story(&mut self.session, status, self.options, &mut self.cache, story);
         if let Some(beat) = self.told().last() {
             beats::headline::tell(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
+            // The beat counts the answers that have been sent. A count of those that have arrived would seem to contradict it.
+            if matches!(beat.claim, BeatClaim::Answered { tally: Some(_), .. }) {
+                Rc::make_mut(&mut view.logs).holders.clear();
+            }
         }
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
     }

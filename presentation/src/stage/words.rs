@@ -166,6 +166,12 @@ pub(crate) fn waiting_state(count: usize, late: bool, further: bool) -> &'static
     }
 }
 
+/// Returns the two lines of a card that stands away from its node.
+pub(crate) fn waiting_for(count: usize, late: bool, node: NodeId) -> (String, String) {
+    let messages = if count == 1 { "message" } else { "messages" };
+    (format!("{count} {messages}"), format!("{} for {node}", waiting_state(count, late, false)))
+}
+
 /// Names an inbox for screen readers.
 pub fn inbox(node: NodeId) -> String {
     format!("Messages that wait for {node}")

@@ -42,7 +42,8 @@ impl Reader {
         if messages.is_empty() {
             let behind = |node: &NodeId| world.application(*node).position + 2 < world.frontier();
             self.lagging = NodeId::all(world.scenario().nodes.into()).filter(behind).collect();
-            // What is repeated after a fault is news again.
+        }
+        if matches!(event.kind, EventKind::Start | EventKind::Heal | EventKind::Join | EventKind::Partition) {
             self.forget_requests();
         }
         let group = self.group(topic);

@@ -69,7 +69,7 @@ impl Reader {
         true
     }
 
-    /// Lets a request that is sent again be news: after a fault, it may reach other nodes.
+    /// Lets a request that is sent again be news: after a restart or a change of the links, it may reach other nodes.
     pub(super) fn forget_requests(&mut self) {
         let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round);
         let rounds = &mut self.rounds;

@@ -5,6 +5,7 @@ use crate::beats::claim::Fault;
 use crate::beats::template::{Blanks, nodes};
 use crate::english::{count, joined, number};
 use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::scenario::Model;
 use consensus_engine::session::describe;
 use consensus_engine::simulation::EventKind;
 use indexmap::IndexSet;
@@ -41,6 +42,11 @@ impl Words<'_> {
             }
             [Fault { sides, .. }] if sides.len() == 1 => {
                 ("all nodes are on one side".to_owned(), "This partition separates no node from the others.".to_owned())
+            }
+            [Fault { event, .. }]
+                if event.kind == EventKind::Stabilize && self.world.scenario().network.model != Model::Asynchronous =>
+            {
+                ("the network stabilises".to_owned(), "The unstable period is over.".to_owned())
             }
             [Fault { event, .. }] if event.kind == EventKind::Heal => {
                 (listed, "Every link carries messages again.".to_owned())

@@ -79,6 +79,8 @@ struct Maker {
     least_width: f64,
     /// Whether a finger must hit the cards.
     touched: bool,
+    /// The receiver, if the cards stand away from it and must name it.
+    away_from: Option<NodeId>,
 }
 
 impl Inbox {
@@ -90,7 +92,8 @@ impl Inbox {
         }
         let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
         let touched = inboxes.by_hand && height >= FINGER;
-        let maker = Maker { font, height, touched, least_width: if touched { FINGER } else { 24.0 } };
+        let away_from = (inboxes.told && !inboxes.by_hand).then_some(node);
+        let maker = Maker { font, height, touched, away_from, least_width: if touched { FINGER } else { 24.0 } };
         let arrow = if touched { OPENER } else { ARROW }.max(font);
         let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
         let most = match () {
@@ -177,11 +180,15 @@ impl Maker {
         let (count, late) = (messages.len(), messages.iter().all(|message| message.late));
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();
         let state = words::waiting_state(count, late, further);
-        let (title, sender) = match detail {
-            Detail::Named | Detail::Signed => (format!("{count} {state}"), words::sender(senders, false)),
-            Detail::Short if late && senders.len() == 1 => (format!("{count} {state}"), words::sender(senders, true)),
-            Detail::Short => (count.to_string(), state.to_owned()),
-            Detail::Least => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
+        let (title, sender) = match (detail, self.away_from) {
+            (Detail::Named, Some(node)) => words::waiting_for(count, late, node),
+            (Detail::Signed, Some(node)) => (format!("{count} {state}"), format!("for {node}")),
+            (Detail::Named | Detail::Signed, None) => (format!("{count} {state}"), words::sender(senders, false)),
+            (Detail::Short, _) if late && senders.len() == 1 => {
+                (format!("{count} {state}"), words::sender(senders, true))
+            }
+            (Detail::Short, _) => (count.to_string(), state.to_owned()),
+            (Detail::Least, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
         };
         self.card(Face { sign: None, title, sender }, messages, detail)
     }

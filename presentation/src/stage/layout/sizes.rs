@@ -115,6 +115,7 @@ fn gutter(content: &Content<'_>, room: Room) -> f64 {
     // The shares of the width: in free play, during a beat, and where the visitor is the network.
     let shares = match (content.picture, is_compact(room)) {
         (Picture::Lists, true) => [0.19, 0.36, 0.36],
+        (Picture::Orders(_), true) if content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
         (Picture::Orders(_), true) => [0.19, 0.36, 0.48],
         (Picture::Attempts(_), true) => [0.19, 0.26, 0.34],
         (Picture::Votes(_), true) => [0.19, 0.22, 0.22],
