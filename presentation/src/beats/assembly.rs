@@ -167,7 +167,7 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
     let (attempts, commands) = (fold.failed.len() + fold.leaders.len() + fold.rounds, fold.committed + fold.broadcast);
     let worth =
         attempts >= FEW || commands >= if interrupts { MANY } else { FEW } || attempts > 0 && events.end == u32::MAX;
-    let last = items.last().filter(|_| worth || !fold.leaders.is_empty())?;
+    let last = items.last().filter(|_| worth || !fold.leaders.is_empty() || fold.rounds > 0)?;
     Some((events.start..last.event + 1, fold))
 }
 

@@ -2,6 +2,7 @@
 
 use super::{Beat, BeatClaim};
 use crate::headline::Headline;
+use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scenario;
 
 /// Puts the beat in place of what the headline says. What it suggests stays.
@@ -14,9 +15,9 @@ pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     let (stress, body) = std::mem::take(&mut headline.lead);
     // Where the story sums up, the state of the run says why it goes no further.
     let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
-    let more = beat.details();
+    let (more, is_log) = (beat.details(), scenario.protocol.problem == Problem::Replication);
     headline.lead = match &beat.claim {
-        BeatClaim::Folded(fold) if fold.committed == 0 && headline.stalled.is_some() => state,
+        BeatClaim::Folded(fold) if is_log && fold.committed == 0 && headline.stalled.is_some() => state,
         _ if more.is_empty() && beat.messages.is_empty() => state,
         _ => (String::new(), more.to_owned()),
     };

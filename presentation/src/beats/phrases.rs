@@ -194,7 +194,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Round,
             "the proposals of {epoch}",
-            "A node proposes a value if enough nodes have reported it.",
+            "The rule is to propose a value only if more than half of all nodes have reported it.",
             "propose{s} {what}",
         ),
     ),

@@ -3,7 +3,7 @@
 //! | placeholder | stands for |
 //! |---|---|
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
-//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{plural}` | the forms that agree with the subject |
+//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the forms that agree with the subject |
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
 //! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
@@ -58,6 +58,7 @@ impl Blanks<'_> {
             "has" => form("has", "have"),
             "it" => form("it", "they"),
             "its" => form("its", "their"),
+            "each" => form("it", "each"),
             "them" => form("it", "them"),
             _ => name.parse().ok().and_then(|place: usize| self.operands.get(place)).cloned().unwrap_or_default(),
         }

@@ -193,5 +193,12 @@ pub fn seconds(us: u64) -> String {
 /// The text for those who cannot see the picture.
 pub fn described(bar: &Bar) -> String {
     let longest = bar.gaps.iter().map(|(from, to)| to - from).max().unwrap_or(0);
-    format!("{} entries committed; stalled for at most {}", bar.confirmed, crate::english::short_seconds(longest))
+    match longest {
+        0 => format!("{} entries committed; never stalled", bar.confirmed),
+        _ => format!(
+            "{} entries committed; stalled for at most {}",
+            bar.confirmed,
+            crate::english::short_seconds(longest)
+        ),
+    }
 }

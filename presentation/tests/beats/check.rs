@@ -319,6 +319,7 @@ fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         };
         ensure!(marks().filter(applies).count() == fold.committed);
     }
+    ensure!(!beat.sentence.contains("No node has decided") || world.frontier() == 0);
     for event in &fold.failed {
         ensure!(beat.events.contains(event));
         let (record, contents) = witness.messages(event + 1).last().unwrap();

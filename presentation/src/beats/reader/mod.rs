@@ -23,7 +23,8 @@ enum Topic {
     Faults(u64),
     Disturbances,
     Delivered(Command),
-    Applied(&'static str, Vec<String>),
+    /// A rule with its operands, and the number of its thread.
+    Applied(&'static str, Vec<String>, Option<u32>),
     Removed,
     CaughtUp,
 }

@@ -11,7 +11,7 @@ use super::template::{self, Blanks};
 use crate::colour;
 use crate::english::{count, joined, short_seconds, upper};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{MilestoneKind, World};
 use indexmap::IndexSet;
 use std::ops::Range;
 
@@ -189,13 +189,19 @@ impl Words<'_> {
             more(fold.broadcast, "message is broadcast", "messages are broadcast"),
         ];
         let clauses: Vec<String> = clauses.into_iter().flatten().collect();
-        let stalls = protocol.problem == Problem::Replication && fold.committed == 0;
         let last = fold
             .leaders
             .last()
             .filter(|_| fold.leaders.len() > 1)
             .map_or(String::new(), |node| format!(" The last winner is {node}."));
-        let nothing = if stalls { " No command is committed in this time." } else { "" };
+        let decided =
+            self.world.trace().milestones.iter().find(|it| matches!(it.kind, MilestoneKind::Delivered { .. }));
+        let is_open = fold.failed.last().is_some_and(|last| decided.is_none_or(|decided| decided.event > *last));
+        let nothing = match protocol.problem {
+            Problem::Replication if fold.committed == 0 => " No command is committed in this time.",
+            Problem::Consensus if is_open => " No node has decided yet.",
+            _ => "",
+        };
         let meanwhile =
             if clauses.len() > 1 { format!(" Meanwhile, {}.", joined(&clauses[1..])) } else { String::new() };
         (clauses[0].clone(), format!("{}.{last}{meanwhile}{nothing}", clauses[0]))
