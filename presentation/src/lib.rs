@@ -33,6 +33,7 @@ pub mod setup;
 pub mod site;
 pub mod spacetime;
 pub mod stage;
+mod text;
 pub mod timeline;
 pub mod view;
 pub mod workbench;

@@ -1,10 +1,10 @@
 //! A stretch as a sequence diagram in Mermaid's syntax.
 
 use super::excerpt::Excerpt;
-use super::text::printable;
 use super::words;
 use crate::site;
 use crate::spacetime::stretch::MarkKind;
+use crate::text::printable;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use indexmap::IndexMap;

@@ -17,7 +17,6 @@ mod spacetime;
 mod story;
 mod svg;
 mod symbol;
-pub(crate) mod text;
 pub mod words;
 
 pub use options::{Options, WIDTH_MM};

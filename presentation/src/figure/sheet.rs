@@ -2,10 +2,10 @@
 
 use super::svg::{ALARM, INK, NO_PEN, PAPER, SOFT, Svg, escaped};
 use super::symbol::Symbol;
-use super::text::{BODY, BOLD, Font, SMALL, TITLE};
 use super::words;
 use crate::site;
 use crate::stage::violation::BrokenGuarantee;
+use crate::text::{BODY, BOLD, Font, SMALL, TITLE};
 use consensus_engine::simulation::World;
 
 const MARGIN: i32 = 14;

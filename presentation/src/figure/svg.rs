@@ -1,7 +1,7 @@
 //! Writes SVG with shapes, text and presentation attributes only, which every converter understands.
 
-use super::text::{Font, printable};
 use crate::colour::COLOURS;
+use crate::text::{Font, printable};
 
 pub const PAPER: &str = "#ffffff";
 pub const INK: &str = "#1b1a17";

@@ -1,10 +1,10 @@
 //! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
 
 use super::svg::{ALARM, At, DASHED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
-use super::text::{BODY, BOLD, SMALL, shortened};
 use crate::colour::Label;
 use crate::stage::logs::Look;
 use crate::stage::signs::Glyph;
+use crate::text::{BODY, BOLD, SMALL, shortened};
 
 /// Half the height of a cell.
 pub const HALF_CELL: i32 = 14;

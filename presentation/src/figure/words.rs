@@ -140,7 +140,7 @@ pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
     format!(
         "{} has no message \"{}\"; its messages are {}",
         protocol.title,
-        super::text::shortened(name),
+        crate::text::shortened(name),
         joined(&names)
     )
 }

@@ -1,8 +1,8 @@
 //! What messages carry and nodes deliver, in the few words of a label.
 
 use crate::colour;
-use crate::figure::text::shortened;
 use crate::stage::words as stage;
+use crate::text::shortened;
 use consensus_engine::protocol::{Command, Contents, MessageKind, Problem, Purpose};
 use consensus_engine::simulation::World;
 

@@ -1,7 +1,7 @@
 //! The result of laying out a space–time diagram: shapes that a canvas or an SVG writer paints in their order.
 
-use crate::figure::text::Font;
 use crate::geometry::Point;
+use crate::text::Font;
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -3,8 +3,8 @@
 
 use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height, point};
 use super::{contents, words};
-use crate::figure::text::Font;
 use crate::geometry::Point;
+use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
 use std::collections::BTreeSet;
 

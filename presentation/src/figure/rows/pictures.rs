@@ -6,7 +6,6 @@ use crate::english::thousands;
 use crate::figure::sheet::Sheet;
 use crate::figure::svg::INK;
 use crate::figure::symbol::{Cell, Symbol};
-use crate::figure::text::shortened;
 use crate::figure::words;
 use crate::protocols::ben_or::votes::{Reason, Votes};
 use crate::protocols::broadcast::orders::Orders;
@@ -17,6 +16,7 @@ use crate::protocols::{ben_or, broadcast, floodset, paxos};
 use crate::stage::cluster::Cluster;
 use crate::stage::logs::Look;
 use crate::stage::words as stage;
+use crate::text::shortened;
 use consensus_engine::protocol::NodeId;
 
 fn value(label: Option<&Label>) -> Symbol {

@@ -2,7 +2,7 @@
 
 use crate::figure::svg::{INK, SOFT, Svg};
 use crate::figure::symbol::Symbol;
-use crate::figure::text::{BODY, BOLD, SMALL};
+use crate::text::{BODY, BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 
 /// The distance of two columns, and the additional one of two groups.

@@ -5,13 +5,13 @@ mod spacing;
 
 use super::excerpt::Excerpt;
 use super::sheet::{self, Sheet};
-use super::text::{BOLD, SMALL};
 use super::words;
 use crate::english::upper;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
 use crate::spacetime::shapes::{Align, Area, Drawing, Form, Ink, Style, Text, line_height, point};
 use crate::spacetime::signs;
 use crate::spacetime::stretch::MarkKind;
+use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};

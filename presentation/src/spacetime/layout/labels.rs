@@ -2,10 +2,10 @@
 //! kind of message always has the same name.
 
 use super::{Cramped, Draft, room};
-use crate::figure::text::Font;
 use crate::geometry::Point;
 use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height, point};
 use crate::spacetime::stretch::{MarkKind, Message, Stretch, Weight};
+use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 use indexmap::IndexMap;
 

@@ -1,10 +1,10 @@
 //! The nodes' lines, what lasts on them, the signs of events, and the headings above.
 
 use super::{Draft, room};
-use crate::figure::text::Font;
 use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height, point};
 use crate::spacetime::signs::{DOWN, FAULT, LEADS, Sign, VIOLATION};
 use crate::spacetime::stretch::{Mark, MarkKind, Span, State, Title};
+use crate::text::Font;
 
 /// The radius of a heading's number.
 const NUMBER: f64 = 8.5;
