@@ -96,7 +96,7 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
 
 #[test]
 fn any_stretch_of_any_run_can_be_read() {
-    let mut incomplete = 0;
+    let mut incomplete = Vec::new();
     for seed in 0..120 {
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
         let mut random = Random::stream(seed, 39);
@@ -110,11 +110,15 @@ fn any_stretch_of_any_run_can_be_read() {
         let (svg, advice) = draw(&session, &request, &options);
         let case = format!("{} with seed {seed}", protocol.id);
         assert_legible(&svg, width, &case);
-        incomplete += usize::from(steps != Some(false) && advice.iter().any(|it| it.contains("no room")));
+        // An axis of time that was asked for may leave out labels and signs.
+        let lacking = advice.iter().find(|it| steps != Some(false) && it.contains("no room"));
+        incomplete.extend(lacking.map(|advice| format!("{case}: {advice}")));
         assert!(!words(&svg).contains("Choose"), "{case}");
     }
-    // In the densest stretches, some labels find no room on any axis. The advice counts them.
-    assert!(incomplete <= 16, "{incomplete} diagrams lack a label or a sign");
+    // A known defect: the label at the arrival of a message that was sent much earlier can lack room.
+    let known =
+        "vr with seed 11: There is no room for one label or sign. Choose a shorter stretch, or a greater width.";
+    assert_eq!(incomplete, [known]);
 }
 
 #[test]

@@ -27,8 +27,9 @@ const AXIS: f64 = 26.0;
 const SPACED: usize = 900;
 /// The most labels that are placed in the search for room, in each of its two passes.
 const TRIES: usize = 15_000;
-/// How often all labels that still have no place get more room at once.
-const LAST_RESORTS: usize = 12;
+/// How often all labels that still have no place get more room at once. That moves the ends of the strips, which can
+/// cramp other labels, so it may take many rounds.
+const LAST_RESORTS: usize = 100;
 /// The length of axis that it is worth to uncover an arrow, and to find a place for a label.
 const HIDDEN: f64 = 70.0;
 const MISSING: f64 = 2000.0;
@@ -146,7 +147,8 @@ impl Diagram<'_> {
             // On one long strip, more room changes its neighbourhood only. Wrapping then cramps a few labels at the edges.
             self.make_room(&mut spacing, Spacing::unwrapped, |_| true);
             let mut layouts = self.make_room(&mut spacing, Spacing::strips, |label| label.hides.is_none());
-            // In a long stretch, the search ends before every label has had its turn.
+            // In a long stretch, the search ends before every label has had its turn. And its room does not count at the
+            // ends of a strip.
             for _ in 0..LAST_RESORTS {
                 let missing: Vec<_> =
                     layouts.iter().flat_map(|it| &it.cramped).filter(|it| it.hides.is_none()).collect();
@@ -154,8 +156,7 @@ impl Diagram<'_> {
                     break;
                 }
                 for label in missing {
-                    let ample = spacing.room(label.event).larger(label.width / 2.0).last().unwrap_or_default();
-                    spacing.set_room(label.event, ample);
+                    spacing.set_apart(label.event, label.width / 2.0);
                 }
                 layouts = self.strips(&spacing.strips()).1;
             }

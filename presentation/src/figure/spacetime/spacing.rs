@@ -24,7 +24,7 @@ const STRETCHED: f64 = 1.3;
 pub struct Room([f64; 3]);
 
 impl Room {
-    /// Returns the ways to make more room for a label of this width. The last one is the most generous.
+    /// Returns the ways to make more room for a label of this width.
     pub fn larger(self, width: f64) -> impl Iterator<Item = Room> {
         let between = [0.2, 0.45, 0.75, 1.1].map(|part| [0.0, part, 0.0]);
         let around = [[0.5, 0.0, 0.0], [1.1, 0.0, 0.0], [0.0, 0.0, 0.5], [0.0, 0.0, 1.1], [0.6, 0.6, 0.6]];
@@ -42,6 +42,8 @@ struct Needs {
     /// The room between its arrival and its action.
     gap: f64,
     labels: Room,
+    /// The room on both sides that it keeps from other events, and from the ends of its strip.
+    margin: f64,
     /// The room that it keeps from all earlier events, if it stands alone.
     alone: Option<f64>,
     /// The room that it needs after it on its node's line.
@@ -89,6 +91,8 @@ impl Spacing {
                 MarkKind::Folded => needs.alone = Some(2.0 * SIGN),
                 MarkKind::Network | MarkKind::Violation => needs.alone = needs.alone.or(Some(ORDER)),
                 MarkKind::Elected | MarkKind::NodeFault => {}
+                // A second sign stands beside the first.
+                MarkKind::Restart | MarkKind::Delivery if needs.after > 0.0 => needs.after += SIGN,
                 _ => (needs.gap, needs.after) = (if needs.ends.is_empty() { 3.0 } else { SIGN }, 4.0),
             }
         }
@@ -112,6 +116,18 @@ impl Spacing {
         self.events.entry(event).or_default().labels = room;
     }
 
+    /// Moves an event further away from all others, and its action from its arrival, until it has a strip to itself.
+    pub fn set_apart(&mut self, event: u32, by: f64) {
+        let needs = self.events.entry(event).or_default();
+        needs.margin = (needs.margin + by).min((self.width - SIGN - 2.0 * INSET) / 2.5);
+        needs.labels = Room([0.0, needs.margin / 2.0, 0.0]);
+    }
+
+    /// Returns the position at which the room of an event ends.
+    fn end(&self, (event, place): (&u32, &Place)) -> f64 {
+        place.acts + self.events[event].margin
+    }
+
     /// Returns the places of the events on one strip, however long that gets.
     pub fn unwrapped(&self) -> Strips {
         let places = self.in_line(&self.events.keys().take(1).map(|first| (*first, 0.0)).collect::<Vec<_>>());
@@ -125,7 +141,7 @@ impl Spacing {
         let mut starts: Vec<(u32, f64)> = self.events.keys().take(1).map(|first| (*first, 0.0)).collect();
         let mut places = self.in_line(&starts);
         while let Some(next) = starts.last().and_then(|start| self.wrap(&places, *start)) {
-            let before = places.range(..next).next_back().map_or(0.0, |(_, place)| place.acts);
+            let before = places.range(..next).next_back().map_or(0.0, |last| self.end(last));
             starts.push((next, before + INSET));
             places = self.in_line(&starts);
         }
@@ -133,7 +149,7 @@ impl Spacing {
         for (strip, (first, left)) in starts.iter().enumerate() {
             let next = starts.get(strip + 1).map(|(next, _)| *next);
             let events = *first..next.unwrap_or(u32::MAX);
-            let used = places.range(events.clone()).next_back().map_or(0.0, |(_, place)| place.acts - left - INSET);
+            let used = places.range(events.clone()).next_back().map_or(0.0, |last| self.end(last) - left - INSET);
             let full = (self.width - 2.0 * INSET) / used.max(1.0);
             let scale = if next.is_none() && strip > 0 { full.min(STRETCHED) } else { full };
             let x = |x: f64| strip as f64 * self.width + INSET + (x - left - INSET) * scale;
@@ -154,11 +170,12 @@ impl Spacing {
         // The least position of the next arrival, and the positions of the last action and of the last heading.
         let (mut next, mut acted, mut headed) = (0.0_f64, 0.0_f64, f64::MIN);
         for (event, needs) in &self.events {
-            let start = starts.iter().find(|(first, _)| first == event).map(|(_, left)| left + INSET);
+            let start = starts.iter().find(|(first, _)| first == event).map(|(_, left)| left + INSET + needs.margin);
             let flights =
                 needs.ends.iter().map(|(sent, length)| places.get(sent).map_or(next + FLIGHT.0, |it| it.acts + length));
             let own = needs.nodes.iter().filter_map(|node| free.get(&node).copied());
             let Room([before, between, after]) = needs.labels;
+            let (before, after) = (before + needs.margin, after + needs.margin);
             let alone = needs.alone.or((before > 0.0).then_some(0.0)).map(|room| acted + room + before);
             let arrives = flights.chain(own).chain(start).chain(alone).fold(next, f64::max);
             let acts = (arrives + needs.gap + between).max(acted + ORDER);
@@ -174,13 +191,13 @@ impl Spacing {
     /// Returns the event with which the strip after the one at `start` begins, if the events do not all fit. It cuts few
     /// arrows, and leaves little room unused.
     fn wrap(&self, places: &BTreeMap<u32, Place>, (first, left): (u32, f64)) -> Option<u32> {
-        let filled = |place: &Place| (place.acts + INSET - left) / self.width;
-        let rest = filled(places.last_key_value()?.1);
+        let filled = |last: (&u32, &Place)| (self.end(last) + INSET - left) / self.width;
+        let rest = filled(places.last_key_value()?);
         if rest <= 1.0 {
             return None;
         }
         let pairs = places.range(first..).zip(places.range(first..).skip(1));
-        let fitting = pairs.enumerate().take_while(|(count, ((_, place), _))| *count == 0 || filled(place) <= 1.0);
+        let fitting = pairs.enumerate().take_while(|(count, (last, _))| *count == 0 || filled(*last) <= 1.0);
         let costs = fitting.map(|(_, ((last, place), (next, _)))| {
             let cut = self
                 .events
@@ -188,9 +205,9 @@ impl Spacing {
                 .flat_map(|(_, needs)| &needs.ends)
                 .filter(|(sent, _)| (first..*next).contains(sent));
             // A strip more costs as much as several cut arrows.
-            let strips = (rest - filled(place)).ceil();
+            let strips = (rest - filled((last, place))).ceil();
             let after_heading = if self.events[last].heading { 0.0 } else { 0.5 };
-            let uneven = (filled(place) - rest / rest.ceil()).abs();
+            let uneven = (filled((last, place)) - rest / rest.ceil()).abs();
             (cut.count() as f64 + 6.0 * strips + 8.0 * uneven + after_heading, *next)
         });
         costs.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, next)| next)

@@ -13,6 +13,8 @@ use indexmap::IndexMap;
 const CLEAR: f64 = 6.0;
 /// The most labels above each other on one side of a line.
 const TIERS: u32 = 4;
+/// The most labels of the messages that are sent in one event. If there are more, each kind has one.
+const AT_ONCE: usize = 3;
 /// The most events that are tried for one label.
 const ANCHORS: usize = 4;
 
@@ -80,16 +82,18 @@ fn sendings(messages: &[&Message]) -> Vec<Label> {
     let mut replies: IndexMap<(u32, u8, usize), Vec<&Message>> = IndexMap::new();
     let mut single = Vec::new();
     for event in messages.chunk_by(|a, b| a.record.sent == b.record.sent) {
-        let mixed = event.iter().any(|message| !alike(message, event[0]));
-        for (place, message) in event.iter().enumerate() {
-            if event[..place].iter().any(|other| alike(message, other)) {
-                continue;
-            }
-            let receivers = || event.iter().filter(|other| alike(message, other)).map(|other| other.record.to);
-            let to = match receivers().count() {
-                _ if !mixed || receivers().eq(receivers_of(event)) => String::new(),
+        let different: IndexMap<_, _> = event.iter().map(|it| ((it.record.kind, &it.contents), *it)).collect();
+        let mixed = different.len() > 1;
+        if different.len() > AT_ONCE {
+            requests.extend(by_kind(event));
+            continue;
+        }
+        for message in different.into_values() {
+            let receivers = receivers_of(event.iter().filter(|other| alike(message, other)));
+            let to = match receivers.len() {
+                _ if !mixed || receivers == receivers_of(event.iter()) => String::new(),
                 count @ 4.. => format!(" to {count} nodes"),
-                _ => format!(" to {}", receivers().map(|node| node.to_string()).collect::<Vec<_>>().join(", ")),
+                _ => format!(" to {}", receivers.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ")),
             };
             let label = || Label::of(message, "", &to, vec![(message.record.sent, message.record.from)]);
             match message.answers {
@@ -116,9 +120,23 @@ fn sendings(messages: &[&Message]) -> Vec<Label> {
     requests
 }
 
+/// Returns a label for each kind among the messages of one event. If those of a kind differ, it gives their number only.
+fn by_kind(messages: &[&Message]) -> Vec<Label> {
+    let mut kinds: IndexMap<u8, Vec<&Message>> = IndexMap::new();
+    messages.iter().for_each(|message| kinds.entry(message.record.kind).or_default().push(message));
+    let label = |group: Vec<&Message>| {
+        let (first, anchors) = (group[0], vec![(group[0].record.sent, group[0].record.from)]);
+        if group.iter().all(|message| message.contents == first.contents) {
+            return Label::of(first, "", "", anchors);
+        }
+        Label::of(&Message { contents: "".into(), ..first.clone() }, &format!("{} × ", group.len()), "", anchors)
+    };
+    kinds.into_values().map(label).collect()
+}
+
 /// Returns the nodes that get any of these messages.
-fn receivers_of(messages: &[&Message]) -> indexmap::IndexSet<NodeId> {
-    messages.iter().map(|message| message.record.to).collect()
+fn receivers_of<'a>(messages: impl Iterator<Item = &'a &'a Message>) -> indexmap::IndexSet<NodeId> {
+    messages.map(|message| message.record.to).collect()
 }
 
 /// A place for a label.
@@ -137,7 +155,9 @@ struct Spot<'a> {
 impl Draft<'_> {
     pub(super) fn labels(&mut self, labels: &[Label]) {
         let frame = self.frame;
-        for label in labels.iter().chain(&std::mem::take(&mut self.arrivals)) {
+        let arrivals = std::mem::take(&mut self.arrivals);
+        let all = || labels.iter().chain(&arrivals);
+        for label in all() {
             let at = |(event, node): (u32, NodeId)| {
                 let place = frame.place(event);
                 (event, point(if label.on_arrival { place.arrives } else { place.acts }, frame.y(node)))
@@ -147,7 +167,9 @@ impl Draft<'_> {
                 continue;
             }
             let anchors = label.anchors.iter().copied().map(at).filter(|(_, at)| frame.shows(at.x)).take(ANCHORS);
-            let best = anchors.filter_map(|(_, at)| self.spot(label, at)).min_by(|a, b| a.cost.total_cmp(&b.cost));
+            let crowded = all().filter(|other| other.anchors[0].0 == event).count() > AT_ONCE;
+            let best =
+                anchors.filter_map(|(_, at)| self.spot(label, at, crowded)).min_by(|a, b| a.cost.total_cmp(&b.cost));
             let hides = best.as_ref().map(|spot| spot.hides.0);
             if hides != Some(0) {
                 let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
@@ -159,8 +181,9 @@ impl Draft<'_> {
         }
     }
 
-    /// Returns the best free place for a label at an event.
-    fn spot<'a>(&self, label: &'a Label, at: Point) -> Option<Spot<'a>> {
+    /// Returns the best free place for a label at an event. At a `crowded` one, it leaves as many places as it can to the
+    /// others: it takes one line, on one side of the event.
+    fn spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
         let (frame, line) = (self.frame, line_height(self.frame.font));
         let reach = label.width(&label.forms[0], frame.font) + 8.0;
         let room = self.room.between(at.x - reach, at.x + reach);
@@ -202,6 +225,8 @@ impl Draft<'_> {
                     let hides = (room::crossing(&room.arrows, &area.widened(1.0)), room::crossing(&room.guides, &area));
                     let cost =
                         8.0 * hides.0 as f64 + 0.5 * hides.1 as f64 + 1.5 * f64::from(tier) + 0.6 * lines.len() as f64;
+                    let places = lines.len() * if left < at.x && at.x < left + width { 2 } else { 1 };
+                    let cost = cost + if crowded { 1000.0 * places as f64 } else { 0.0 };
                     if best.as_ref().is_none_or(|best| cost < best.cost) {
                         best = Some(Spot { at, lines, area, align, pole, hides, cost });
                     }

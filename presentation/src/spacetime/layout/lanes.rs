@@ -8,6 +8,8 @@ use crate::text::Font;
 
 /// The radius of a heading's number.
 const NUMBER: f64 = 8.5;
+/// The distance between two signs of one event.
+const BESIDE: f64 = 12.0;
 
 impl Draft<'_> {
     /// Returns the ends of a span within the area; `None` if it lies outside.
@@ -109,7 +111,14 @@ impl Draft<'_> {
                 }
                 MarkKind::Elected | MarkKind::Remark | MarkKind::Scheduling => continue,
             };
-            let drawn = self.sign(sign, at);
+            // A node that restarts delivers again what is on its disk. That sign stands beside the one of the restart.
+            let restarts = |other: &Mark| other.kind == MarkKind::Restart && other.event == mark.event;
+            let beside = point(at.x + BESIDE, at.y);
+            let drawn = self.sign(sign, at)
+                || sign == Sign::Delivery
+                    && frame.shows(beside.x)
+                    && self.stretch.marks.iter().any(restarts)
+                    && self.sign(sign, beside);
             self.layout.left_out += usize::from(!drawn);
         }
     }
