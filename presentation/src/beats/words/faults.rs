@@ -16,7 +16,16 @@ impl Words<'_> {
         let is_log = self.world.scenario().protocol.problem == Problem::Replication;
         let all = |kind: EventKind| faults.iter().all(|fault| fault.event.kind == kind);
         let blanks = Blanks { from: faults.iter().map(|fault| fault.event.node).collect(), ..Blanks::default() };
-        let clauses: IndexSet<String> = faults.iter().map(|fault| describe(self.world, &fault.event)).collect();
+        let clause = |Fault { event, .. }: &Fault| match event.kind {
+            EventKind::Slow if event.data == 0 && event.node == event.peer => {
+                format!("{} is no longer slowed", event.node)
+            }
+            EventKind::Slow if event.data == 0 => {
+                format!("the link from {} to {} is no longer slowed", event.node, event.peer)
+            }
+            _ => describe(self.world, event),
+        };
+        let clauses: IndexSet<String> = faults.iter().map(clause).collect();
         let clauses: Vec<String> = clauses.into_iter().collect();
         let listed = match clauses.len() {
             ..=NAMED => joined(&clauses),
