@@ -31,18 +31,18 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
         ctx.set_line_width(3.0);
         fill_and_stroke(surface, &palette.paper, &palette.ink);
     }
-    // Among many messages, a change of the colour takes longer than an arrowhead.
+    // Among many messages, a change of the colour and a fill take longer than an arrowhead.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
     plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
     for alike in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
         let (faint, own) = (alike[0].faint, alike[0].sign.colour);
         ctx.set_global_alpha(if faint { FAINT } else { own.map_or(PLAIN, |_| 1.0) });
         ctx.set_fill_style_str(colour(palette, Glyph::Plain, own));
+        ctx.begin_path();
         for mark in alike {
-            ctx.begin_path();
             arrowhead(surface, ahead(mark, mark.area.width / 2.0), mark.direction, mark.area.width);
-            ctx.fill();
         }
+        ctx.fill();
     }
     for mark in marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain) {
         ctx.set_global_alpha(if mark.faint { FAINT } else { 1.0 });

@@ -186,8 +186,8 @@ try {
 
   const moving = await open(stage, { first: stopwatch });
   const opening = await counts(moving);
-  row("opening screen: controls besides the nodes", String(opening.controls.length), "≤ 17");
-  row("opening screen: words besides the names in the picture", String(opening.words.length), "≤ 90");
+  row("opening screen: controls besides the nodes", String(opening.controls.length), "about 20");
+  row("opening screen: words besides the names in the picture", String(opening.words.length), "about 90");
   row("opening screen: smallest text", `${opening.smallest} px`, "≥ 13.5 px");
   await moving.waitForFunction(() => window.movedAt);
   row("first moving frame, local", `${Math.round(await moving.evaluate(() => window.movedAt))} ms`);

@@ -45,6 +45,12 @@ const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
 const PROMISES: &str = "promise{s} {epoch}";
 const LOG: Phrase =
     phrase(Part::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
+const PREPARE: Phrase = phrase(
+    Part::Election,
+    "{from} asks for promises",
+    "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}.",
+    PROMISES,
+);
 const BROADCAST: Phrase = phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
 
 /// The phrases by protocol and kind of message. In these protocols, any other kind is an answer or routine.
@@ -70,27 +76,9 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         ),
     ),
     ("raft", "AppendEntries", LOG),
-    (
-        "multi-paxos",
-        "Prepare",
-        phrase(
-            Part::Election,
-            "{from} asks for promises",
-            "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}.",
-            PROMISES,
-        ),
-    ),
+    ("multi-paxos", "Prepare", PREPARE),
     ("multi-paxos", "Accept", Phrase { reply: "accept{s} {what}", ..LOG }),
-    (
-        "paxos",
-        "Prepare",
-        phrase(
-            Part::Election,
-            "{from} asks for promises",
-            "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}.",
-            PROMISES,
-        ),
-    ),
+    ("paxos", "Prepare", PREPARE),
     (
         "paxos",
         "Accept",
