@@ -146,7 +146,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Report,
             "{from} send{s} {its} log{plural} to {to}",
-            "{to} is to be the primary of {epoch}. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
+            "The nodes take turns, and {epoch} is {to}’s. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
             "",
         ),
     ),

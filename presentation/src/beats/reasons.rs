@@ -98,7 +98,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
         "floodset",
         "DECIDE",
         Use::Delivery,
-        "it comes first among the values that {it} know{s}, in an order that all nodes share",
+        "{it} know{s} {1}, and take{s} the first of these in an order that all nodes share",
     ),
     (
         "ben-or",

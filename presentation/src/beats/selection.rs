@@ -85,7 +85,7 @@ pub struct Selection {
     awaits_commit: bool,
     /// The last event of the thread that is being told, so that commands are told one at a time.
     busy_until: BTreeMap<Routine, u32>,
-    /// The number of attempts in a row that were folded.
+    /// The number of attempts or rounds in a row that were folded.
     folded_attempts: usize,
 }
 
@@ -157,15 +157,15 @@ impl Selection {
     fn choose_item(&mut self, survey: &Survey<'_>, item: &Item) -> Choice {
         let Some(thread) = item.thread else { return self.choose_single(survey.outlook, item) };
         let choice = self.threads.get(&thread).copied().unwrap_or_else(|| self.choose_thread(survey, thread, item));
-        if item.opens && thread.kind == ThreadKind::Attempt {
+        if item.opens && matches!(thread.kind, ThreadKind::Attempt | ThreadKind::Round) {
             self.folded_attempts = if choice == Choice::Folded { self.folded_attempts + 1 } else { 0 };
         }
         let is_decisive = survey.decisive.contains(&thread);
         // Candidates for a log often begin at the same time. Proposers take turns.
         let is_overtaken = self.folded_attempts > usize::from(survey.outlook.problem != Problem::Consensus);
         match (choice, &item.claim) {
-            // A late answer would lead back to before a fold.
-            (Choice::Told, BeatClaim::Answered { .. })
+            // A late answer or toss would lead back to before a fold.
+            (Choice::Told, BeatClaim::Answered { .. } | BeatClaim::Applied { .. })
                 if is_overtaken && !is_decisive && !thread.kind.spreads_commands() =>
             {
                 Choice::Folded
@@ -254,7 +254,13 @@ fn decisive(outlook: &Outlook<'_>) -> BTreeSet<Thread> {
         part.iter().rev().find_map(|it| it.thread).filter(|_| violates).into_iter().collect();
     match outlook.problem {
         Problem::Broadcast => {}
-        Problem::Consensus => threads.extend(outlook.items.iter().filter(|it| it.wins()).filter_map(|it| it.thread)),
+        Problem::Consensus => {
+            for thread in outlook.items.iter().filter(|it| it.wins()).filter_map(|it| it.thread) {
+                // The round before the deciding one has brought the nodes together.
+                let before = Thread { number: thread.number.saturating_sub(1), ..thread };
+                threads.extend([thread].into_iter().chain((thread.kind == ThreadKind::Round).then_some(before)));
+            }
+        }
         Problem::Replication => {
             let last = part.iter().rposition(Item::wins);
             let commits = |it: &Item| matches!(it.claim, BeatClaim::Committed { .. });

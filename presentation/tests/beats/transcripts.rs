@@ -29,7 +29,7 @@ fn an_election_of_raft_has_a_beat_for_timeout_request_votes_and_result() {
         election("raft", r#""pre_vote": false"#),
         [
             "n1 has crashed. The leader n1 falls silent. No message tells the others why.",
-            "n0 times out. n0 has heard nothing from n1 for 236 ms. It cannot tell a crash from a delay.",
+            "n0 times out. n0 has heard nothing from n1 for 236 ms, and takes it for crashed.",
             "n0 asks for votes. n0 begins term 2 as a candidate, votes for itself, and sends RequestVote to all others.",
             "n2 says no to n0. n2 refuses, because it still takes n1 for the leader. So far, n0 has only itself; a quorum is two.",
             "Five more elections fail. No command is committed in this time.",
@@ -47,10 +47,10 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
         election("vr", ""),
         [
             "n0 has crashed. The primary n0 falls silent. No message tells the others why.",
-            "n1 times out. n1 has heard nothing from n0 for 372 ms. It cannot tell a crash from a delay.",
+            "n1 times out. n1 has heard nothing from n0 for 372 ms, and takes it for crashed.",
             "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others.",
             "n2 joins the view change. It sends STARTVIEWCHANGE to the others, too.",
-            "n2 sends its log to n1. n1 is to be the primary of view 1. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
+            "n2 sends its log to n1. The nodes take turns, and view 1 is n1’s. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
             "n1 leads. With the answers of a quorum, n1 becomes the primary of view 1, and says so. The view starts with the log of n1."
         ]
     );

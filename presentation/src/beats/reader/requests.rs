@@ -28,7 +28,7 @@ impl Reader {
         let probes = silent && self.is_manual();
         let (mut sent, repeated): (Vec<_>, Vec<_>) =
             sent.into_iter().partition(|it| probes || self.is_news(handler, part, it));
-        repeated.iter().filter(|_| part == Part::Command).for_each(|message| self.repeat(message));
+        repeated.iter().filter(|_| part == Part::Command).for_each(|message| self.repeat(event, message));
         let Some(first) = sent.first().cloned() else { return };
         let Some((thread, parent)) = self.thread(event, handler, part, &first) else { return };
         let (node, known) = (first.from, self.rounds.len());
@@ -96,16 +96,25 @@ impl Reader {
         sent.iter().map(count).max().unwrap_or(0)
     }
 
-    /// Lets the answer to a message that brings commands once more count for the round that first brought one of them.
-    fn repeat(&mut self, message: &BeatMessage) {
+    /// Adds a message that brings commands once more to the round that first brought one of them, so that its answer counts.
+    /// It is told if that round has left its receiver out.
+    fn repeat(&mut self, event: u32, message: &BeatMessage) {
         let Contents { epoch, commands, .. } = &message.contents;
         let repeats = |round: &Round| {
-            (round.from, round.epoch) == (message.from, *epoch)
+            (round.from, round.kind, round.epoch) == (message.from, message.kind, *epoch)
                 && round.commands.last().is_some_and(|last| commands.contains(last))
         };
         let recent = self.rounds.len().saturating_sub(RECENT);
-        if let Some(round) = self.rounds[recent..].iter().position(repeats) {
-            self.by_message.insert(message.id, recent + round);
+        let Some(place) = self.rounds[recent..].iter().position(repeats).map(|place| recent + place) else { return };
+        self.by_message.insert(message.id, place);
+        let frontier = self.world().frontier();
+        let round = &mut self.rounds[place];
+        let is_open = round.commands.last().is_some_and(|(position, _)| *position > frontier);
+        if is_open && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
+            let (from, to) = (NodeSet::from_iter([message.from]), NodeSet::from_iter([message.to]));
+            let claim = BeatClaim::Sent { kind: message.kind, from, to, epoch: *epoch, joins: false, reason: None };
+            let (thread, group, messages) = (Some(round.thread), Some(round.group), vec![message.clone()]);
+            self.items.push(Item { thread, group, messages, ..Item::new(event, message.from, claim) });
         }
     }
 

@@ -11,6 +11,7 @@ use super::template::{self, Blanks};
 use crate::colour;
 use crate::english::{count, joined, short_seconds, upper};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
+use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{MilestoneKind, World};
 use indexmap::IndexSet;
 use std::ops::Range;
@@ -111,6 +112,7 @@ impl Words<'_> {
     fn label(&self, claim: &BeatClaim, name: &str, message: &BeatMessage) -> String {
         let protocol = self.world.scenario().protocol;
         match claim {
+            BeatClaim::Leads { .. } if message.contents.commands.len() > NAMED => format!("{name}, and sends entries"),
             BeatClaim::Sent { .. } | BeatClaim::Leads { .. } => name.to_owned(),
             BeatClaim::Answered { .. } => {
                 let yes = message.contents.purpose != Purpose::Refuse;
@@ -126,14 +128,14 @@ impl Words<'_> {
             Silence::Leader { leader, for_us, up } => {
                 let heard = match for_us {
                     Some(us) => format!("{node} has heard nothing from {leader} for {}", short_seconds(us)),
-                    None => format!("The timer of {node} runs out before it hears from {leader} again"),
+                    None => format!("When its timer runs out, {node} is still waiting to hear from {leader}"),
                 };
-                let truth = if up {
-                    format!("{leader} is alive, but {node} cannot know that.")
-                } else {
-                    "It cannot tell a crash from a delay.".to_owned()
-                };
-                format!("{heard}. {truth}")
+                match (up, self.world.scenario().network.model) {
+                    (true, _) => format!("{heard}. {leader} is alive, but {node} cannot know that."),
+                    // Where delays have a bound, a long silence does tell a crash from a delay.
+                    (false, Model::Synchronous) => format!("{heard}, and takes it for crashed."),
+                    (false, _) => format!("{heard}. It cannot tell a crash from a delay."),
+                }
             }
             Silence::Election => {
                 format!("The election in which {node} took part has not ended in time, so {node} tries again.")

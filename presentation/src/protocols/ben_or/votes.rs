@@ -21,7 +21,7 @@ const PROPOSED: [usize; 2] = [4, 5];
 /// How a node came to its next estimate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// It has received too few proposals for a value, and has tossed a coin.
+    /// It has received no proposal with a value, and has tossed a coin.
     Coin,
     /// It has received a proposal for this value, whose sender had seen a majority report it.
     Majority,

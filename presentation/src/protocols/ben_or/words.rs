@@ -55,7 +55,7 @@ pub fn tally([zeros, ones]: [usize; 2]) -> String {
 }
 
 pub const COIN: &str = "tosses a coin";
-pub const COIN_NOTE: &str = "A node that receives too few proposals for a value tosses a coin for its next estimate.";
+pub const COIN_NOTE: &str = "A node that receives no proposal with a value tosses a coin for its next estimate.";
 /// Stands before the estimate that a node takes over when it joins a later round.
 pub const COPIES: &str = "copies ";
 
