@@ -1,4 +1,78 @@
-//! The room that a text needs. A figure names no font file, so widths are those of DejaVu Sans, the widest common fallback.
+//! The room that a text needs, on the stage and in figures. The widths are those of DejaVu Sans, the widest font that browsers
+//! and converters commonly fall back on.
+
+/// The advance of each character from the space to the tilde, in hundredths of the font's size, rounded up.
+const REGULAR_ADVANCES: [u8; 95] = [
+    32, 41, 46, 84, 64, 96, 78, 28, 40, 40, 50, 84, 32, 37, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 34, 34, 84,
+    84, 84, 54, 100, 69, 69, 70, 78, 64, 58, 78, 76, 30, 30, 66, 56, 87, 75, 79, 61, 79, 70, 64, 62, 74, 69, 99, 69,
+    62, 69, 40, 34, 40, 84, 50, 50, 62, 64, 55, 64, 62, 36, 64, 64, 28, 28, 58, 28, 98, 64, 62, 64, 64, 42, 53, 40, 64,
+    60, 82, 60, 60, 53, 64, 34, 64, 84,
+];
+const BOLD_ADVANCES: [u8; 95] = [
+    35, 46, 53, 84, 70, 101, 88, 31, 46, 46, 53, 84, 38, 42, 38, 37, 70, 70, 70, 70, 70, 70, 70, 70, 70, 70, 40, 40,
+    84, 84, 84, 59, 100, 78, 77, 74, 84, 69, 69, 83, 84, 38, 38, 78, 64, 100, 84, 86, 74, 86, 78, 73, 69, 82, 78, 111,
+    78, 73, 73, 46, 37, 46, 84, 50, 50, 68, 72, 60, 72, 68, 44, 72, 72, 35, 35, 67, 35, 105, 72, 69, 72, 72, 50, 60,
+    48, 72, 66, 93, 65, 66, 59, 72, 37, 72, 84,
+];
+
+/// The height of a line, as a multiple of the font's size.
+pub const LINE: f64 = 1.25;
+
+/// Returns an upper bound for the width of a text in a font of this size, px.
+pub fn width(text: &str, size: f64, bold: bool) -> f64 {
+    let advances = if bold { &BOLD_ADVANCES } else { &REGULAR_ADVANCES };
+    let advance = |letter: char| match letter {
+        ' '..='~' => u32::from(advances[letter as usize - 32]),
+        '\u{a0}' => u32::from(advances[0]),
+        '“' | '”' | '’' | '·' => 66,
+        '→' | '×' => 84,
+        '●' | '○' => 88,
+        _ => 110,
+    };
+    (f64::from(text.chars().map(advance).sum::<u32>()) * size / 100.0).ceil()
+}
+
+/// Breaks a text at spaces into lines of at most `room`. A word that is wider than that is broken, too.
+fn lines(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
+    let fits = |line: &str| width(line, size, bold) <= room;
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_ascii_whitespace() {
+        match lines.last_mut() {
+            Some(line) if fits(&format!("{line} {word}")) => *line += &format!(" {word}"),
+            _ if fits(word) => lines.push(word.to_owned()),
+            _ => {
+                let mut part = String::new();
+                for letter in word.chars() {
+                    if !part.is_empty() && !fits(&format!("{part}{letter}")) {
+                        lines.push(std::mem::take(&mut part));
+                    }
+                    part.push(letter);
+                }
+                lines.push(part);
+            }
+        }
+    }
+    lines
+}
+
+/// Breaks a text between words into lines of at most `room`. Returns `None` if a word is wider than that.
+pub fn wrap(text: &str, size: f64, bold: bool, room: f64) -> Option<Vec<String>> {
+    text.split_ascii_whitespace().all(|word| width(word, size, bold) <= room).then(|| lines(text, size, bold, room))
+}
+
+/// Returns the width of the widest line.
+pub fn widest(lines: &[String], size: f64, bold: bool) -> f64 {
+    lines.iter().map(|line| width(line, size, bold)).fold(0.0, f64::max)
+}
+
+/// Returns a text, with an ellipsis in place of its end if it is wider than `room`.
+pub fn truncated(text: &str, size: f64, bold: bool, room: f64) -> String {
+    if width(text, size, bold) <= room {
+        return text.to_owned();
+    }
+    let beginnings = text.char_indices().map(|(at, _)| format!("{}…", &text[..at]));
+    beginnings.take_while(|it| width(it, size, bold) <= room).last().unwrap_or_default()
+}
 
 /// The size of a text in pixels, and whether it is bold.
 #[derive(Clone, Copy, PartialEq)]
@@ -12,32 +86,12 @@ pub const SMALL: Font = Font(11, false);
 impl Font {
     /// Returns an upper bound for the width of `text`.
     pub fn width(self, text: &str) -> i32 {
-        // In hundredths of the size.
-        let letter = |letter: char| match letter {
-            'i' | 'j' | 'l' | 'I' | 'J' | ' ' | '\u{a0}' | '.' | ',' | ':' | ';' | '\'' | '’' => 33,
-            'f' | 'r' | 't' | '(' | ')' | '-' | '/' | '!' => 42,
-            'c' | 's' | 'z' => 54,
-            'm' | 'w' | 'M' | 'W' | '%' | '@' => 98,
-            'a'..='z' | '0'..='9' => 63,
-            'A'..='Z' => 75,
-            ' '..='\u{7ff}' => 85,
-            _ => 110,
-        };
-        text.chars().map(letter).sum::<i32>() * self.0 * if self.1 { 113 } else { 100 } / 10_000 + 1
+        width(text, self.0.into(), self.1) as i32
     }
 
     /// Breaks `text` into lines of at most `width`. A word is broken only if it is longer than a line.
     pub fn wrap(self, text: &str, width: i32) -> Vec<String> {
-        let (mut lines, mut line) = (Vec::new(), String::new());
-        for letter in text.chars() {
-            line.push(letter);
-            if self.width(&line) > width {
-                let rest = line.split_off(line.rfind(' ').unwrap_or(line.len() - letter.len_utf8()));
-                lines.push(std::mem::replace(&mut line, rest.trim_start().to_owned()));
-            }
-        }
-        lines.extend((!line.is_empty()).then_some(line));
-        lines
+        lines(text, self.0.into(), self.1, width.into())
     }
 }
 
