@@ -5,6 +5,7 @@ use crate::witness::is_named;
 use crate::{Checked, ensure};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_presentation::claims::{Claim, LogClaim, NetworkClaim, NodeClaim};
+use consensus_presentation::colour;
 use consensus_presentation::protocols::broadcast::words;
 use consensus_presentation::protocols::picture::Picture;
 
@@ -53,7 +54,7 @@ pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// The list of guarantees has no codes, and does not compare a node with itself as if it were another one.
+/// The list of guarantees has no codes, names commands as their cells do, and does not compare a node with itself as if it were another one.
 pub fn guarantees(moment: &Moment<'_>) -> Checked {
     let is_code = |word: &str| {
         let letters = word.trim_end_matches(|it: char| it.is_ascii_digit());
@@ -62,6 +63,13 @@ pub fn guarantees(moment: &Moment<'_>) -> Checked {
     for line in &moment.view.properties.lines {
         ensure!(!line.source.split(|it: char| !it.is_alphanumeric()).any(is_code), "“{}”", line.source);
         let Some(why) = &line.why else { continue };
+        let values = moment.world.values();
+        for operation in moment.world.clients().history().iter().rev().take(50) {
+            let (printed, cell) = (values.show(operation.command.value), colour::name(operation.command, values));
+            let is_node = moment.witness.all.iter().any(|node| node.to_string() == printed);
+            let mut words = why.split(|it: char| !it.is_alphanumeric());
+            ensure!(printed == cell || is_node || words.all(|word| word != printed), "“{why}” beside {cell}");
+        }
         for node in moment.witness.all.iter().filter(|node| why.contains(&format!("{node} has not delivered"))) {
             ensure!(!why.contains(&format!("which {node} ")), "“{why}”");
             ensure!(why.contains("its restart") == moment.witness.crashed.contains(node), "“{why}”");
