@@ -1,8 +1,9 @@
 //! Joins the items that are told into beats, and folds the others.
 
 use super::beat::{Beat, BeatMessage, Fate};
-use super::claim::{BeatClaim, Fold};
+use super::claim::{BeatClaim, Fold, Reason};
 use super::item::{Item, ThreadKind};
+use super::reasons::REFUSE_ACCEPT;
 use super::selection::{Choice, Outlook};
 use super::words;
 use consensus_engine::protocol::{NodeSet, Problem};
@@ -27,14 +28,25 @@ struct Joined {
 pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: u32, end: Option<u32>) -> Vec<Beat> {
     let chosen = || outlook.items.iter().zip(choices);
     let mut joined: Vec<Joined> = Vec::new();
-    for (item, choice) in chosen().filter(|(_, choice)| choice.is_told()) {
+    let told: Vec<(&Item, &Choice)> = chosen().filter(|(_, choice)| choice.is_told()).collect();
+    for (number, &(item, choice)) in told.iter().enumerate() {
         let mut new =
             Joined { item: item.clone(), nodes: NodeSet::from_iter([item.node]), again: *choice == Choice::Again };
-        if let Some(place) = earlier_part(outlook, &joined, item) {
-            new = join(joined.remove(place), new);
+        // A late message may put off its beat past the beats that are put off, too, and past the reason for its value.
+        let goes_on = |other: &Joined| {
+            let explains = matches!(other.item.claim, BeatClaim::Applied { .. }) && other.nodes.contains(item.node);
+            let continues = |(it, _): &(&Item, &Choice)| !it.late && it.group.is_some() && it.group == other.item.group;
+            explains || told[number..].iter().any(continues)
+        };
+        match earlier_part(outlook, &joined, item).filter(|place| !item.late || joined[place + 1..].iter().all(goes_on))
+        {
+            Some(place) => new = join(joined.remove(place), new),
+            None if item.late => continue,
+            None => {}
         }
         joined.push(new);
     }
+    let joined = join_neighbours(joined);
     let folded: Vec<&Item> = chosen().filter(|(_, choice)| **choice == Choice::Folded).map(|(item, _)| item).collect();
     let (mut beats, mut from) = (Vec::new(), from);
     for (place, next) in joined.iter().enumerate() {
@@ -91,6 +103,19 @@ fn earlier_part(outlook: &Outlook<'_>, joined: &[Joined], item: &Item) -> Option
     (!alone && !between.iter().any(separates)).then(|| joined.len() - 1 - back)
 }
 
+/// Joins the parts of a request or of a rule that have become neighbours, because what stood between them is told later.
+fn join_neighbours(all: Vec<Joined>) -> Vec<Joined> {
+    let mut joined: Vec<Joined> = Vec::new();
+    for next in all {
+        let joins = matches!(next.item.claim, BeatClaim::Sent { .. } | BeatClaim::Applied { .. });
+        match joined.pop_if(|last| joins && last.item.group == next.item.group) {
+            Some(earlier) => joined.push(join(earlier, next)),
+            None => joined.push(next),
+        }
+    }
+    joined
+}
+
 /// Joins two parts of a beat.
 fn join(earlier: Joined, later: Joined) -> Joined {
     let Joined { mut item, nodes, again } = earlier;
@@ -114,6 +139,11 @@ fn join(earlier: Joined, later: Joined) -> Joined {
             answers.extend(more);
             *tally = newer;
         }
+        (BeatClaim::Voted { votes }, BeatClaim::Voted { votes: more }) => {
+            votes.retain(|vote| vote.from != later.item.node);
+            item.messages.retain(|message| message.from != later.item.node);
+            votes.extend(more);
+        }
         (BeatClaim::Delivered { nodes, reason, .. }, BeatClaim::Delivered { nodes: more, .. }) => {
             (nodes.0, *reason) = (nodes.0 | more.0, None);
         }
@@ -135,7 +165,12 @@ fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joine
         let known = BeatMessage::new(message.id, record, message.contents.clone());
         if record.ended < events.end { known } else { BeatMessage { fate: Fate::InFlight, ..known } }
     };
-    let messages = item.messages.iter().map(at_end).collect();
+    let is_shown = |message: &&BeatMessage| match &item.claim {
+        BeatClaim::Voted { votes } if votes.iter().all(|it| it.candidate == it.from) => message.from == votes[0].from,
+        BeatClaim::Voted { votes } => votes.iter().any(|it| (it.from, it.candidate) == (message.from, message.to)),
+        _ => true,
+    };
+    let messages = item.messages.iter().filter(is_shown).map(at_end).collect();
     let nodes = match &item.claim {
         BeatClaim::Faults(faults) => faults.iter().filter(|it| it.event.kind.local()).map(|it| it.event.node).collect(),
         BeatClaim::Violated { .. } => NodeSet::default(),
@@ -164,11 +199,31 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
             _ => {}
         }
     }
+    let attempts = items.iter().filter(|it| it.opens && fold.failed.contains(&it.event));
+    let preempted: Vec<&&Item> = attempts.filter(|it| is_preempted(outlook, it)).collect();
+    let rivals: NodeSet = preempted.iter().map(|it| it.node).collect();
+    if rivals.len() > 1 && 2 * preempted.len() > fold.failed.len() {
+        (fold.rivals, fold.preempted) = (rivals, preempted.iter().map(|it| it.event).collect());
+    }
     let (attempts, commands) = (fold.failed.len() + fold.leaders.len() + fold.rounds, fold.committed + fold.broadcast);
     let worth =
         attempts >= FEW || commands >= if interrupts { MANY } else { FEW } || attempts > 0 && events.end == u32::MAX;
     let last = items.last().filter(|_| worth || !fold.leaders.is_empty() || fold.rounds > 0)?;
     Some((events.start..last.event + 1, fold))
+}
+
+/// Returns whether an acceptor refuses the Accept of the ballot that `first` opens, for a higher ballot of another node.
+fn is_preempted(outlook: &Outlook<'_>, first: &Item) -> bool {
+    let is_rival = |ballot: &str| {
+        let begins = |it: &Item| matches!(it.claim, BeatClaim::Sent { epoch, .. } if ballot.parse() == Ok(epoch));
+        outlook.items.iter().any(|it| it.node != first.node && begins(it))
+    };
+    let preempts = |it: &Reason| it.rule == REFUSE_ACCEPT && is_rival(&it.operands[1]);
+    let refuses = |item: &Item| match &item.claim {
+        BeatClaim::Answered { answers, .. } => answers.iter().filter_map(|it| it.reason.as_ref()).any(preempts),
+        _ => false,
+    };
+    outlook.problem == Problem::Consensus && outlook.items.iter().any(|it| it.thread == first.thread && refuses(it))
 }
 
 /// Returns whether the attempt that `first` opens is known to fail: it does not win, and its node or another one moves on.

@@ -16,6 +16,9 @@ pub enum BeatClaim {
     Sent { kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool, reason: Option<Reason> },
     /// Messages of `kind` from `asker`, with these commands, have arrived, and the beat's messages answer them.
     Answered { kind: u8, asker: NodeId, epoch: u64, commands: Vec<Command>, answers: Vec<Answer>, tally: Option<Tally> },
+    /// Each of these votes is the last one that its node has cast. The beat's messages carry them to their candidates; if all
+    /// nodes vote for themselves, they carry the first vote to the others.
+    Voted { votes: Vec<Vote> },
     /// The node has become the leader of the epoch. `elected`: a quorum has answered it.
     Leads { node: NodeId, epoch: u64, elected: bool, reason: Option<Reason> },
     /// The node has led, is up, and no longer leads.
@@ -24,7 +27,7 @@ pub enum BeatClaim {
     Committed { node: NodeId, commands: Vec<Command>, stored: bool },
     /// Each of the nodes has delivered or decided the command. `before`: other nodes have done so earlier.
     Delivered { nodes: NodeSet, command: Command, before: bool, reason: Option<Reason> },
-    /// The nodes have applied the rule.
+    /// The nodes have applied the rule. If it gives them a value for a new round, that value is on their disks.
     Applied { nodes: NodeSet, reason: Reason },
     /// Each of the commands has stood at a position of one of these logs, and no longer does.
     Removed { nodes: NodeSet, commands: Vec<Command> },
@@ -59,6 +62,8 @@ pub enum Silence {
     /// It took `leader` for the leader. `for_us`: the time since a message of that node last arrived, if it is known and
     /// time counts in this run. `up`: that node has not crashed.
     Leader { leader: NodeId, for_us: Option<u64>, up: bool },
+    /// It had chosen `leader` in an election, and was waiting for that node to bring it into its epoch.
+    Unsynchronized { leader: NodeId },
     /// It was taking part in an election.
     Election,
     /// It was the leader.
@@ -75,6 +80,30 @@ pub struct Answer {
     /// Whether it grants, promises or acknowledges.
     pub yes: bool,
     pub reason: Option<Reason>,
+}
+
+/// The vote of one node in an election in which votes can change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Vote {
+    pub from: NodeId,
+    pub candidate: NodeId,
+    /// What makes the candidate better than the voter, if that is known.
+    pub merit: Option<Merit>,
+}
+
+/// What makes a candidate better than its voter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Merit {
+    /// It has accepted the history of a later epoch.
+    Epoch,
+    /// Its epoch is the same, and its last zxid is higher.
+    Zxid,
+    /// Its epoch and last zxid are the same, and its id is higher.
+    Id,
+    /// It is worse by these three, but has lost fewer elections in a row.
+    FewerLosses,
 }
 
 /// How many nodes have said yes so far, whether or not their answers have arrived.
@@ -94,7 +123,7 @@ pub struct Reason {
     pub event: u32,
     /// The name of the rule.
     pub rule: &'static str,
-    /// The values that decided.
+    /// The values that decided. Those that the beat does not name are empty.
     pub operands: Vec<String>,
 }
 
@@ -104,6 +133,10 @@ pub struct Reason {
 pub struct Fold {
     /// The first event of each election or ballot that begins here and fails.
     pub failed: Vec<u32>,
+    /// In a duel: those of them whose Accept is refused for a higher ballot of another node. They are more than half.
+    pub preempted: Vec<u32>,
+    /// The proposers of the preempted ballots: none, or several.
+    pub rivals: NodeSet,
     /// The nodes that become the leader of a log, in their order.
     pub leaders: Vec<NodeId>,
     /// The number of commands that a log commits.

@@ -43,6 +43,8 @@ pub struct Item {
     pub thread: Option<Thread>,
     /// Whether it is the first of its thread.
     pub opens: bool,
+    /// Whether a node sends it in a phase that another node has already left. It gets no beat of its own.
+    pub late: bool,
     /// Items with the same group can be joined. `parent` is the group that has caused it.
     pub group: Option<u32>,
     pub parent: Option<u32>,
@@ -53,7 +55,17 @@ pub struct Item {
 impl Item {
     /// Returns an item that belongs to no thread and to no group.
     pub fn new(event: u32, node: NodeId, claim: BeatClaim) -> Item {
-        Item { event, node, thread: None, opens: false, group: None, parent: None, claim, messages: Vec::new() }
+        Item {
+            event,
+            node,
+            thread: None,
+            opens: false,
+            late: false,
+            group: None,
+            parent: None,
+            claim,
+            messages: Vec::new(),
+        }
     }
 
     /// Returns whether the story begins afresh behind it: what was routine before is told again.

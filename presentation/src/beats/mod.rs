@@ -8,8 +8,8 @@
 //! assembly   joins their items into beats, and folds the rest
 //! ```
 //!
-//! What is particular to a protocol is in two tables, `phrases` and `reasons`. A protocol that is in neither is told by the
-//! purposes of its messages.
+//! What is particular to a protocol is in two tables, `phrases` and `reasons`, and in `reader::votes` for Zab's election. Any
+//! other protocol is told by the purposes of its messages.
 
 mod assembly;
 mod beat;
@@ -27,7 +27,7 @@ mod template;
 pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};
-pub use claim::{Answer, BeatClaim, Fault, Fold, Reason, Silence, Tally};
+pub use claim::{Answer, BeatClaim, Fault, Fold, Merit, Reason, Silence, Tally, Vote};
 pub use point::point;
 pub(crate) use story::Story;
 pub use story::between;

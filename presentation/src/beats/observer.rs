@@ -2,13 +2,15 @@
 
 use super::beat::{BeatMessage, Fate};
 use consensus_engine::protocol::pseudocode::AppliedRule;
-use consensus_engine::protocol::{Contents, Effect, LogEntry, NodeId, NodeRole, TimerPurpose};
+use consensus_engine::protocol::{Contents, Effect, LogEntry, NodeId, NodeRole, TimerPurpose, Wait};
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, Trace, World};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 /// The number of entries at the end of a log in which replacements are noticed.
 const TAIL: u64 = 24;
+/// The messages by which a leader of Zab brings a follower into its epoch.
+const SYNCHRONIZATION: [&str; 3] = ["NEWEPOCH", "NEWLEADER", "COMMIT-LD"];
 
 /// What is known of a node between two of its events.
 #[derive(Clone, Default)]
@@ -17,6 +19,8 @@ pub struct NodeState {
     pub role: Option<NodeRole>,
     pub leads: bool,
     pub leader: Option<NodeId>,
+    /// Whether it waits for a message without which it cannot follow that leader.
+    pub unsynchronized: bool,
     /// The last position of its log, and the entries at the end of the log.
     pub last: u64,
     pub tail: Vec<(u64, LogEntry)>,
@@ -30,10 +34,12 @@ impl NodeState {
         let Some(summary) = cluster.summary(node) else { return NodeState::default() };
         let positions = summary.first.max(summary.last.saturating_sub(TAIL) + 1)..=summary.last;
         let timers = world.timers(node).map(|(timer, ..)| timer);
+        let synchronizes = |wait: &Wait| matches!(wait, Wait::Node { what, .. } if SYNCHRONIZATION.contains(what));
         NodeState {
             role: cluster.role(node),
             leads: summary.leads,
             leader: summary.leader,
+            unsynchronized: cluster.waits(node).iter().any(synchronizes),
             last: summary.last,
             tail: positions.filter_map(|at| Some((at, cluster.log_entry(node, at)?))).collect(),
             repeaters: timers.filter(|timer| cluster.timer_purpose(node, *timer) == TimerPurpose::Retransmit).collect(),

@@ -89,16 +89,8 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
             "accept{s} {what}",
         ),
     ),
-    (
-        "zab",
-        "Notification",
-        phrase(
-            Part::Call,
-            "{from} looks for a leader",
-            "{from} sends {to} a Notification with its vote. Each node votes for itself until it hears of a better candidate, such as one with a newer history.",
-            "join{s} the election",
-        ),
-    ),
+    // Its words are in `words::votes`.
+    ("zab", "Notification", phrase(Part::Call, "{kind}", "", "")),
     (
         "zab",
         "CEPOCH",
@@ -115,7 +107,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Request,
             "{from} asks for promises",
-            "{from} sends NEWEPOCH to {to}: it asks for a promise for {epoch}, and for the history of each.",
+            "{from} sends NEWEPOCH to {to}: it asks for a promise for {epoch}, and for each receiver’s history.",
             PROMISES,
         ),
     ),
@@ -136,7 +128,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Call,
             "{from} calls for {epoch}",
-            "{from} leaves its view, and sends STARTVIEWCHANGE for {epoch} to {to}.",
+            "{from} leaves its view, and sends STARTVIEWCHANGE for {epoch} to {to}. The next primary is {turn}.",
             "join{s} the view change",
         ),
     ),
@@ -146,7 +138,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Report,
             "{from} send{s} {its} log{plural} to {to}",
-            "The nodes take turns, and {epoch} is {to}’s. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
+            "The primary of {epoch} is {turn}. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
             "",
         ),
     ),

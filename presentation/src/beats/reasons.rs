@@ -24,7 +24,26 @@ pub enum Use {
     Delivery,
     /// The sentence of a beat of its own, with this name.
     Beat(&'static str),
+    /// A beat that says why position `{0}` is not committed. It is left out if an earlier leader has committed that position:
+    /// the node does not know it, but the sentence would mislead.
+    Obstacle(&'static str),
+    /// A beat that says how a node comes to its value for a new round. It is told in each round, once the value is on the disk.
+    /// Of several that a handler applies, the first in the table is told.
+    Estimate(&'static str),
 }
+
+impl Use {
+    /// Returns the name of its beat, if it has one of its own.
+    pub fn name(self) -> Option<&'static str> {
+        match self {
+            Use::Beat(name) | Use::Obstacle(name) | Use::Estimate(name) => Some(name),
+            _ => None,
+        }
+    }
+}
+
+/// The rule by which an acceptor of Paxos refuses an Accept. Its second operand is the ballot that it has promised.
+pub const REFUSE_ACCEPT: &str = "REFUSE_ACCEPT";
 
 const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
 const HEARS_LEADER: &str = "{it} still take{s} {0} for the leader";
@@ -32,6 +51,10 @@ const LEASE: &str = "a leader’s lease may rely on {them}";
 const HIGHER_BALLOT: &str = "{it} {has} promised the higher ballot {1}";
 const NO_QUORUM: &str = "no quorum has answered it in time";
 const HOLDS_BACK: Use = Use::Beat("{from} hold{s} {0} back");
+const TOSSES: Use = Use::Estimate("{from} toss{es} a coin");
+const SHARES_COIN: Use = Use::Estimate("the shared coin shows {0}");
+const SHARED_COIN: &str =
+    "{from} {has} seen no value among the proposals. So {it} take{s} {0} from the coin that all nodes share.";
 const WAS_PENDING: &str = "it no longer has to wait for an earlier message";
 
 /// The rules by protocol and name.
@@ -56,7 +79,7 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     (
         "raft",
         "OLDER_ENTRY",
-        Use::Beat("{from} may not commit yet"),
+        Use::Obstacle("{from} may not commit yet"),
         "A majority has the entry at index {0}, but it is of term {1}. {from} counts copies only for entries of its own \
          term, {2}.",
     ),
@@ -70,20 +93,31 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ("multi-paxos", "REFUSE_LEADER", Use::Refusal, HIGHER_BALLOT),
     ("multi-paxos", "GIVE_UP", Use::StepDown, "it has heard of the higher ballot {1}"),
     ("multi-paxos", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
-    ("multi-paxos", "FILL_GAP", Use::Remark, "No promise reports a command for slot {0}, so it gets a no-op."),
+    (
+        "multi-paxos",
+        "FILL_GAP",
+        Use::Remark,
+        "The promises that it has received report no command for slot {0}, so that slot gets a no-op.",
+    ),
     ("multi-paxos", "PROPOSE_AGAIN", Use::Remark, "It proposes again what was accepted for slot {0} in ballot {2}."),
     ("paxos", "REFUSE_PREPARE", Use::Refusal, HIGHER_BALLOT),
-    ("paxos", "REFUSE_ACCEPT", Use::Refusal, HIGHER_BALLOT),
+    ("paxos", REFUSE_ACCEPT, Use::Refusal, HIGHER_BALLOT),
     ("paxos", "REPORT_ACCEPTED", Use::Addition, "report{s} {0} from ballot {1}"),
     ("paxos", "ADOPT_VALUE", Use::Remark, "It wanted {1}, but a promise reports {0}, which may have been chosen."),
-    ("paxos", "KEEP_REPORTED_VALUE", Use::Remark, "A promise reports that value from ballot {1}."),
-    ("paxos", "OWN_VALUE", Use::Remark, "No promise reports a value, so it is free to choose."),
+    (
+        "paxos",
+        "KEEP_REPORTED_VALUE",
+        Use::Remark,
+        "Among the promises that it has received, the latest report is that value, from ballot {1}.",
+    ),
+    ("paxos", "OWN_VALUE", Use::Remark, "The promises that it has received report no value, so it is free to choose."),
     ("paxos", "DECIDE", Use::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
     ("paxos", "LEARN_DECISION", Use::Delivery, "{1} has told {them} the decision"),
     ("zab", "PROMISED_ELSEWHERE", Use::Refusal, "{it} {has} promised epoch {0} to {1}"),
     ("zab", "QUORUM_SILENT", Use::StepDown, NO_QUORUM),
     ("zab", "LATER_PROMISE", Use::StepDown, "{0} has promised the later epoch {1}"),
     ("zab", "ELECTED", Use::Remark, "A quorum has come to vote for {2}."),
+    ("zab", "LEADER_EXISTS", Use::Remark, "{0} has announced that it has won an election."),
     ("zab", "CHOOSE_HISTORY", Use::Remark, "That history comes from {0}."),
     ("vr", "PRIMARY_STALLED", Use::StepDown, "it has been unable to commit for {1} ms"),
     ("vr", "START_VIEW_CHANGE", Use::StepDown, "it leaves for view {1}"),
@@ -102,11 +136,32 @@ pub const REASONS: &[(&str, &str, Use, &str)] = &[
     ),
     (
         "ben-or",
+        "ADOPT",
+        Use::Estimate("{from} adopt{s} {0}"),
+        "{from} know{s} that {1} proposed {0}. That is too little for a decision, but another node may have decided {0}. So \
+         {it} take{s} {0} into the next round, and toss{es} no coin.",
+    ),
+    (
+        "ben-or",
+        "NOT_ADOPTED",
+        TOSSES,
+        "{from} {has} seen {0} among the proposals, and should adopt it. Without that rule, a coin chooses instead.",
+    ),
+    (
+        "ben-or",
+        "JOIN",
+        Use::Estimate("{from} skip{s} to round {1}"),
+        "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the report.",
+    ),
+    ("ben-or", "GLOBAL_COIN", SHARES_COIN, SHARED_COIN),
+    ("ben-or", "TOSS_SHARED", SHARES_COIN, SHARED_COIN),
+    (
+        "ben-or",
         "TOSS",
-        Use::Beat("{from} toss{es} a coin"),
+        TOSSES,
         "{from} {has} seen no value among the proposals. So {each} tosses a coin of its own for the next round.",
     ),
-    ("ben-or", "DECIDE", Use::Delivery, "{it} {has} received it in the proposals of {1}"),
+    ("ben-or", "DECIDE", Use::Delivery, "{it} {has} received proposals for that value from {1}"),
     ("ben-or", "LEARN", Use::Delivery, "{1} has told {them} the decision"),
     (
         "fifo",
@@ -152,14 +207,22 @@ pub fn applied<'a>(
     let table = if handler.rules.is_empty() { &[] } else { REASONS };
     let entries = table.iter().filter(move |(id, _, used, _)| wanted(*used) && *id == protocol);
     entries.flat_map(move |(_, name, _, words)| {
-        // Words without operands are true of every node that has applied the rule.
-        let has_operands = words.bytes().any(|byte| byte.is_ascii_digit());
+        // Nodes share a beat unless they differ in an operand that its words name.
+        let is_named = move |place: usize| words.contains(&format!("{{{place}}}"));
+        let named = move |(place, operand)| if is_named(place) { show(world, operand) } else { String::new() };
         handler.rules.iter().filter(|applied| applied.rule.name == *name).map(move |applied| Reason {
             event: handler.number,
             rule: applied.rule.name,
-            operands: applied.operands.iter().filter(|_| has_operands).map(|operand| show(world, operand)).collect(),
+            operands: applied.operands.iter().enumerate().map(named).collect(),
         })
     })
+}
+
+/// Returns the rules of a handler that have a beat of their own, apart from [estimates](Use::Estimate).
+pub fn beats(world: &World, handler: &Handler) -> Vec<Reason> {
+    let is_open = |it: &Reason| it.operands[0].parse().is_ok_and(|position: u64| position > world.frontier());
+    let obstacles = applied(world, handler, |used| matches!(used, Use::Obstacle(_))).filter(is_open);
+    obstacles.chain(applied(world, handler, |used| matches!(used, Use::Beat(_)))).collect()
 }
 
 /// Returns the first of the [`applied`] rules with this use.

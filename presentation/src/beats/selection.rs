@@ -1,7 +1,7 @@
 //! Chooses the items that are told. After each fault, the first thread of each kind is told in full, and so is the election
 //! that ends the trouble. The others are repetitions.
 
-use super::claim::BeatClaim;
+use super::claim::{BeatClaim, Silence};
 use super::item::{Item, Thread, ThreadKind};
 use consensus_engine::protocol::{NodeId, Problem};
 use std::collections::{BTreeMap, BTreeSet};
@@ -157,6 +157,7 @@ impl Selection {
     fn choose_item(&mut self, survey: &Survey<'_>, item: &Item) -> Choice {
         let Some(thread) = item.thread else { return self.choose_single(survey.outlook, item) };
         let choice = self.threads.get(&thread).copied().unwrap_or_else(|| self.choose_thread(survey, thread, item));
+        let follows_fold = self.folded_attempts > 0;
         if item.opens && matches!(thread.kind, ThreadKind::Attempt | ThreadKind::Round) {
             self.folded_attempts = if choice == Choice::Folded { self.folded_attempts + 1 } else { 0 };
         }
@@ -169,6 +170,10 @@ impl Selection {
                 if is_overtaken && !is_decisive && !thread.kind.spreads_commands() =>
             {
                 Choice::Folded
+            }
+            // The fold before it has said that elections fail.
+            (Choice::Told, BeatClaim::TimedOut { silence: Silence::Unsynchronized { .. }, .. }) if follows_fold => {
+                Choice::Skipped
             }
             // A thread may win long after it was taken for a failure.
             (Choice::Folded, _) if item.wins() && is_decisive => {

@@ -5,6 +5,7 @@
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
 //! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the forms that agree with the subject |
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
+//! | `{turn}` | "n2, because 7 mod 5 = 2": the node whose turn an epoch is |
 //! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
@@ -22,6 +23,7 @@ pub struct Blanks<'a> {
     pub from: NodeSet,
     pub to: String,
     pub epoch: String,
+    pub turn: String,
     pub what: String,
     pub kind: &'a str,
     pub reply: &'a str,
@@ -46,11 +48,11 @@ impl Blanks<'_> {
             "to" => self.to.clone(),
             "epoch" => self.epoch.clone(),
             "number" => self.epoch.rsplit(' ').next().unwrap_or_default().to_owned(),
+            "turn" => self.turn.clone(),
             "what" => self.what.clone(),
             "with what" if self.what.is_empty() => String::new(),
             "with what" => format!(", with {}", self.what),
             "kind" => self.kind.to_owned(),
-
             "reply" => self.reply.to_owned(),
             "s" | "es" => form(name, ""),
             "plural" => form("", "s"),

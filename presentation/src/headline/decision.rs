@@ -2,11 +2,15 @@
 
 use super::account::{Account, Situation};
 use super::suggestion::Suggestion;
-use crate::claims::DecisionClaim;
+use crate::claims::{DecisionClaim, Verdict};
 use crate::stage::violation;
+use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::{NodeId, NodeSet, TimingModel};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::{EventKind, World};
+
+/// What a duel means in a run that has broken no guarantee.
+const LIVELOCK: &str = "This livelock costs progress, but not safety";
 
 /// Returns the account of a run in which no protocol has anything particular to tell.
 pub(crate) fn account(situation: Situation<'_>) -> Account {
@@ -44,6 +48,22 @@ pub(crate) fn decided(situation: Situation<'_>) -> Option<Account> {
         .saying(is_apart.then(|| DecisionClaim::Apart(apart.into_iter().collect())))
         .saying(situation.absences());
     Some(account.suggesting((is_apart && !world.network().whole()).then(|| Suggestion::verb(Verb::Heal))))
+}
+
+/// Sums up a duel of proposers with which a run or its script ends. At any other moment, `account` stays as it is. So it does
+/// for an adversary, whose account is a summary already.
+pub(super) fn sum_up_duel(situation: Situation<'_>, diagnosis: Option<&Diagnosis>, account: Account) -> Account {
+    let world = situation.world;
+    let rests = world.network().manual() && world.interventions().is_empty() && world.only_manual_steps_left();
+    let is_over = (rests || world.ended().is_some()) && !world.network().adversarial() && world.frontier() == 0;
+    let Some(duel) = diagnosis.filter(|it| is_over && it.kind == Cause::Duel) else { return account };
+    Account::titled(DecisionClaim::Undecided)
+        .stressing(Some(Verdict::Because(duel.why.clone())))
+        .saying([Verdict::Because(LIVELOCK.to_owned())])
+        .saying(situation.absences())
+        .saying(situation.cut())
+        .suggesting(Suggestion::remedy(duel))
+        .suggesting(account.suggestions)
 }
 
 /// Returns the account of a run in which every proposer has crashed and no other node has a value to go on with.

@@ -14,6 +14,7 @@ pub use account::{Account, Fact};
 pub use suggestion::{Suggestion, Try};
 
 use crate::claims::{self, Claim, NetworkClaim, NodeClaim, Verdict};
+use crate::details::properties::name_commands;
 use crate::perspective::Perspective;
 use crate::protocols::picture::Picture;
 use crate::protocols::{ben_or, floodset, paxos};
@@ -128,7 +129,8 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Account {
                 .stressing(Some(Verdict::Violated(guarantee.name)))
                 .saying(told.then(|| Verdict::Answered(found.sides[0].1.clone())))
         }
-        None => Account::titled(Verdict::Violated(guarantee.name)).saying([Verdict::Because(guarantee.why.clone())]),
+        None => Account::titled(Verdict::Violated(guarantee.name))
+            .saying([Verdict::Because(name_commands(&guarantee.why, world))]),
     };
     // Before two nodes disagree, there is more to come.
     let play =
@@ -159,7 +161,8 @@ fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         }
         (None, _) => decision::without_proposers(situation).unwrap_or_else(|| match picture {
             Picture::Attempts(attempts) => {
-                paxos::headline::account(situation, attempts, Faults::of(world).harmless(world))
+                let account = paxos::headline::account(situation, attempts, Faults::of(world).harmless(world));
+                decision::sum_up_duel(situation, diagnosis, account)
             }
             Picture::Knowledge(known) => floodset::headline::account(situation, known),
             Picture::Votes(votes) => ben_or::headline::account(situation, votes),

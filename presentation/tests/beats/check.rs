@@ -1,14 +1,16 @@
 //! Checks one beat against the run.
 
+use crate::reasons;
 use crate::witness::Witness;
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, majority};
+use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait, majority};
 use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
 
-type Checked = Result<(), String>;
+pub type Checked = Result<(), String>;
 
+#[macro_export]
 macro_rules! ensure {
     ($condition:expr) => {
         if !$condition {
@@ -63,7 +65,9 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             let first = world.trace().messages[beat.messages[0].id as usize];
             ensure!(!joins || witness.messages(first.sent).any(|(it, _)| it.kind == *kind && it.from != first.from));
             applied(witness, reason, *from)?;
+            reasons::view_change(witness, beat, *epoch, *joins)?;
         }
+        BeatClaim::Voted { votes } => reasons::votes(witness, beat, votes)?,
         BeatClaim::Answered { kind, asker, epoch, commands, answers, tally } => {
             ensure!(answers.len() == beat.messages.len() && ends(|it| it.to) == NodeSet::from_iter([*asker]));
             for (answer, message) in answers.iter().zip(&beat.messages) {
@@ -140,7 +144,22 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                 witness.event(number).node == node
                     && witness.explain(number).is_some_and(|it| it.reasons.iter().any(|it| it.rule.name == reason.rule))
             };
-            ensure!(nodes.iter().all(|node| (reason.event..end).any(|number| applies(node, number))));
+            for node in nodes.iter() {
+                // A node may have applied it before the first one whose disk has written.
+                let last = (0..end).rev().find(|number| applies(node, *number)).ok_or("it has not applied the rule")?;
+                if world.scenario().protocol.id == "ben-or" {
+                    let earlier = (0..last).rev().filter(|number| applies(node, *number));
+                    // Meanwhile, it may have applied the rule in one more round.
+                    let checked = reasons::estimate(witness, beat, reason, last);
+                    let fits = |number| reasons::estimate(witness, beat, reason, number).is_ok();
+                    let waits = witness.worlds[end as usize].writing(node) || witness.around(last).0.writing(node);
+                    if !(waits && earlier.filter(|it| *it >= reason.event).any(fits)) {
+                        checked?;
+                    }
+                } else {
+                    ensure!(last >= reason.event);
+                }
+            }
         }
         BeatClaim::Removed { nodes, commands } => {
             let removed: Vec<(NodeId, Command)> = (0..end).flat_map(|number| removals(witness, number)).collect();
@@ -222,6 +241,11 @@ fn timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Ch
             let heard = witness.arrivals(node, number).find(|it| it.peer == leader);
             ensure!(for_us.is_none_or(|us| heard.is_some_and(|it| it.at + us == event.at)));
         }
+        Silence::Unsynchronized { leader } => {
+            let variables = before.cluster().variables(node, &|_| String::new());
+            ensure!(summary.leader == Some(leader) && leader != node);
+            ensure!(variables.iter().any(|it| it.name == "phase" && it.value != "Broadcast"));
+        }
         Silence::Election => ensure!(before.cluster().role(node) != Some(NodeRole::Follower) && !summary.leads),
         Silence::OwnQuorum => ensure!(summary.leads),
         Silence::Unknown if before.scenario().protocol.problem == Problem::Replication => {
@@ -273,6 +297,13 @@ fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Che
     let said_yes: NodeSet = witness.messages(end).filter_map(yes).collect();
     let others = |nodes: NodeSet| nodes.0 & !(1 << asker.0);
     ensure!(others(have) & !others(said_yes) == 0);
+    // A leader of Zab keeps the answers of a follower that starts over.
+    let reply = world.scenario().protocol.message_kinds().get(usize::from(kind + 1)).map(|it| it.name);
+    for wait in world.cluster().waits(*asker) {
+        if let Wait::Quorum { what: what @ ("ACK-E" | "ACK-LD"), epoch: own, have: counted, .. } = wait {
+            ensure!((Some(what), own) != (reply, *epoch) || others(counted) & !have.0 == 0);
+        }
+    }
     if matches!(name, "RequestVote" | "Prepare") && world.scenario().variant == "correct" {
         ensure!(others(have) == others(said_yes));
     }
@@ -320,6 +351,7 @@ fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         ensure!(marks().filter(applies).count() == fold.committed);
     }
     ensure!(!beat.sentence.contains("No node has decided") || world.frontier() == 0);
+    reasons::duel(witness, beat, fold)?;
     for event in &fold.failed {
         ensure!(beat.events.contains(event));
         let (record, contents) = witness.messages(event + 1).last().unwrap();

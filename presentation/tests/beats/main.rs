@@ -2,6 +2,7 @@
 
 mod check;
 mod points;
+mod reasons;
 mod runs;
 mod telling;
 mod transcripts;
@@ -69,5 +70,5 @@ fn the_beats_of_random_runs_are_true() {
     let wrong: Vec<String> = (0..runs).flat_map(examine).collect();
     assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
     println!("{counts:?}");
-    assert!(counts.values().filter(|count| **count >= 3).count() >= 14, "some claim is hardly tried: {counts:?}");
+    assert!(counts.values().filter(|count| **count >= 3).count() >= 15, "some claim is hardly tried: {counts:?}");
 }

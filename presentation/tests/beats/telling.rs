@@ -70,7 +70,7 @@ fn after_a_crash_each_log_in_each_network_is_followed_until_it_grows_and_back() 
         };
         while !has_grown(&player) {
             way.push(press(&mut player));
-            assert!(way.len() < 45, "{id}, {model:?}: {way:#?}");
+            assert!(way.len() <= 1 + 15, "{id}, {model:?}: {way:#?}");
         }
         for told in ["times out.", "leads."] {
             assert!(way.iter().any(|(_, title)| title.ends_with(told)), "{id}, {model:?}: {way:#?}");
@@ -131,6 +131,25 @@ fn back_leads_from_free_play_to_the_start_and_next_returns_by_the_same_beats() {
     for later in way.iter().rev() {
         assert_eq!(press(&mut player), *later);
     }
+}
+
+#[test]
+fn the_duel_ends_with_a_summary_of_its_livelock() {
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let mut player = Player::new(crate::opened("paxos-duel"), options, || 0.0);
+    let mut said = Vec::new();
+    while player.next_beat() {
+        player.pause();
+        let headline = player.view().headline;
+        said.push(format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1));
+    }
+    for sentence in &said[said.len() - 2..] {
+        for part in ["decided yet.", "n0 and n1 preempt each other", "costs progress, but not safety."] {
+            assert!(sentence.contains(part), "{sentence}");
+        }
+    }
+    let world = player.session().world();
+    assert!(world.frontier() == 0 && world.monitor().violated().is_none());
 }
 
 #[test]

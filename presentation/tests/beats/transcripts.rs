@@ -48,10 +48,38 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
         [
             "n0 has crashed. The primary n0 falls silent. No message tells the others why.",
             "n1 times out. n1 has heard nothing from n0 for 372 ms, and takes it for crashed.",
-            "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others.",
-            "n2 joins the view change. It sends STARTVIEWCHANGE to the others, too.",
-            "n2 sends its log to n1. The nodes take turns, and view 1 is n1’s. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
+            "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others. The next primary is n1, because 1 mod 3 = 1.",
+            "n2 joins the view change. It sends STARTVIEWCHANGE back to n1, and to every other node.",
+            "n2 sends its log to n1. The primary of view 1 is n1, because 1 mod 3 = 1. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
             "n1 leads. With the answers of a quorum, n1 becomes the primary of view 1, and says so. The view starts with the log of n1."
+        ]
+    );
+}
+
+#[test]
+fn an_election_of_zab_says_who_votes_for_whom_and_why() {
+    let beats = told(&opened("partial/quorum-loss-zab"), 2000);
+    let votes = beats.iter().find(|beat| beat.name.contains("vote for")).unwrap();
+    assert_eq!(votes.title(), "n0, n1, n2 and n3 vote for n4.");
+    let sentence = "n2 votes for n4, which has an equally new history and a higher id. n0, n1 and n3 vote for n4, whose \
+        history ends with a higher zxid. n4 votes for itself. A node votes for the best candidate that it knows: by epoch, \
+        then last zxid, then id. Three of these messages are lost.";
+    assert_eq!(votes.sentence, sentence);
+}
+
+#[test]
+fn ben_or_tells_how_each_node_comes_to_its_next_value() {
+    let names: Vec<String> = told(&opened("ben-or-coin"), 2000).into_iter().take(7).map(|beat| beat.name).collect();
+    assert_eq!(
+        names,
+        [
+            "n0, n1 and n3 toss a coin",
+            "n2 skips to round 3",
+            "the reports of round 3",
+            "the proposals of round 3",
+            "n0, n2 and n3 adopt 1",
+            "n1 skips to round 4",
+            "the reports of round 4"
         ]
     );
 }

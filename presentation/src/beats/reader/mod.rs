@@ -1,11 +1,13 @@
-//! Reads the events of a run, and finds the items of its story: [`requests`] and [`answers`] those about messages, which
-//! [`rounds`] and [`threads`] relate to each other, and [`results`] all others.
+//! Reads the events of a run, and finds the items of its story: [`requests`], [`answers`] and [`votes`] those about
+//! messages, which [`rounds`] and [`threads`] relate to each other, and [`estimates`] and [`results`] all others.
 
 mod answers;
+mod estimates;
 mod requests;
 mod results;
 mod rounds;
 mod threads;
+mod votes;
 
 use super::item::{Item, Thread};
 use super::observer::Observer;
@@ -46,6 +48,10 @@ pub struct Reader {
     next_group: u32,
     /// The rules that nodes have applied, with their operands.
     applied: IndexSet<(NodeId, &'static str, Vec<String>)>,
+    /// The items that wait for the disk of their node, each with the number of writes that it waits for.
+    unwritten: Vec<(usize, Item)>,
+    /// The history with which each node has last entered an election.
+    histories: IndexMap<NodeId, votes::History>,
     /// When a message last arrived, by receiver and sender, µs.
     heard: IndexMap<(NodeId, NodeId), u64>,
     /// The handler in which the last leader of a log was elected, and the group of that item. Its messages announce it.
@@ -72,6 +78,8 @@ impl Reader {
             groups: IndexMap::new(),
             next_group: 0,
             applied: IndexSet::new(),
+            unwritten: Vec::new(),
+            histories: IndexMap::new(),
             heard: IndexMap::new(),
             lagging: nodes.filter(|node| world.application(*node).position + 2 < world.frontier()).collect(),
             violation: None,
@@ -92,6 +100,8 @@ impl Reader {
         let event = seen.handler.event;
         self.read_fault(&seen);
         self.read_changes(&seen);
+        self.read_estimates(&seen);
+        self.read_candidate(&seen.handler);
         self.read_election(&seen);
         self.read_messages(&seen);
         self.read_deliveries(&seen);

@@ -8,7 +8,7 @@ use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::observer::Handler;
 use crate::beats::phrases::Part;
 use crate::beats::reasons::{self, Use};
-use consensus_engine::protocol::{Contents, NodeRole, NodeSet, Problem, Purpose};
+use consensus_engine::protocol::{Contents, NodeId, NodeRole, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::EventKind;
 
 /// The number of rounds, or of entries of a log, among which a repetition is recognised.
@@ -54,33 +54,47 @@ impl Reader {
         let parent = parent.filter(|parent| *parent != place).map(|parent| self.rounds[parent].replies);
         // What follows the first decision only spreads it.
         let is_over = self.world().scenario().protocol.problem == Problem::Consensus && self.world().frontier() > 0;
+        let is_vote = part == Part::Call && self.passes_votes();
+        let vote = self.vote(handler).filter(|_| is_vote);
         let round = &mut self.rounds[place];
-        let many = matches!(part, Part::Call | Part::Report | Part::Round);
-        sent.retain(|it| {
-            it.from != it.to && if many { !round.senders.contains(node) } else { !round.receivers.contains(it.to) }
-        });
+        let joins = part == Part::Call && place != known && !is_vote;
+        // Of what all nodes send to all, a vote is shown on its way to the candidate, and a call on its way back to the caller.
+        let addressee = vote.map(|vote| vote.candidate).filter(|it| *it != node).or(joins.then_some(round.from));
+        let is_new = |to: NodeId| match part {
+            _ if is_vote => vote.is_some(),
+            Part::Call | Part::Report | Part::Round => !round.senders.contains(node),
+            _ => !round.receivers.contains(to),
+        };
+        sent.retain(|it| it.from != it.to && is_new(it.to) && addressee.is_none_or(|to| to == it.to));
+        if is_vote {
+            // A handler may answer one node, and then send its vote to all.
+            sent.drain(..sent.len() - sent.iter().map(|it| it.to).collect::<NodeSet>().len());
+        }
         round.senders.insert(node);
         round.receivers.0 |= sent.iter().map(|message| message.to).collect::<NodeSet>().0;
-        if round.settled || silent || sent.is_empty() || is_over {
+        let late = round.settled;
+        if late && part != Part::Round || silent || sent.is_empty() || is_over {
             return;
         }
-        let joins = part == Part::Call && place != known;
         let (group, epoch) = (if joins { round.replies } else { round.group }, round.epoch);
         let times_out = opens && thread.kind == ThreadKind::Attempt && handler.times_out();
         if times_out {
             let claim = BeatClaim::TimedOut { node, event: handler.number, silence: self.silence(handler) };
             self.items.push(Item { thread: Some(thread), opens, ..Item::new(event, node, claim) });
         }
-        let claim = BeatClaim::Sent {
-            kind: first.kind,
-            from: NodeSet::from_iter([node]),
-            to: sent.iter().map(|message| message.to).collect(),
-            epoch,
-            joins,
-            reason: reasons::first(self.world(), handler, Use::Remark),
+        let claim = match vote {
+            Some(vote) => BeatClaim::Voted { votes: vec![vote] },
+            None => BeatClaim::Sent {
+                kind: first.kind,
+                from: NodeSet::from_iter([node]),
+                to: sent.iter().map(|message| message.to).collect(),
+                epoch,
+                joins,
+                reason: reasons::first(self.world(), handler, Use::Remark),
+            },
         };
         let (thread, opens, group) = (Some(thread), opens && !times_out, Some(group));
-        self.items.push(Item { thread, opens, group, parent, messages: sent, ..Item::new(event, node, claim) });
+        self.items.push(Item { thread, opens, late, group, parent, messages: sent, ..Item::new(event, node, claim) });
     }
 
     /// Returns how many rounds of commands have come before these messages in their thread.
@@ -149,9 +163,10 @@ impl Reader {
             _ if before.role.is_some_and(|role| role.in_election() || role == NodeRole::ProspectiveLeader) => {
                 Silence::Election
             }
+            Some(leader) if before.unsynchronized && self.has_phrases() => Silence::Unsynchronized { leader },
             Some(leader) if self.is_log() => {
                 let heard = self.heard.get(&(node, leader)).filter(|_| !self.is_manual());
-                let for_us = heard.and_then(|at| handler.event.at.checked_sub(*at));
+                let for_us = heard.and_then(|at| handler.event.at.checked_sub(*at)).filter(|us| *us > 0);
                 Silence::Leader { leader, for_us, up: self.world().up().contains(leader) }
             }
             _ => Silence::Unknown,

@@ -2,7 +2,7 @@
 
 use super::{Reader, Topic};
 use crate::beats::beat::BeatMessage;
-use crate::beats::claim::{BeatClaim, Fault, Reason};
+use crate::beats::claim::{BeatClaim, Fault};
 use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::observer::{Handler, Observation};
 use crate::beats::reasons::{self, Use};
@@ -80,19 +80,11 @@ impl Reader {
         } else if self.is_log() && gains && self.lagging.contains(node) {
             claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
         }
-        // A new leader does not know that an older entry is committed. To say that it may not commit it would mislead.
-        let is_settled = |it: &Reason| {
-            it.rule == "OLDER_ENTRY" && it.operands[0].parse().is_ok_and(|index: u64| index <= world.frontier())
-        };
-        let rules = reasons::applied(world, handler, |used| matches!(used, Use::Beat(_)));
-        let rules: Vec<Reason> = rules.filter(|reason| !is_settled(reason)).collect();
-        // A toss belongs to its round, and a message that is held back to its broadcast.
+        let rules = reasons::beats(world, handler);
+        // A message that is held back belongs to its broadcast.
         let thread = self.cause(handler).map(|round| self.rounds[round].thread).filter(|_| !self.is_log());
         // With the same values, a rule is news once.
-        for reason in rules
-            .into_iter()
-            .filter(|it| it.operands.is_empty() || self.applied.insert((node, it.rule, it.operands.clone())))
-        {
+        for reason in rules.into_iter().filter(|it| self.applied.insert((node, it.rule, it.operands.clone()))) {
             claims.push((
                 Some(Topic::Applied(reason.rule, reason.operands.clone(), thread.map(|it| it.number))),
                 BeatClaim::Applied { nodes, reason },
@@ -105,8 +97,7 @@ impl Reader {
             if let (BeatClaim::Recovered { .. }, Some(round)) = (&claim, self.cause(handler)) {
                 self.rounds[round].settled = true;
             }
-            let tosses = matches!(&claim, BeatClaim::Applied { reason, .. } if reason.operands.is_empty());
-            let messages = handler.about.clone().filter(|_| !tosses).into_iter().collect();
+            let messages = handler.about.clone().into_iter().collect();
             let group = topic.and_then(|topic| self.group(topic));
             self.items.push(Item { thread, group, messages, ..Item::new(number, node, claim) });
         }

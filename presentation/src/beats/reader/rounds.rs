@@ -115,7 +115,8 @@ impl Reader {
             group: self.new_group(),
             replies: self.new_group(),
             answered: Vec::new(),
-            tally: tally(self.world(), part, sent),
+            // It would lack the answers to the earlier request.
+            tally: tally(self.world(), part, sent).filter(|_| self.earlier_request(part, &sent[0]).is_none()),
             settled: false,
         };
         self.rounds.push(round);

@@ -58,8 +58,26 @@ impl Reader {
             }
             _ if handler.event.kind == EventKind::Start => new(ThreadKind::Other),
             _ if !self.has_phrases() => cause.map_or_else(|| new(ThreadKind::Other), after),
-            _ => cause.or(own).map_or_else(|| if repeats { None } else { new(ThreadKind::Attempt) }, after),
+            _ => self
+                .earlier_request(part, first)
+                .filter(|_| self.is_unelected(node))
+                .or(cause)
+                .or(own)
+                .map_or_else(|| if repeats { None } else { new(ThreadKind::Attempt) }, after),
         }
+    }
+
+    /// Returns the last round in which the sender of a message has asked for the same step of the same epoch. A follower that
+    /// starts over is asked again.
+    pub(super) fn earlier_request(&self, part: Part, message: &BeatMessage) -> Option<usize> {
+        let step = (message.from, message.kind, message.contents.epoch);
+        let is_step = part == Part::Request && message.contents.epoch > 0 && self.has_phrases();
+        is_step.then(|| self.rounds.iter().rposition(|it| (it.from, it.kind, it.epoch) == step)).flatten()
+    }
+
+    /// Returns whether `node` has yet to become the leader of a log.
+    fn is_unelected(&self, node: NodeId) -> bool {
+        self.is_log() && self.world().leadership(node).is_none()
     }
 
     /// Returns whether `node` has begun an open round and has won it, so that its next request continues the election.

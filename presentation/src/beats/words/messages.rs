@@ -17,16 +17,25 @@ impl Words<'_> {
         let phrase = phrases::of(protocol, kind, first.purpose);
         let commands = |message: &BeatMessage| message.contents.commands.iter().map(|(_, it)| *it).collect::<Vec<_>>();
         let same = self.messages.iter().all(|message| message.contents.commands == first.commands);
+        // Receivers that lag behind get earlier entries as well.
+        let last = first.commands.last();
+        let shared = last.filter(|_| self.messages.iter().all(|it| it.contents.commands.last() == last));
+        let size = u64::from(self.world.scenario().nodes);
         let others = usize::from(self.world.scenario().nodes) - 1;
         let blanks = Blanks {
             from,
-            to: if to.len() == others && others > 1 && phrase.part != Part::Report {
+            to: if to.len() == others && others > 1 && phrase.part != Part::Report && !joins {
                 "all others".to_owned()
             } else {
                 nodes(to)
             },
             epoch: self.epoch(epoch).unwrap_or_default(),
-            what: if same { self.commands(&commands(&self.messages[0])) } else { "entries".to_owned() },
+            turn: format!("n{0}, because {epoch} mod {size} = {0}", epoch % size),
+            what: match shared {
+                _ if same => self.commands(&commands(&self.messages[0])),
+                Some((_, command)) => self.commands(&[*command]),
+                None => "entries".to_owned(),
+            },
             kind: phrases::kind_name(protocol, kind),
             ..Blanks::default()
         };
@@ -34,7 +43,10 @@ impl Words<'_> {
             let name = format!("{} {}", nodes(from), blanks.fill(phrase.reply));
             return (
                 name.clone(),
-                format!("{name}. {}", upper(&blanks.fill("{it} send{s} {kind} to the others, too."))),
+                format!(
+                    "{name}. {}",
+                    upper(&blanks.fill("{it} send{s} {kind} back to {to}, and to every other node."))
+                ),
             );
         }
         if phrase.part != Part::Round {

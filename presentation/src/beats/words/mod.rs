@@ -2,11 +2,12 @@
 
 mod faults;
 mod messages;
+mod votes;
 
 use super::beat::{Beat, BeatMessage};
 use super::claim::{BeatClaim, Fold, Reason, Silence};
 use super::phrases;
-use super::reasons::{self, Use};
+use super::reasons;
 use super::template::{self, Blanks};
 use crate::colour;
 use crate::english::{count, joined, short_seconds, upper};
@@ -55,6 +56,7 @@ impl Words<'_> {
                 (name, format!("{sentence} {} {}", self.reason(reason, *from, None), self.losses()))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
+            BeatClaim::Voted { votes } => self.votes(votes),
             BeatClaim::Leads { node, epoch, elected, reason } => {
                 let of = self.epoch(*epoch).map_or(String::new(), |epoch| format!(" of {epoch}"));
                 let why = if *elected { "With the answers of a quorum, " } else { "" };
@@ -77,10 +79,9 @@ impl Words<'_> {
             BeatClaim::Delivered { nodes, command, before, reason } => self.delivery(*nodes, *command, *before, reason),
             BeatClaim::Applied { nodes, reason } => {
                 let blanks = Blanks { from: *nodes, operands: &reason.operands, ..Blanks::default() };
-                match reasons::entry(self.world.scenario().protocol.id, reason.rule) {
-                    Some((Use::Beat(name), sentence)) => (blanks.fill(name), blanks.fill(sentence)),
-                    _ => Default::default(),
-                }
+                let entry = reasons::entry(self.world.scenario().protocol.id, reason.rule);
+                let words = entry.and_then(|(used, sentence)| Some((blanks.fill(used.name()?), blanks.fill(sentence))));
+                words.unwrap_or_default()
             }
             BeatClaim::Removed { nodes, commands } => {
                 let blanks = Blanks { from: *nodes, what: self.commands(commands), ..Blanks::default() };
@@ -100,6 +101,10 @@ impl Words<'_> {
             BeatClaim::Recovered { node } => {
                 (format!("{node} has recovered"), format!("{node} has its log again, and takes part from now on."))
             }
+            // Some names of properties are whole statements.
+            BeatClaim::Violated { property, why } if property.split(' ').count() > NAMED => {
+                (format!("“{property}” is violated"), format!("{why}."))
+            }
             BeatClaim::Violated { property, why } => (format!("{property} is violated"), format!("{why}.")),
             BeatClaim::Folded(fold) => self.fold(fold),
             BeatClaim::Ended if self.world.network().manual() => {
@@ -114,6 +119,9 @@ impl Words<'_> {
         match claim {
             BeatClaim::Leads { .. } if message.contents.commands.len() > NAMED => format!("{name}, and sends entries"),
             BeatClaim::Sent { .. } | BeatClaim::Leads { .. } => name.to_owned(),
+            BeatClaim::Voted { votes } => {
+                votes.iter().find(|vote| vote.from == message.from).map(votes::label).unwrap_or_default()
+            }
             BeatClaim::Answered { .. } => {
                 let yes = message.contents.purpose != Purpose::Refuse;
                 self.answer(claim, one(message.from), yes)
@@ -136,6 +144,9 @@ impl Words<'_> {
                     (false, Model::Synchronous) => format!("{heard}, and takes it for crashed."),
                     (false, _) => format!("{heard}. It cannot tell a crash from a delay."),
                 }
+            }
+            Silence::Unsynchronized { leader } => {
+                format!("{node} has chosen {leader}, but {leader} has not brought it into its epoch in time.")
             }
             Silence::Election => {
                 format!("The election in which {node} took part has not ended in time, so {node} tries again.")
@@ -204,9 +215,25 @@ impl Words<'_> {
             Problem::Consensus if is_open => " No node has decided yet.",
             _ => "",
         };
+        let duel = self.duel(fold, is_open);
         let meanwhile =
             if clauses.len() > 1 { format!(" Meanwhile, {}.", joined(&clauses[1..])) } else { String::new() };
-        (clauses[0].clone(), format!("{}.{last}{meanwhile}{nothing}", clauses[0]))
+        (clauses[0].clone(), format!("{}.{last}{meanwhile}{nothing} {duel}", clauses[0]))
+    }
+
+    /// Sums up a duel of proposers. `is_open`: no node has decided by its end.
+    fn duel(&self, fold: &Fold, is_open: bool) -> String {
+        let refused = match fold.preempted.len() {
+            0 => return String::new(),
+            all if all == fold.failed.len() => "each Accept is",
+            _ => "most Accepts are",
+        };
+        let is_livelock = is_open && self.world.monitor().violated().is_none();
+        format!(
+            "{} preempt each other: {refused} refused, because a rival’s Prepare has begun a higher ballot. {}",
+            template::nodes(fold.rivals),
+            if is_livelock { "This livelock costs progress, but not safety." } else { "" }
+        )
     }
 
     fn reason(&self, reason: &Option<Reason>, from: NodeSet, to: Option<NodeId>) -> String {

@@ -1,0 +1,34 @@
+//! Finds how a node comes to its value for a new round. That is told when the value is on its disk: until then no other node
+//! hears of it, and the node's row does not show it.
+
+use super::{Reader, Topic};
+use crate::beats::claim::BeatClaim;
+use crate::beats::item::Item;
+use crate::beats::observer::Observation;
+use crate::beats::reasons::{self, Use};
+use consensus_engine::protocol::{Effect, NodeSet};
+use consensus_engine::simulation::EventKind;
+
+impl Reader {
+    pub(super) fn read_estimates(&mut self, seen: &Observation) {
+        let handler = &*seen.handler;
+        let (number, node) = (handler.number, handler.event.node);
+        match handler.event.kind {
+            EventKind::Crash => self.unwritten.retain(|(_, item)| item.node != node),
+            EventKind::Write => {
+                self.unwritten.iter_mut().filter(|(_, item)| item.node == node).for_each(|(writes, _)| *writes -= 1);
+            }
+            _ => {}
+        }
+        let reason = reasons::applied(self.world(), handler, |used| matches!(used, Use::Estimate(_))).next();
+        if let Some(reason) = reason {
+            let thread = self.cause(handler).map(|round| self.rounds[round].thread);
+            let group = self.group(Topic::Applied(reason.rule, reason.operands.clone(), thread.map(|it| it.number)));
+            let claim = BeatClaim::Applied { nodes: NodeSet::from_iter([node]), reason };
+            let writes = self.world().outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();
+            self.unwritten.push((writes, Item { thread, group, ..Item::new(number, node, claim) }));
+        }
+        let written = self.unwritten.extract_if(.., |(writes, _)| *writes == 0);
+        self.items.extend(written.map(|(_, item)| Item { event: number, ..item }));
+    }
+}

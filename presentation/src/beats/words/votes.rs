@@ -1,0 +1,66 @@
+//! The words for the votes of Zab's election.
+
+use super::{NAMED, Words};
+use crate::beats::claim::{Merit, Vote};
+use crate::beats::template::Blanks;
+use crate::english::{count, upper};
+use consensus_engine::protocol::{NodeId, NodeSet};
+use indexmap::IndexMap;
+
+const RULE: &str = "A node votes for the best candidate that it knows: by epoch, then last zxid, then id.";
+
+impl Words<'_> {
+    pub(super) fn votes(&self, votes: &[Vote]) -> (String, String) {
+        let others = || votes.iter().filter(|vote| vote.candidate != vote.from);
+        let chosen: NodeSet = others().map(|vote| vote.candidate).collect();
+        let name = match others().next() {
+            Some(vote) if chosen.len() == 1 => clause(others().map(|it| it.from).collect(), Some(vote.candidate)),
+            Some(_) => "the votes differ".to_owned(),
+            None => clause(votes.iter().map(|vote| vote.from).collect(), None),
+        };
+        // Nodes with the same candidate and the same reason share a sentence. Those that vote for themselves come last.
+        let mut alike: IndexMap<(Option<NodeId>, Option<Merit>), NodeSet> = IndexMap::new();
+        for vote in others().chain(votes.iter().filter(|vote| vote.candidate == vote.from)) {
+            let candidate = Some(vote.candidate).filter(|it| *it != vote.from);
+            alike.entry((candidate, vote.merit)).or_default().insert(vote.from);
+        }
+        let sentence = |((candidate, merit), from): (&(Option<NodeId>, Option<Merit>), &NodeSet)| {
+            format!("{}{}.", upper(&clause(*from, *candidate)), merit.map_or("", why))
+        };
+        let mut sentences: Vec<String> = alike.iter().map(sentence).collect();
+        if sentences.len() > NAMED + 1 {
+            let candidates: NodeSet = votes.iter().map(|vote| vote.candidate).collect();
+            sentences = vec![format!("The votes go to {}.", count(candidates.len(), "candidate", "candidates"))];
+        }
+        if chosen.is_empty() {
+            sentences.push(
+                "A node that looks for a leader votes for itself until it hears of a better candidate.".to_owned(),
+            );
+        } else if votes.iter().all(|vote| vote.merit != Some(Merit::FewerLosses)) {
+            sentences.push(RULE.to_owned());
+        }
+        sentences.push(self.losses());
+        (name, sentences.join(" "))
+    }
+}
+
+/// Returns the label of the message that carries a vote.
+pub(super) fn label(vote: &Vote) -> String {
+    clause(NodeSet::from_iter([vote.from]), Some(vote.candidate).filter(|it| *it != vote.from))
+}
+
+/// Says that some nodes vote for another node, or else for themselves.
+fn clause(from: NodeSet, candidate: Option<NodeId>) -> String {
+    let own = if from.len() == 1 { "itself" } else { "themselves" };
+    let to = candidate.map_or(own.to_owned(), |node| node.to_string());
+    Blanks { from, to, ..Blanks::default() }.fill("{from} vote{s} for {to}")
+}
+
+fn why(merit: Merit) -> &'static str {
+    match merit {
+        Merit::Epoch => ", whose history is of a later epoch",
+        Merit::Zxid => ", whose history ends with a higher zxid",
+        Merit::Id => ", which has an equally new history and a higher id",
+        Merit::FewerLosses => ", which has lost fewer elections in a row. That counts before history and id",
+    }
+}

@@ -1,0 +1,142 @@
+//! Checks the reasons that beats give for votes, estimates and duels against messages and variables.
+
+use crate::check::Checked;
+use crate::ensure;
+use crate::witness::Witness;
+use consensus_engine::protocol::{Contents, NodeId, NodeSet, Purpose};
+use consensus_engine::simulation::{MessageRecord, World};
+use consensus_presentation::beats::{Beat, Fold, Merit, Reason, Vote};
+
+fn variable(world: &World, node: NodeId, name: &str) -> Option<String> {
+    let variables = world.cluster().variables(node, &|value| world.values().show(value));
+    variables.into_iter().find(|it| it.name == name).map(|it| it.value)
+}
+
+fn kind(world: &World, kind: u8) -> &'static str {
+    world.scenario().protocol.message_kinds()[usize::from(kind)].name
+}
+
+/// Returns the two parts of the last zxid in a text.
+fn zxid(text: &str) -> (u64, u64) {
+    let parts = text.rsplit_once('⟨').and_then(|(_, rest)| rest.split_once('⟩')?.0.split_once(','));
+    parts.map_or((0, 0), |(epoch, counter)| (epoch.parse().unwrap(), counter.parse().unwrap()))
+}
+
+pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
+    ensure!(votes.iter().map(|it| it.from).collect::<NodeSet>().len() == votes.len());
+    let others = votes.iter().filter(|it| it.candidate != it.from).count();
+    ensure!(if others > 0 {
+        beat.messages.len() == others
+    } else {
+        beat.messages.iter().all(|it| it.from == votes[0].from)
+    });
+    for Vote { from, candidate, merit, .. } in votes {
+        let Some(message) = beat.messages.iter().find(|it| it.from == *from) else {
+            let has_voted = |world: &World| variable(world, *from, "vote") == Some(from.to_string());
+            ensure!(candidate == from && witness.worlds[..=beat.events.end as usize].iter().any(has_voted));
+            continue;
+        };
+        ensure!(candidate == from || message.to == *candidate && message.label.ends_with(&candidate.to_string()));
+        let world = witness.around(witness.last().trace().messages[message.id as usize].sent).1;
+        // A message that a cut stops at once leaves no fields behind.
+        let Some((slot, _)) = world.in_flight().find(|(_, flight)| flight.id == message.id) else { continue };
+        let fields = world.cluster().message_fields(slot, &|_| String::new());
+        let field = |name: &str| fields.iter().find(|(own, _)| *own == name).unwrap().1.clone();
+        ensure!(field("leader") == candidate.to_string());
+        let theirs: (u64, _) = (field("currentEpoch").parse().unwrap(), zxid(&field("zxid")));
+        let own = |name| variable(world, *from, name).unwrap();
+        let own: (u64, _) = (own("currentEpoch").parse().unwrap(), zxid(&own("history")));
+        match merit {
+            None => {}
+            Some(Merit::Epoch) => ensure!(theirs.0 > own.0),
+            Some(Merit::Zxid) => ensure!(theirs.0 == own.0 && theirs.1 > own.1),
+            Some(Merit::Id) => ensure!(theirs == own && candidate > from),
+            Some(Merit::FewerLosses) => ensure!((theirs, candidate) < (own, from)),
+            Some(merit) => return Err(format!("there is no check for {merit:?}")),
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a beat of a view change names the node to which the logs of that view go, and shows a call only to its caller.
+pub fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Checked {
+    let (world, first) = (witness.last(), &beat.messages[0]);
+    if joins {
+        ensure!(beat.messages.iter().all(|it| it.to == first.to));
+        let calls = |(record, contents): (MessageRecord, &Contents)| {
+            (record.from, record.kind, contents.epoch) == (first.to, first.kind, view)
+        };
+        ensure!(witness.messages(beat.events.end).any(calls));
+    } else if kind(world, first.kind).ends_with("VIEWCHANGE") {
+        let nodes = world.scenario().nodes;
+        let primary = NodeId((view % u64::from(nodes)) as u8);
+        ensure!(beat.sentence.contains(&format!("is {primary}, because {view} mod {nodes} = {}.", primary.0)));
+        let mut logs = witness.messages(world.events()).filter(|(it, _)| kind(world, it.kind) == "DOVIEWCHANGE");
+        ensure!(logs.all(|(record, contents)| contents.epoch != view || record.to == primary));
+    }
+    Ok(())
+}
+
+/// Checks why a node of Ben-Or has left a round in `event`, and that it has reported its new value by the end of the beat.
+pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> Checked {
+    let (node, (before, after)) = (witness.event(event).node, witness.around(event));
+    let round = |world: &World| world.cluster().summary(node).unwrap().epoch;
+    let value = variable(after, node, "x").unwrap();
+    let has = |contents: &Contents| contents.commands.iter().any(|(_, it)| after.values().show(it.value) == value);
+    let reports = |(record, contents): (MessageRecord, &Contents)| {
+        (record.from, kind(after, record.kind), contents.epoch) == (node, "Report", round(after)) && has(contents)
+    };
+    ensure!(round(after) > round(before) && witness.messages(beat.events.end).any(reports));
+    let arrival = witness.event(event);
+    let proposers = |value: &str| variable(before, node, &format!("proposed {value}")).unwrap();
+    let last = witness.contents.get(&arrival.data);
+    let has_seen = [proposers("0"), proposers("1")].concat().contains(|it: char| it.is_ascii_digit())
+        || last.is_some_and(|it| !it.commands.is_empty());
+    match reason.rule {
+        "JOIN" => {
+            ensure!(kind(after, arrival.aux) == "Report" && reason.operands[1] == round(after).to_string());
+            ensure!(last.is_none_or(has));
+        }
+        "ADOPT" => {
+            let proposes = |other: &NodeId| {
+                proposers(&value).contains(&other.to_string()) || *other == arrival.peer && last.is_none_or(has)
+            };
+            let named =
+                NodeId::all(after.scenario().nodes.into()).filter(|it| reason.operands[1].contains(&it.to_string()));
+            ensure!(reason.operands[0] == value && named.clone().all(|it| proposes(&it)));
+            ensure!(named.count() <= after.faults().unwrap());
+        }
+        "NOT_ADOPTED" => ensure!(has_seen),
+        _ => ensure!(!has_seen && reason.operands.iter().all(|it| it.is_empty() || *it == value)),
+    }
+    Ok(())
+}
+
+/// Checks that an acceptor has refused each preempted ballot after the Accept, and after a higher Prepare of another node.
+pub fn duel(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
+    let world = witness.last();
+    let all = |name: &'static str| witness.messages(world.events()).filter(move |(it, _)| kind(world, it.kind) == name);
+    let mut proposers = NodeSet::default();
+    for event in &fold.preempted {
+        ensure!(fold.failed.contains(event));
+        let (prepare, Contents { epoch, .. }) = witness.messages(event + 1).last().unwrap();
+        proposers.insert(prepare.from);
+        let refuses = |(nack, contents): (MessageRecord, &Contents)| {
+            let accepts = |(it, own): (MessageRecord, &Contents)| {
+                (it.from, it.to, own.epoch) == (prepare.from, nack.from, *epoch) && it.sent < nack.sent
+            };
+            let outbids = |(it, rival): (MessageRecord, &Contents)| {
+                it.from != prepare.from && rival.epoch > *epoch && it.sent <= nack.sent
+            };
+            (nack.to, contents.purpose) == (prepare.from, Purpose::Refuse)
+                && all("Accept").any(accepts)
+                && all("Prepare").any(outbids)
+        };
+        ensure!(all("Nack").any(refuses));
+    }
+    ensure!(proposers == fold.rivals && proposers.len() != 1);
+    ensure!(!beat.sentence.contains("each Accept") || fold.preempted == fold.failed);
+    let then = &witness.worlds[beat.events.end as usize];
+    ensure!(!beat.sentence.contains("livelock") || then.monitor().violated().is_none() && then.frontier() == 0);
+    Ok(())
+}
