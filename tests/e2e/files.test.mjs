@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, headline, open, record, refused, says, setUp, until } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, cancelAtProgress, choose, headline, open, record, refused, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -82,10 +82,9 @@ test("names keep their letters, unreadable rows stand apart, and the saved marks
 
 test("a long marking shows its progress and can be cancelled", () =>
   visit("", async (page) => {
+    const cancelled = await cancelAtProgress(page);
     await upload(page, sample("page-slow-row.csv").toString().repeat(2000));
-    await until(page, () => document.querySelector("progress")?.value > 0);
-    assert.equal(await page.getByRole("progressbar").getAttribute("max"), "2000");
-    await button(page, "Cancel").click();
+    assert.match(await cancelled(), /\d of 2,?000/);
     await page.locator("[data-lesson]").first().waitFor();
     assert.equal(await page.getByRole("progressbar").count(), 0);
   }));

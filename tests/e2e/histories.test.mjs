@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, choose, headline, open, openScenario, refused, says, setUp } from "./lib.mjs";
+import { assertQuiet, button, cancelAtProgress, choose, headline, open, openScenario, refused, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -45,9 +45,9 @@ test("a long search shows its progress and can be cancelled", async () => {
   const reads = [0, 1, 2, 3, 4].flatMap((value) => ["invoke", "ok"].map((type) => entry(903, type, "read", value)));
   const hard = [...sample("slow.jsonl").split("\n").slice(0, 400), ...writes, ...swaps, ...reads].join("\n");
   const page = await clients();
+  const cancelled = await cancelAtProgress(page);
   await openHistory(page, "hard.jsonl", hard);
-  await says(page.locator("#judging"), /at operation \d+ of 208/);
-  await button(page.locator("#judging"), "Cancel").click();
+  assert.match(await cancelled(), /at operation \d+ of 208/);
   await page.locator("#judging").waitFor({ state: "detached" });
   await openHistory(page, "maps.edn");
   await says(page.locator(".run").first(), /^A history of four operations/);

@@ -195,6 +195,26 @@ export async function record(page) {
     });
 }
 
+/**
+ * Clicks *Cancel* as soon as a progress bar has moved, before the next part of the work, however fast the machine is. Call it
+ * before the work begins. Returns a function that waits for the click, and returns the text beside the bar at that moment.
+ */
+export async function cancelAtProgress(page) {
+  const clicked = await page.evaluateHandle(() => ({
+    text: new Promise((done) => {
+      const observer = new MutationObserver(() => {
+        const bar = [...document.querySelectorAll("progress")].find(({ value }) => value > 0);
+        if (!bar) return;
+        observer.disconnect();
+        done(bar.parentElement.textContent);
+        [...bar.parentElement.querySelectorAll("button")].find(({ textContent }) => textContent === "Cancel").click();
+      });
+      observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ["value"] });
+    }),
+  }));
+  return () => clicked.evaluate(({ text }) => text);
+}
+
 /** Returns the button, or the buttons, with a name: the whole name, or a pattern. */
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
