@@ -2,6 +2,7 @@
 
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document_element, window};
+use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement};
@@ -56,14 +57,26 @@ pub fn scroll_to_top() {
 }
 
 /// Replaces the part of the address from its `#` or its `?` on, without loading it. An embedded page stays
-/// embedded. Some frames refuse this.
+/// embedded.
 pub fn replace_address(part: &str) {
     let part = match part.strip_prefix('?') {
         Some(query) if embedded() && !query.contains(EMBEDDED) => format!("?{EMBEDDED}&{query}"),
         _ => part.to_owned(),
     };
     if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&history_state(), "", Some(&part));
+        keep_if_refused(&part, history.replace_state_with_url(&history_state(), "", Some(&part)));
+    }
+}
+
+thread_local! {
+    /// The parameters that the page has asked for in a frame that refuses to change its address.
+    static REFUSED_SEARCH: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Keeps the parameters of an address that the browser has refused, so that the page still knows what it shows.
+fn keep_if_refused(part: &str, outcome: Result<(), JsValue>) {
+    if part.starts_with('?') {
+        REFUSED_SEARCH.set(outcome.err().and(part.split('#').next()).map(str::to_owned));
     }
 }
 
@@ -73,7 +86,7 @@ pub fn push_address(part: &str) {
     if embedded() {
         replace_address(part);
     } else if let Ok(history) = window().history() {
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(part));
+        keep_if_refused(part, history.push_state_with_url(&JsValue::NULL, "", Some(part)));
     }
 }
 
@@ -103,7 +116,7 @@ pub fn file_name() -> String {
 
 /// Returns the part of the address from its `?` up to its `#`.
 pub fn search() -> String {
-    window().location().search().unwrap_or_default()
+    REFUSED_SEARCH.with_borrow(Clone::clone).unwrap_or_else(|| window().location().search().unwrap_or_default())
 }
 
 /// Returns the value of a parameter in the address, for instance of `view` in `?view=embed`.

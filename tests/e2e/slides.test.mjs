@@ -93,6 +93,22 @@ test("a deck from the disk survives a reload", async () => {
   await page.context().close();
 });
 
+test("slides open in a frame that refuses to change its address", async () => {
+  const refuse = () => {
+    History.prototype.pushState = History.prototype.replaceState = () => {
+      throw new DOMException("refused", "SecurityError");
+    };
+  };
+  const page = await open(stage, { ...PROJECTOR, address: "?lessons=lessons/both.json", first: refuse });
+  await button(page, "Lessons").click();
+  await button(page, `Show the slides: ${TITLE}`).click();
+  await headline(page, /The duel/);
+  await clickUntil(page, "PageDown", "This was the last slide.");
+  assert.doesNotMatch(page.url(), /deck=/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
 test("a collection offers its deck beside its lessons, and a mistake in a deck is named", async () => {
   const page = await open(stage, { address: "?lessons=lessons/both.json", reducedMotion: "reduce" });
   await button(page, "Lessons").click();
