@@ -28,7 +28,7 @@ use goal::{Goal, RunUntil};
 use pace::Pace;
 use status::PlaybackStatus;
 use std::rc::Rc;
-use telling::Telling;
+use telling::StoryCursor;
 use watch::Watch;
 
 /// The speeds on offer, in virtual seconds per second.
@@ -80,7 +80,7 @@ pub struct Player {
     /// Whether the run is a slide, or a clicker has moved it. What to watch is then said at its beginning only.
     presented: bool,
     /// The story by whose beats the run is moving.
-    telling: Option<Telling>,
+    telling: Option<StoryCursor>,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -212,11 +212,11 @@ impl Player {
         // At the moment for which the scenario was written, the last event may be a while ago.
         let opens_at = session.scenario().opens_at_us.filter(|at| session.next_at().is_none_or(|next| next > *at));
         self.shown = opens_at.unwrap_or(0).max(session.world().now()) as f64;
-        self.session = session;
+        *self.leave_story() = session;
         (self.cache, self.run_until, self.watch, self.challenge, self.ahead) = Default::default();
         self.presented = false;
         self.pace = Pace::default();
-        (self.asked_at, self.beginning, self.telling) = (None, 0, None);
+        (self.asked_at, self.beginning) = (None, 0);
     }
 
     /// Marks the present moment as the one at which a lesson asks what happens next.
@@ -247,9 +247,8 @@ impl Player {
 
     /// Computes all events at once until each watched condition has held.
     pub fn hurry(&mut self) {
-        self.telling = None;
         for _ in 0..HURRY_EVENTS {
-            if self.session.next_at().is_none() || !self.session.step() || self.follow() {
+            if self.session.next_at().is_none() || !self.leave_story().step() || self.follow() {
                 break;
             }
         }
@@ -258,8 +257,7 @@ impl Player {
 
     /// Computes all events at once until only a person can go on. The messages that wait have arrived.
     pub fn rest(&mut self) {
-        self.telling = None;
-        self.session.rest();
+        self.leave_story().rest();
         self.watch.look(&self.session);
         let world = self.session.world();
         let arrived = world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
@@ -268,8 +266,7 @@ impl Player {
 
     /// Computes all events up to `at` µs at once.
     pub fn run_to(&mut self, at: u64) {
-        self.telling = None;
-        self.session.advance(at);
+        self.leave_story().advance(at);
         self.watch.look(&self.session);
         self.shown = at as f64;
     }
@@ -331,7 +328,7 @@ impl Player {
 
     /// Plays the run at full speed until it reaches `goal`, ends or is paused.
     pub fn run_until(&mut self, goal: Goal) {
-        self.telling = None;
+        self.leave_story();
         self.play();
         self.goal_start = (self.session.world().events(), self.session.world().frontier());
         self.run_until = Some(RunUntil::Running(goal));

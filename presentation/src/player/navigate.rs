@@ -17,10 +17,16 @@ impl Player {
         }
     }
 
+    /// Ends the story that is being told, and returns the session. Every move of the cursor that is not a beat goes through here.
+    pub(super) fn leave_story(&mut self) -> &mut Session {
+        self.telling = None;
+        &mut self.session
+    }
+
     /// Pauses the run and moves the cursor.
     pub(super) fn navigate<T>(&mut self, navigate: impl FnOnce(&mut Session) -> T) -> T {
-        (self.playing, self.run_until, self.telling) = (false, None, None);
-        let result = navigate(&mut self.session);
+        (self.playing, self.run_until) = (false, None);
+        let result = navigate(self.leave_story());
         self.look_again();
         self.shown = self.session.world().now() as f64;
         result
@@ -77,6 +83,7 @@ impl Player {
     }
 
     /// Goes to the next mark, which may not be computed yet; returns false if none is near.
+    #[doc(hidden)]
     pub fn next_milestone(&mut self) -> bool {
         self.navigate(|session| {
             for _ in 0..MARK_EVENTS {
@@ -93,6 +100,7 @@ impl Player {
     }
 
     /// Goes to the previous mark; returns false if there is none.
+    #[doc(hidden)]
     pub fn previous_milestone(&mut self) -> bool {
         self.navigate(Session::previous_milestone)
     }

@@ -61,7 +61,7 @@ impl Player {
             self.show_at(self.session.scenario().opens_at_us.unwrap_or(0));
         }
         self.pause();
-        self.telling = None;
+        self.leave_story();
         self.begin_here();
         self.presented = true;
     }

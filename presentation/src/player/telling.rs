@@ -19,8 +19,8 @@ const ELECTION_BEATS: usize = 20;
 /// The number of events whose beats are computed at once, when the story goes back before its start.
 const EARLIER_EVENTS: u32 = 2000;
 
-/// A story that is being told.
-pub struct Telling {
+/// A story, and how far it has been told.
+pub struct StoryCursor {
     story: Story,
     /// The number of beats up to the present one, or up to the one that is being approached.
     reached: usize,
@@ -40,9 +40,9 @@ enum Motion {
     Rest,
 }
 
-impl Telling {
-    fn new(story: Story) -> Telling {
-        Telling { story, reached: 0, motion: Motion::Rest, passed: 0.0, automatic: false }
+impl StoryCursor {
+    fn new(story: Story) -> StoryCursor {
+        StoryCursor { story, reached: 0, motion: Motion::Rest, passed: 0.0, automatic: false }
     }
 
     pub fn is_automatic(&self) -> bool {
@@ -98,7 +98,7 @@ impl Player {
     pub(super) fn begin_next(&mut self, wanted: fn(&Beat) -> bool) -> bool {
         self.pause();
         let cursor = self.session.world().events();
-        let telling = self.telling.get_or_insert_with(|| Telling::new(Story::new(&self.session, cursor..u32::MAX)));
+        let telling = self.telling.get_or_insert_with(|| StoryCursor::new(Story::new(&self.session, cursor..u32::MAX)));
         telling.automatic = false;
         if !telling.story.get(telling.reached).is_some_and(wanted) {
             return false;
@@ -115,7 +115,7 @@ impl Player {
         self.pause();
         let (cursor, beginning) = (self.session.world().events(), self.beginning());
         let mut telling =
-            self.telling.take().unwrap_or_else(|| Telling::new(Story::new(&self.session, cursor..u32::MAX)));
+            self.telling.take().unwrap_or_else(|| StoryCursor::new(Story::new(&self.session, cursor..u32::MAX)));
         // At the start of a story, the previous beat is the last one before the cursor.
         let mut steps = 1;
         if telling.reached == 0 {
@@ -144,7 +144,7 @@ impl Player {
     /// Tells the story of a slide again up to the first beat at the cursor.
     pub(super) fn resume_telling(&mut self) {
         let (cursor, beginning) = (self.session.world().events(), self.beginning());
-        let mut telling = Telling::new(Story::new(&self.session, beginning..u32::MAX));
+        let mut telling = StoryCursor::new(Story::new(&self.session, beginning..u32::MAX));
         while telling.present().map_or(beginning, |beat| beat.events.end) < cursor
             && telling.story.get(telling.reached).is_some_and(|beat| !beat.repeats)
         {
@@ -167,7 +167,7 @@ impl Player {
             led && beat.events.end == world.events()
         };
         if story.get(0).is_some_and(crashes) {
-            self.telling = Some(Telling { reached: 1, automatic: true, ..Telling::new(story) });
+            self.telling = Some(StoryCursor { reached: 1, automatic: true, ..StoryCursor::new(story) });
         }
     }
 
