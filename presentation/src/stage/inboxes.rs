@@ -31,6 +31,8 @@ pub struct Inboxes {
     pub expected: bool,
     /// Whether a beat is being told.
     pub told: bool,
+    /// Whether a lesson asks what the moving messages will do.
+    pub(crate) asked: bool,
     /// In a beat of answers: the node that has asked, how many nodes it has on its side, and how many it needs.
     pub(crate) tally: Option<(NodeId, usize, usize)>,
     /// The shapes of the moving messages that the legend explains.
@@ -40,6 +42,11 @@ pub struct Inboxes {
 }
 
 impl Inboxes {
+    /// Returns whether the cards stand away from their nodes, so that the ways of the messages that matter now reach the nodes.
+    pub(crate) fn stand_back(&self) -> bool {
+        (self.told || self.asked) && !self.by_hand
+    }
+
     /// Returns the messages that wait for a node, the oldest first.
     pub fn of(&self, node: NodeId) -> impl Iterator<Item = &Waiting> {
         self.waiting.iter().filter(move |message| message.to == node)

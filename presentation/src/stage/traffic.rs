@@ -172,6 +172,10 @@ impl Traffic {
                 });
             }
         }
+        self.inboxes.asked = scene.question && !moving.is_empty() && !self.inboxes.waiting.is_empty();
+        if self.still && moving.len() <= DETAILED {
+            keep_late_behind(world, &mut moving);
+        }
         moving
     }
 
@@ -346,6 +350,21 @@ fn part(scene: &Scene<'_>, flight: &InFlight) -> f64 {
         _ if world.network().adversarial() => 1.0,
         _ if !flight.held && world.is_late(flight) => (age / world.network().late_after().max(1) as f64).min(1.0),
         _ => network::progress(world, flight, scene.shown),
+    }
+}
+
+/// Puts each message that will be late behind those that overtake it on its link. A still picture shows no speeds, so the message
+/// in front must be the one that arrives first.
+fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
+    for place in 0..moving.len() {
+        let own = moving[place].0.flight;
+        let overtakes = |other: &InFlight| {
+            (other.from, other.to) == (own.from, own.to) && !world.is_late(other) && other.arrives_at < own.arrives_at
+        };
+        if world.is_late(own) {
+            let ahead = moving.iter().filter(|(it, _)| overtakes(it.flight)).map(|(_, part)| part / 3.0);
+            moving[place].1 = ahead.fold(moving[place].1, f64::min);
+        }
     }
 }
 

@@ -152,6 +152,7 @@ pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
     match (senders.iter().next(), senders.len()) {
         (Some(sender), 1) if short => format!("{sender}→"),
         (Some(sender), 1) => format!("from {sender}"),
+        (Some(first), 2) => format!("from {first}, {}", senders.iter().last().unwrap_or(first)),
         (_, count) => format!("from {count} nodes"),
     }
 }
@@ -166,11 +167,17 @@ pub(crate) fn waiting_state(count: usize, late: bool, further: bool) -> &'static
     }
 }
 
-/// Returns the two lines of a card that stands away from its node.
-pub(crate) fn waiting_for(count: usize, late: bool, node: NodeId) -> (String, String) {
-    let messages = if count == 1 { "message" } else { "messages" };
-    (format!("{count} {messages}"), format!("{} for {node}", waiting_state(count, late, false)))
+/// Names the senders and the receiver on a card that stands away from its node.
+pub(crate) fn route(senders: NodeSet, receiver: NodeId) -> String {
+    let names: Vec<String> = senders.iter().map(|sender| sender.to_string()).collect();
+    match names.len() {
+        ..=3 => format!("{}→{receiver}", names.join(",")),
+        count => format!("{count} nodes→{receiver}"),
+    }
 }
+
+/// Explains the button that opens an inbox.
+pub(crate) const OPENER: &str = "••• opens an inbox, with more actions";
 
 /// Names an inbox for screen readers.
 pub fn inbox(node: NodeId) -> String {

@@ -3,23 +3,25 @@
 use crate::moments::Moment;
 use consensus_engine::simulation::InFlight;
 use consensus_presentation::beats::Fate;
-use consensus_presentation::geometry::Rect;
+use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::layout::{End, Layout, RoleKind, Sample, text};
+use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Sample, text};
 use consensus_presentation::stage::logs::Look;
 use consensus_presentation::stage::signs::Glyph;
 
 type Checked = Result<(), String>;
 type Check = fn(&Moment<'_>) -> Checked;
 
-pub const ALL: [(&str, Check); 9] = [
+pub const ALL: [(&str, Check); 11] = [
     ("something is covered", apart),
     ("something is clipped", inside),
     ("a text exceeds its box", texts_fit),
     ("a label stands alone", labels_touch),
     ("a waiting message is out of reach", reachable),
     ("a beat is not drawn", beat_is_drawn),
+    ("a way runs through words", ways_are_clear),
+    ("a late message seems to arrive first", late_is_behind),
     ("the room is not used", room_is_used),
     ("the columns exceed their room", columns_fit),
     ("the legend is wrong", legend),
@@ -158,6 +160,45 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
     sent.sort();
     ensure(drawn == sent && flow.marks.len() == sent.len(), || format!("{drawn:?} for {sent:?}"))?;
     ensure(flow.highlighted.len() == beat.nodes.len(), || format!("{:?} are highlighted", flow.highlighted))
+}
+
+/// On a wide stage, no way of a beat runs through an inbox or through the note of a side.
+fn ways_are_clear(moment: &Moment<'_>) -> Checked {
+    let Layout { board, flow, .. } = &moment.layout;
+    if moment.telling.beat.is_none() || moment.room.width < 60.0 * moment.room.font || moment.content.inboxes.by_hand {
+        return Ok(());
+    }
+    let notes = board.notes.iter().filter(|note| matches!(note.kind, NoteKind::Side(_))).map(|note| note.area);
+    for area in notes.chain(board.rows.iter().filter_map(|row| row.inbox.area())) {
+        let inside = |at: Point| area.grown(-1.0).contains(Rect::around(at, 0.0, 0.0));
+        let way = flow.ways.iter().find(|way| way.arc.points(0.0, 1.0).any(inside));
+        ensure(way.is_none(), || format!("{way:?} runs through {area:?}"))?;
+    }
+    Ok(())
+}
+
+/// In a still picture of a few messages, one that will be late is not nearer to its receiver than one that overtakes it.
+fn late_is_behind(moment: &Moment<'_>) -> Checked {
+    let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
+    if moment.telling.playing || moment.telling.beat.is_some() || flow.marks.len() > 9 || world.network().manual() {
+        return Ok(());
+    }
+    let left = |flight: &InFlight| {
+        let mark = flow.marks.iter().find(|mark| mark.id == Some(flight.id))?;
+        let row = board.rows.iter().find(|row| row.node == flight.to)?;
+        Some((mark.area.middle().y - row.area.middle().y).abs())
+    };
+    for (_, late) in world.in_flight().filter(|(_, it)| world.is_late(it)) {
+        let overtakes = |it: &InFlight| {
+            (it.from, it.to) == (late.from, late.to) && !world.is_late(it) && it.arrives_at < late.arrives_at
+        };
+        for (_, other) in world.in_flight().filter(|(_, it)| overtakes(it)) {
+            // Signs make room for each other.
+            let is_ahead = left(late).zip(left(other)).is_some_and(|(own, its)| own + board.sizes.node < its);
+            ensure(!is_ahead, || format!("{late:?} is ahead of {other:?}"))?;
+        }
+    }
+    Ok(())
 }
 
 /// The rows fill their room as far as their greatest height allows, and exceed it only at their least height.

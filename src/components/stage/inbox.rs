@@ -111,7 +111,7 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, top, open, on_open }: &Inbox
         <>
             <ul class="inbox" aria-label={words::inbox(node)}>{ for inbox.cards.iter().map(card) }</ul>
             <span class="placed points" ref={arrow}>
-                if *by_hand && inbox.arrow.is_some_and(|arrow| arrow.width >= 24.0) {
+                if *by_hand && inbox.has_opener() {
                     <button type="button" aria-label={words::open_inbox(node)} title={words::open_inbox(node)}
                         aria-expanded={open.to_string()} onclick={toggle}></button>
                 }

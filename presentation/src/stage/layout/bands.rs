@@ -82,9 +82,11 @@ impl<'a> Bands<'a> {
             && content.disagreement().is_none()
     }
 
-    /// Returns the note of a side at the left edge. Notes on what single nodes reach take its place.
+    /// Returns the note of a side. Notes on what single nodes reach take its place. Below a wall, it keeps out of the gutter
+    /// where it can, because the ways of lost messages lead to the wall.
     fn side_note(&self, side: usize, y: f64) -> Option<Note> {
         let (content, font) = (self.content, self.room.font);
+        let left = if side > 0 { Sizes::of(content, self.room, 0.0).gutter } else { 0.0 };
         let (cluster, side) = (content.cluster, &content.cluster.sides[side]);
         let torn = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
         let note = SideNote::of(cluster, side, content.problem);
@@ -96,8 +98,8 @@ impl<'a> Bands<'a> {
         let tally = tally.filter(|need| words + *need as f64 * DOT * font <= self.room.width);
         let width = words + tally.unwrap_or(0) as f64 * DOT * font;
         let kind = NoteKind::Side(tally.map(|need| (note.have, need)));
-        Some(Note { area: Rect::new(0.0, y, width, self.line()), lines: vec![line], kind })
-            .filter(|_| width <= self.room.width)
+        let area = Rect::new(left.min(self.room.width - width), y, width, self.line());
+        (width <= self.room.width).then(|| Note { area, lines: vec![line], kind })
     }
 
     fn width(&self, (bold, regular): &(String, String)) -> f64 {
@@ -111,7 +113,8 @@ impl<'a> Bands<'a> {
         // The note shares a line with the label if it ends before the label can begin.
         let leftmost =
             Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
-        let own_line = self.side_note(side, 0.0).is_some_and(|it| !labelled || it.area.width + 3.0 * BESIDE > leftmost);
+        let own_line =
+            self.side_note(side, 0.0).is_some_and(|it| !labelled || it.area.right() + 3.0 * BESIDE > leftmost);
         let named = content.cluster.nodes.len() > sizes::NAMED
             && matches!(content.picture, Picture::Lists | Picture::Orders(_));
         let headed = side == 0 && !content.unrolled && (named || content.shows_terms());

@@ -225,7 +225,8 @@ impl Board {
         by_node.sort_by_key(|row| row.node);
         let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, y), room.font, discs, &inboxes);
-        if content.inboxes.expected && !content.inboxes.told && !sizes.compact && !sizes.many {
+        if content.inboxes.expected && !content.inboxes.told && !content.inboxes.asked && !sizes.compact && !sizes.many
+        {
             gutter.clear = gutter.clear.min(sizes.gutter - (100.0 * room.unit()).min(0.35 * sizes.gutter));
         }
         gutter.taken.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
@@ -266,15 +267,16 @@ impl Row {
             false => Rect::new(sizes.gutter + sizes.slot + 10.0, y, sizes.role - 12.0, sizes.row),
         };
         let (gutter, unit) = (sizes.gutter, room.unit());
-        let (x, width) = match (content.inboxes.told, content.inboxes.by_hand) {
-            (false, _) => (0.0, gutter),
+        let (x, width) = match (content.inboxes.told, content.inboxes.stand_back()) {
+            (false, false) => (0.0, gutter),
             // The buttons stay at their node, and leave a part of the gutter to the beat.
-            (true, true) => {
+            (true, false) => {
                 let width = (0.6 * gutter).max(gutter.min(180.0 * unit));
                 (gutter - width, width)
             }
-            // The inbox steps back, so that the ways of the beat reach the nodes.
-            (true, false) => (0.0, (BEAT_MARGIN * gutter).max(52.0 * unit).min(gutter)),
+            (true, true) => (0.0, (BEAT_MARGIN * gutter).max(52.0 * unit).min(gutter)),
+            // A question may be about the messages that wait.
+            (false, true) => (0.0, 0.6 * gutter),
         };
         let inbox = Inbox::of(content.inboxes, node, Rect::new(x, y, width, sizes.row), sizes.card);
         Row { node, area, disc, role: roles::lines(content, node, role_area, room.font, sizes), role_area, inbox }

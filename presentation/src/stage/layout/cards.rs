@@ -92,13 +92,15 @@ impl Inbox {
         }
         let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
         let touched = inboxes.by_hand && height >= FINGER;
-        let away_from = (inboxes.told && !inboxes.by_hand).then_some(node);
+        let away_from = inboxes.stand_back().then_some(node);
         let maker = Maker { font, height, touched, away_from, least_width: if touched { FINGER } else { 24.0 } };
         let arrow = if touched { OPENER } else { ARROW }.max(font);
         let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
         let most = match () {
             () if touched => usize::MAX,
-            () if height < 24.0 || inboxes.told => 0,
+            () if height < 24.0 => 0,
+            () if inboxes.told => 1,
+            () if inboxes.asked => 3,
             () if waiting.iter().any(|message| message.late) => 1,
             () => 3,
         };
@@ -112,6 +114,11 @@ impl Inbox {
             right = card.area.x - GAP;
         }
         Inbox { cards, arrow: Some(arrow) }
+    }
+
+    /// Returns whether the arrow is wide enough to be the button that opens the inbox.
+    pub fn has_opener(&self) -> bool {
+        self.arrow.is_some_and(|arrow| arrow.width >= OPENER)
     }
 
     /// Returns the box around the cards and the arrow.
@@ -171,7 +178,11 @@ impl Maker {
             _ => {}
         }
         let sign = Sign { name: value.map(Into::into), ..message.sign.clone() };
-        let sender = words::sender(NodeSet::from_iter([message.from]), detail == Detail::Short);
+        let from = NodeSet::from_iter([message.from]);
+        let sender = match self.away_from.filter(|_| detail != Detail::Short) {
+            Some(node) => words::route(from, node),
+            None => words::sender(from, detail == Detail::Short),
+        };
         self.card(Face { sign: Some(sign), title: title.join(" "), sender }, &[message], detail)
     }
 
@@ -181,10 +192,11 @@ impl Maker {
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();
         let state = words::waiting_state(count, late, further);
         let (title, sender) = match (detail, self.away_from) {
-            (Detail::Named, Some(node)) => words::waiting_for(count, late, node),
-            (Detail::Signed, Some(node)) => (format!("{count} {state}"), format!("for {node}")),
+            (Detail::Named, Some(node)) => (format!("{count} {state}"), words::route(senders, node)),
+            (Detail::Signed, Some(node)) if senders.len() > 1 => (format!("{count} {state}"), format!("for {node}")),
+            (Detail::Signed, Some(node)) => (format!("{count} {state}"), words::route(senders, node)),
             (Detail::Named | Detail::Signed, None) => (format!("{count} {state}"), words::sender(senders, false)),
-            (Detail::Short, _) if late && senders.len() == 1 => {
+            (Detail::Short, away) if (late || away.is_some()) && senders.len() == 1 => {
                 (format!("{count} {state}"), words::sender(senders, true))
             }
             (Detail::Short, _) => (count.to_string(), state.to_owned()),

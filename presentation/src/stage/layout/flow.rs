@@ -105,9 +105,9 @@ impl Flow {
         flow.highlighted = traffic.highlighted.iter().map(|node| gutter.discs[node.index()]).collect();
         // The labels of a beat stand to the left of its ways.
         let room = gutter.clear - gutter.area.x;
-        let margin =
-            if traffic.inboxes.told { (BEAT_MARGIN * room).max(gutter.stepped_back + 4.0) } else { 0.1 * room }
-                .max(sign_size(gutter) / 2.0);
+        let half_sign = sign_size(gutter) / 2.0;
+        let margin = if traffic.inboxes.told { BEAT_MARGIN } else { 0.1 } * room;
+        let margin = margin.max(gutter.stepped_back + half_sign);
         for (from, to, cut) in &traffic.links {
             let (arc, kind) = (Arc::between(gutter, *from, *to, false, margin), [WayKind::Link, WayKind::Cut]);
             flow.ways.push(Way { arc, kind: kind[usize::from(*cut)], end: End::Open });

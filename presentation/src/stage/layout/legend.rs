@@ -76,6 +76,8 @@ impl Entry {
         }
         add(inboxes.loses, Sample::Lost, words::LOST);
         add(content.cells().any(|cell| words::is_of_client(&cell.text)), Sample::Hint, words::OF_CLIENT);
+        let has_opener = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
+        add(has_opener, Sample::Hint, words::OPENER);
         let has_terms = content.shows_terms() && content.cells().next().is_some();
         add(has_terms, Sample::Hint, &words::term_on_entry(cluster.epoch_word));
         entries

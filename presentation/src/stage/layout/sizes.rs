@@ -112,7 +112,7 @@ fn gutter(content: &Content<'_>, room: Room) -> f64 {
         };
         return width - rows * unit;
     }
-    // The shares of the width: in free play, during a beat, and where the visitor is the network.
+    // The shares of the width: in free play, during a beat, and where the inboxes matter most.
     let shares = match (content.picture, is_compact(room)) {
         (Picture::Lists, true) => [0.19, 0.36, 0.36],
         (Picture::Orders(_), true) if content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
@@ -122,12 +122,12 @@ fn gutter(content: &Content<'_>, room: Room) -> f64 {
         (Picture::Knowledge(_), true) => [0.14, 0.14, 0.21],
         (Picture::Lists, false) => [0.29, 0.29, 0.42],
         (Picture::Orders(_), false) => [0.29, 0.29, 0.38],
-        (Picture::Attempts(_), false) => [0.24, 0.24, 0.29],
+        (Picture::Attempts(_), false) => [0.29, 0.29, 0.29],
         (Picture::Votes(_), false) => [0.21, 0.21, 0.29],
         (Picture::Knowledge(_), false) => [0.17, 0.17, 0.24],
     };
     match () {
-        () if inboxes.by_hand => (shares[2] * width).max(74.0 * unit),
+        () if inboxes.by_hand || inboxes.asked && is_compact(room) => (shares[2] * width).max(74.0 * unit),
         () if inboxes.told => (shares[1] * width).max(52.0 * unit),
         () => (shares[0] * width).max(52.0 * unit),
     }
@@ -148,7 +148,7 @@ impl Sizes {
         };
         let (head, gutter) = (head(content, room), gutter(content, room).floor());
         let slot = if many { 22.0 } else { (full * if compact { 1.12 } else { 1.17 }).round() };
-        let role = if compact { 10.0 } else { (118.0 * unit).round() };
+        let role = if compact { 10.0 } else { (118.0 * unit).round() + if unit > 1.0 { SKIP } else { 0.0 } };
         let joined = matches!(content.picture, Picture::Orders(_));
         let cell = match () {
             () if many => row - 4.0,
