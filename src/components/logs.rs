@@ -36,10 +36,10 @@ pub fn List(properties: &ListProps) -> Html {
     let skips = |column: usize| column > 0 && columns.get(column).is_some_and(|it| *it > columns[column - 1] + 1);
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
-            let arrives = *moving && before.is_some_and(|before| cell.position > before);
+            let arrives_in = (*moving && before.is_some_and(|before| cell.position > before)).then_some(column);
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
-                <Cell key={key(cell)} cell={cell.clone()} {column} {arrives} {holders} asked={asked.then_some(list.node)} term={*terms}
+                <Cell key={key(cell)} cell={cell.clone()} {arrives_in} {holders} asked={asked.then_some(list.node)} term={*terms}
                     skips={skips(column)} />
             }
         }
@@ -69,9 +69,8 @@ fn key(cell: &CellModel) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct CellProps {
     cell: CellModel,
-    column: usize,
-    /// Whether it has just arrived.
-    arrives: bool,
+    /// Its column, if it has just arrived. The other cells are not rendered again when the columns move on.
+    arrives_in: Option<usize>,
     holders: Option<Holders>,
     /// The node of the list, if the command can be the answer to a question.
     asked: Option<NodeId>,
@@ -83,9 +82,9 @@ struct CellProps {
 
 /// A command.
 #[component]
-fn Cell(CellProps { cell, column, arrives, holders, asked, term, skips }: &CellProps) -> Html {
+fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps) -> Html {
     let (actions, node) = (use_actions(), use_node_ref());
-    use_arrival(&node, *column, *arrives);
+    use_arrival(&node, *arrives_in);
     let position = cell.position;
     let look = match cell.look {
         Look::Confirmed => "confirmed",
@@ -131,10 +130,10 @@ fn Cell(CellProps { cell, column, arrives, holders, asked, term, skips }: &CellP
 
 /// Lets a new cell slide from its node to its place.
 #[hook]
-fn use_arrival(node: &NodeRef, column: usize, arrives: bool) {
+fn use_arrival(node: &NodeRef, column: Option<usize>) {
     let node = node.clone();
     use_effect_with((), move |()| {
-        let Some(cell) = node.cast::<HtmlElement>().filter(|_| arrives) else { return };
+        let Some((cell, column)) = node.cast::<HtmlElement>().zip(column) else { return };
         dom::set_style(&cell, "--place", &column.to_string());
         let _ = cell.class_list().add_1("arrives");
     });
