@@ -25,7 +25,7 @@ pub struct Diagnosis {
     pub kind: Cause,
     /// Its name, for programs: "no quorum reachable", "sequencer down".
     pub cause: &'static str,
-    /// The reason in one sentence, for people.
+    /// The reason in a sentence or a few, for people.
     pub why: String,
     /// The nodes that are part of the cause.
     pub nodes: NodeSet,
@@ -152,34 +152,35 @@ fn no_quorum(world: &World, need: usize) -> Option<Diagnosis> {
     let paused: NodeSet = members.iter().filter(|node| world.paused(*node)).collect();
     let mut reasons = Vec::new();
     if !down.is_empty() {
-        reasons.push(format!("{} {} down", names(down), be(down)));
+        reasons.push(format!("{} {} down.", names(down), be(down)));
     }
     if !paused.is_empty() {
-        reasons.push(format!("{} {} paused", names(paused), be(paused)));
+        reasons.push(format!("{} {} paused.", names(paused), be(paused)));
     }
     let change = enough(world, standing, paused, need);
     if !recovering.is_empty() {
-        let rest = match change.is_empty() {
-            true => ", and too few nodes are left that could return it".to_owned(),
-            false => format!(" and must get it from {need} other nodes"),
-        };
-        reasons.push(format!("{} {} lost the log{rest}", names(recovering), have(recovering)));
+        let lost = format!("{} {} lost the log in a crash", names(recovering), have(recovering));
+        reasons.push(match change.is_empty() {
+            true => format!("{lost}, and too few nodes still have it for a recovery."),
+            false => format!("{lost}, and a recovery needs answers from {need} nodes that have it."),
+        });
     }
     if connected.len() < standing.len() {
         reasons.push(match connected.len() {
-            1 => "no two running nodes reach each other".to_owned(),
-            _ => format!("the network connects only {}", names(connected)),
+            1 => "No two running nodes reach each other.".to_owned(),
+            _ => format!("The network connects only {}.", names(connected)),
         });
     }
-    let one = connected.len() == 1;
-    let (must, so_many) = match recovering.is_empty() {
-        true => ("be up and connected", if one { "is" } else { "are" }),
-        false => ("be connected and know the log", if one { "does" } else { "do" }),
+    let (log, one, many) =
+        if recovering.is_empty() { ("", "is", "are") } else { (" and have the log", "qualifies", "qualify") };
+    let present = match connected.len() {
+        0 => format!("no node {one}"),
+        1 => format!("only 1 {one}"),
+        count => format!("only {count} {many}"),
     };
     let why = format!(
-        "No quorum is reachable: {need} of {n} nodes must {must}, {} {so_many}; {}.",
-        connected.len(),
-        reasons.join(", ")
+        "No quorum is reachable: {need} of {n} nodes must be up and connected{log}, but {present}. {}",
+        reasons.join(" ")
     );
     let nodes = NodeSet(down.0 | paused.0 | recovering.0);
     Some(Diagnosis::stuck(Cause::NoQuorum, why, nodes, change))
@@ -263,7 +264,10 @@ fn needed_node(world: &World, node: NodeId) -> Option<Diagnosis> {
     if cut.is_empty() {
         return None;
     }
-    let why = format!("The sequencer {node} and {} cannot reach each other, so no order arrives there.", names(cut));
+    let why = format!(
+        "The sequencer {node} and {} cannot reach each other, so no numbered message arrives there.",
+        names(cut)
+    );
     Some(Diagnosis::stuck(Cause::SequencerCutOff, why, cut, vec![Verb::Heal]))
 }
 

@@ -42,8 +42,8 @@ fn a_total_restart_stands_still_with_a_diagnosis() {
     let stalled = report.stalled.as_ref().expect("stalled");
     assert_eq!(
         stalled.why,
-        "No quorum is reachable: 2 of 3 nodes must be connected and know the log, 0 do; n0, n1 and n2 have lost the log, \
-         and too few nodes are left that could return it."
+        "No quorum is reachable: 2 of 3 nodes must be up and connected and have the log, but no node qualifies. n0, n1 \
+         and n2 have lost the log in a crash, and too few nodes still have it for a recovery."
     );
     assert_eq!((stalled.cause, &stalled.nodes[..]), ("no quorum reachable", &[0, 1, 2][..]));
     assert_eq!(status(&report, "Validity"), "stalled");
