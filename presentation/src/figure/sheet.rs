@@ -1,7 +1,7 @@
 //! What all figures have around their drawing: title, caption, key, notes, and a description for screen readers.
 
 use super::svg::{ALARM, INK, NO_PEN, PAPER, SOFT, Svg, escaped};
-use super::symbol::Symbol;
+use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::site;
 use crate::stage::violation::BrokenGuarantee;
@@ -23,7 +23,7 @@ pub fn width_of(width_mm: u64) -> i32 {
 }
 
 /// A drawing with its words.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Sheet {
     pub svg: Svg,
     pub width: i32,
@@ -135,7 +135,7 @@ impl Page {
             if x > 0 && x + width > self.width {
                 (x, self.y) = (0, self.y + row);
             }
-            symbol.draw(&mut self.svg, (self.margin + x, self.y + row / 2), own);
+            symbol.draw(&mut self.svg, (self.margin + x, self.y + row / 2), own, HALF_CELL);
             self.svg.text((self.margin + x + own + 10, self.y + row / 2), meaning, BODY, SOFT);
             x += width + 18;
         }

@@ -40,7 +40,7 @@ pub const DOTTED: &str = "2 3";
 pub const NO_PEN: Pen = Pen(NONE, 0.0, SOLID);
 
 /// The elements of a drawing.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Svg(pub String);
 
 impl Svg {
@@ -53,6 +53,11 @@ impl Svg {
             self.0 += &format!(" stroke-dasharray=\"{dashes}\"");
         }
         self.0 += "/>\n";
+    }
+
+    /// Moves all that has been drawn.
+    pub fn move_down(&mut self, by: i32) {
+        self.0 = format!("<g transform=\"translate(0 {by})\">\n{}</g>\n", self.0);
     }
 
     /// Draws a rectangle with its upper left corner at a point.

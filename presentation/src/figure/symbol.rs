@@ -6,7 +6,7 @@ use crate::stage::logs::Look;
 use crate::stage::signs::Glyph;
 use crate::text::{BODY, BOLD, SMALL, shortened};
 
-/// Half the height of a cell.
+/// Half the height of a cell, if its row has room for that.
 pub const HALF_CELL: i32 = 14;
 
 /// A command or a value in its box.
@@ -39,7 +39,7 @@ impl Cell {
         if self.corner.is_empty() { 0 } else { SMALL.width(&self.corner) }
     }
 
-    fn draw(&self, svg: &mut Svg, (x, y): At, width: i32) {
+    fn draw(&self, svg: &mut Svg, (x, y): At, width: i32, half: i32) {
         let (fill, line) = own(self.colour);
         let (fill, pen) = match self.look {
             Look::Confirmed => (fill, Pen(line, 2.2, SOLID)),
@@ -47,14 +47,14 @@ impl Cell {
             Look::Waiting | Look::Replaced => (PAPER, Pen(line, 1.4, DASHED)),
         };
         if let Some(colour) = self.frame {
-            svg.rect((x - 4, y - HALF_CELL - 4), (width + 8, 2 * HALF_CELL + 8), 8, PAPER, Pen(colour, 2.0, SOLID));
+            svg.rect((x - 4, y - half - 4), (width + 8, 2 * half + 8), 8, PAPER, Pen(colour, 2.0, SOLID));
         }
-        svg.rect((x, y - HALF_CELL), (width, 2 * HALF_CELL), 5, fill, pen);
+        svg.rect((x, y - half), (width, 2 * half), 5, fill, pen);
         let corner = self.corner_width();
         svg.centred((x + (width - corner) / 2, y), &self.text, BOLD, INK);
-        svg.text((x + width - corner - 3, y - 6), &self.corner, SMALL, INK);
+        svg.text((x + width - corner - 3, y - half + 8), &self.corner, SMALL, INK);
         if self.look == Look::Replaced {
-            svg.line((x + 2, y + HALF_CELL - 2), (x + width - 2, y - HALF_CELL + 2), Pen(ALARM, 1.4, SOLID));
+            svg.line((x + 2, y + half - 2), (x + width - 2, y - half + 2), Pen(ALARM, 1.4, SOLID));
         }
     }
 }
@@ -108,12 +108,12 @@ impl Symbol {
         }
     }
 
-    /// Draws it to the right of a point. A cell and an arrow take all of `width`.
-    pub fn draw(&self, svg: &mut Svg, (x, y): At, width: i32) {
+    /// Draws it to the right of a point. A cell and an arrow take all of `width`, and a cell reaches `half` up and down.
+    pub fn draw(&self, svg: &mut Svg, (x, y): At, width: i32, half: i32) {
         let middle = (x + width / 2, y);
         match self {
             Symbol::Empty => {}
-            Symbol::Cell(cell) => cell.draw(svg, (x, y), width),
+            Symbol::Cell(cell) => cell.draw(svg, (x, y), width, half),
             Symbol::Words(words) => svg.text((x, y), words, BODY, SOFT),
             Symbol::Yes(words) => {
                 svg.path((x, y), "l4 5l8 -10", NONE, Pen(INK, 2.0, SOLID));

@@ -103,6 +103,18 @@ fn the_rows_have_the_entries_of_the_stage() {
 }
 
 #[test]
+fn the_note_of_a_side_stands_above_its_rows_as_on_the_stage() {
+    let svg = svg(&shipped("raft-split-brain", 4500), &Request::default());
+    let document = Document::parse(&svg).unwrap();
+    let height = |words: &str| {
+        let text = document.descendants().find(|node| node.has_tag_name("text") && node.text() == Some(words));
+        text.expect(words).attribute("y").unwrap().parse::<i32>().unwrap()
+    };
+    let order = ["Two of five: no quorum", "Index", "n0", "n4", "no message passes", "Three of five: a quorum", "n1"];
+    assert!(order.map(height).is_sorted(), "{:?}", order.map(height));
+}
+
+#[test]
 fn each_family_has_its_picture() {
     let cases = [
         ("raft-split-brain", 4500, &["old leader", "Two of five: no quorum", "no message passes", "not committed"][..]),

@@ -6,20 +6,14 @@ use crate::figure::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pe
 use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
 use crate::geometry::{Point, Rect};
-use crate::player::scene::Scene;
 use crate::stage::flights::flights;
-use crate::stage::layout::{self, Card, End, Way, WayKind, text};
+use crate::stage::layout::{Board, Card, End, Flow, Way, WayKind, text};
 use crate::stage::signs::{Glyph, Sign};
-use crate::stage::traffic::{Telling, Traffic};
 use crate::stage::words as stage;
 use crate::text::Font;
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::session::Session;
+use consensus_engine::protocol::{NodeSet, ProtocolInfo};
 use consensus_engine::simulation::World;
 
-/// The width of the room for messages, and the size of its font.
-pub const ROOM: i32 = 210;
-const FONT: i32 = 12;
 /// The most groups of messages that are listed.
 const LISTED: usize = 6;
 
@@ -54,13 +48,15 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
     sheet.notes.push(format!("{}: {}.{more}", upper(words::IN_FLIGHT), list.join("; ")));
 }
 
-/// Draws the messages at the moment `shown`, µs. `discs` are the places of the nodes, and `row` is the height of a row.
-pub fn draw(sheet: &mut Sheet, session: &Session, shown: u64, discs: Vec<Rect>, row: i32) {
-    let world = session.world();
-    let scene = Scene::paused(session, shown.max(world.now()));
-    let area = Rect::new(0.0, 0.0, ROOM.into(), sheet.height.into());
-    let traffic = Traffic::of(&scene, Telling::default());
-    let (inboxes, flow) = layout::beside(discs, row.into(), area, FONT.into(), &traffic);
+/// Draws the messages that move and those that wait.
+pub fn draw(sheet: &mut Sheet, protocol: &ProtocolInfo, board: &Board, flow: &Flow) {
+    let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
+    // A heartbeat has no way of its own. It needs the links, of which paper otherwise has none.
+    if flow.marks.iter().any(|mark| mark.sign.glyph == Glyph::Plain) {
+        for link in flow.ways.iter().filter(|way| way.kind == WayKind::Link) {
+            draw_arc(&mut sheet.svg, link, 1.0, Pen(SOFT, 0.5, SOLID));
+        }
+    }
     flow.ways.iter().for_each(|way| draw_way(&mut sheet.svg, way));
     for mark in &flow.marks {
         let (middle, Point { x, y }) = (mark.area.middle(), mark.direction);
@@ -72,21 +68,20 @@ pub fn draw(sheet: &mut Sheet, session: &Session, shown: u64, discs: Vec<Rect>, 
         }
     }
     for label in &flow.labels {
-        let (area, line) = (label.area, text::LINE * f64::from(FONT));
+        let (area, line) = (label.area, text::LINE * font);
         draw_box(&mut sheet.svg, area, NO_PEN);
         for (number, words) in label.lines.iter().enumerate() {
             let middle = Point { x: area.middle().x, y: area.y + (number as f64 + 0.5) * line };
-            sheet.svg.centred(at(middle), words, Font(FONT, false), INK);
+            sheet.svg.centred(at(middle), words, Font(font as i32, false), INK);
         }
     }
     let cards = || inboxes.iter().flat_map(|inbox| &inbox.cards);
-    cards().for_each(|card| draw_card(&mut sheet.svg, card));
+    cards().for_each(|card| draw_card(&mut sheet.svg, card, board.sizes.card));
     for arrow in inboxes.iter().filter_map(|inbox| inbox.arrow) {
         let [from, to] = [arrow.x, arrow.right()].map(|x| at(Point { x, y: arrow.middle().y }));
         sheet.svg.line(from, (to.0 - 4, to.1), Pen(INK, 1.4, SOLID));
         sheet.svg.head(from, to, INK, NO_PEN);
     }
-    let protocol = world.scenario().protocol;
     for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
         let meaning = stage::sign(sign.glyph, protocol.problem, protocol.epoch_word.unwrap_or_default());
         if !meaning.is_empty() {
@@ -103,13 +98,18 @@ fn draw_box(svg: &mut Svg, area: Rect, pen: Pen) {
     svg.rect(at(Point { x: area.x, y: area.y }), at(Point { x: area.width, y: area.height }), 5, PAPER, pen);
 }
 
-/// Draws the way of a message. Paper does without the links that carry nothing.
+/// Draws a way up to the part `end` of its length.
+fn draw_arc(svg: &mut Svg, way: &Way, end: f64, pen: Pen) {
+    let rest: String =
+        way.arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
+    svg.path(at(way.arc.at(0.0)), &rest, NONE, pen);
+}
+
+/// Draws the way of a message.
 fn draw_way(svg: &mut Svg, way: &Way) {
     let WayKind::Message(_, colour) = way.kind else { return };
     let (line, end) = (own(colour).1, if let End::Stop(part) = way.end { part } else { 1.0 });
-    let rest: String =
-        way.arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
-    svg.path(at(way.arc.at(0.0)), &rest, NONE, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
+    draw_arc(svg, way, end, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
     match way.end {
         End::Stop(part) => svg.cross(at(way.arc.at(part)), 4, Pen(ALARM, 2.0, SOLID)),
         _ => svg.head(at(way.arc.at(1.0 - 10.0 / way.arc.length())), at(way.arc.at(1.0)), line, NO_PEN),
@@ -124,12 +124,12 @@ fn draw_sign(svg: &mut Svg, sign: &Sign, area: Rect, font: f64) {
     svg.centred(at(area.middle()), sign.name.as_deref().unwrap_or("–"), Font(font as i32, true), INK);
 }
 
-fn draw_card(svg: &mut Svg, card: &Card) {
+fn draw_card(svg: &mut Svg, card: &Card, font: f64) {
     draw_box(svg, card.area, if card.late { Pen(ALARM, 1.4, DASHED) } else { Pen(INK, 1.4, SOLID) });
     let [sign, title, sender] = card.parts;
     if let Some(own) = &card.face.sign {
-        draw_sign(svg, own, sign, FONT.into());
+        draw_sign(svg, own, sign, font);
     }
-    svg.centred(at(title.middle()), &card.face.title, Font(FONT, card.face.sign.is_none()), INK);
-    svg.centred(at(sender.middle()), &card.face.sender, Font(FONT, false), SOFT);
+    svg.centred(at(title.middle()), &card.face.title, Font(font as i32, card.face.sign.is_none()), INK);
+    svg.centred(at(sender.middle()), &card.face.sender, Font(font as i32, false), SOFT);
 }

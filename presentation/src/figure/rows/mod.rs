@@ -1,5 +1,8 @@
-//! The rows of the stage at one moment. All facts come from the views that the page shows.
+//! The rows of the stage at one moment. All facts come from the views that the page shows, and the places of rows, nodes,
+//! bands and messages from the stage's layout. Only the columns are paper's own: the stage fits them into a given width, and
+//! shortens or hides names for that, whereas a figure grows until every name is whole.
 
+mod bands;
 mod flights;
 mod logs;
 mod pictures;
@@ -9,28 +12,34 @@ use super::sheet::Sheet;
 use super::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
-use crate::geometry::{Point, Rect};
 use crate::perspective::{KnownWorlds, Perspective};
+use crate::player::scene::Scene;
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::protocols::{ben_or, paxos};
 use crate::stage::cluster::{Cluster, Node, Status};
+use crate::stage::layout::{self, Board, Content, Layout, Room, Sizes};
 use crate::stage::logs::Logs;
 use crate::stage::sides::SideNote;
+use crate::stage::traffic::{Telling, Traffic};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
-use crate::text::{BODY, BOLD, SMALL};
-use consensus_engine::protocol::{NodeId, Problem};
+use crate::text::{BOLD, SMALL};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use table::{GAP, Link, Table};
 
-/// The radius of a node.
-const NODE: i32 = 17;
+/// The least and the greatest width of the stage that is laid out, and the room for messages that it should have.
+const STAGE: (f64, f64) = (780.0, 1100.0);
+const GUTTER: f64 = 225.0;
+/// The greatest radius of a node.
+const NODE: i32 = 18;
+/// The size of the stage's font. The low rows of many nodes grow with it, and need a larger one to hold cells with names.
+const FONT: f64 = 13.0;
+const FONT_OF_MANY: f64 = 16.0;
 /// The height of a row, and of one with lines to other rows.
-const ROW: i32 = 42;
-const LINKED_ROW: i32 = 58;
-/// The height of a line of words between the rows.
-const LINE: i32 = 22;
+const ROW: f64 = 42.0;
+const LINKED_ROW: f64 = 58.0;
 
 /// Draws the rows at the cursor, with room for `columns` entries, as far as `viewer` knows them.
 pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
@@ -69,24 +78,41 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     let lists = picture == Picture::Lists;
     let epoch_word = if lists { cluster.epoch_word } else { "" };
     let flights = if viewer.is_none() { flights::of(world) } else { Vec::new() };
-    let node_x = NODE + 2 + if flights.is_empty() { 0 } else { flights::ROOM };
-    let roles: Vec<[String; 2]> = cluster.nodes.iter().map(|node| role(&cluster, node, epoch_word)).collect();
-    let role_x = node_x + NODE + 8;
+    let traffic = match flights.is_empty() {
+        true => Traffic::default(),
+        false => Traffic::of(&Scene::paused(session, shown.max(world.now())), Telling::default()),
+    };
+    let content = Content::new(&cluster, &logs, &picture, protocol.problem, traffic.inboxes());
+    let Layout { board, flow, .. } = lay_out(&content, &traffic, if table.links.is_empty() { ROW } else { LINKED_ROW });
+    let radius = NODE.min(board.sizes.node as i32 / 2 - 1);
+    // Without messages, their room is cut off.
+    let cut = if flights.is_empty() { board.rows[0].disc.middle().x as i32 - radius - 2 } else { 0 };
+    let roles: Vec<_> = cluster.nodes.iter().map(|node| role(&cluster, node, epoch_word, board.sizes.many)).collect();
+    let role_x = board.rows[0].role_area.x as i32 - cut;
     let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
-    sheet.width = table.arrange(role_x + role_width + 16) + 6;
-    sheet.height = table.headings(&mut sheet.svg);
-    let heights = sides(&mut sheet, &table, &cluster, &logs, protocol.problem, node_x - NODE);
-    for link in &table.links {
-        draw_link(&mut sheet.svg, link, &table, &heights);
+    sheet.width = table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board)) + 16) + 6;
+    table.headings(&mut sheet.svg, board.rows[0].area.y as i32);
+    let rise = bands::rise(&board, &table);
+    bands::draw(&mut sheet, &board, &table, &logs, rise);
+    for side in &cluster.sides {
+        if let Some((title, text)) = SideNote::of(&cluster, side, protocol.problem).map(SideNote::words) {
+            let (nodes, colon) = (crate::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
+            sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
+        }
     }
-    for node in cluster.rows().map(|id| &cluster.nodes[id.index()]) {
-        let (y, [role, more]) = (heights[node.id.index()], &roles[node.id.index()]);
-        draw_node(&mut sheet.svg, node, (node_x, y));
-        let apart = if role.is_empty() || more.is_empty() { 0 } else { 8 };
+    let half_cell = HALF_CELL.min(board.sizes.row as i32 / 2 - if table.links.is_empty() { 4 } else { 6 });
+    for link in &table.links {
+        draw_link(&mut sheet.svg, link, &table, &board, half_cell);
+    }
+    for row in &board.rows {
+        let (node, [role, more]) = (&cluster.nodes[row.node.index()], &roles[row.node.index()]);
+        let (x, y) = (row.disc.middle().x as i32 - cut, row.disc.middle().y as i32);
+        draw_node(&mut sheet.svg, node, (x, y), radius, !board.sizes.many);
+        let apart = if role.is_empty() || more.is_empty() { 0 } else { half_cell / 2 + 1 };
         sheet.svg.text((role_x, y - apart), role, BOLD, if node.status == Status::Crashed { ALARM } else { INK });
         sheet.svg.text((role_x, y + apart), more, SMALL, SOFT);
         for column in &table.columns {
-            column.symbols[node.id.index()].draw(&mut sheet.svg, (column.x, y), column.width);
+            column.symbols[node.id.index()].draw(&mut sheet.svg, (column.x, y), column.width, half_cell);
         }
         let row = table.describe(node.id, &|symbol| spoken(symbol, lists));
         sheet.description += format!("{}. {row}", stage::node(node, epoch_word)).trim_end_matches(['.', ' ']);
@@ -94,73 +120,35 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         sheet.notes.extend(node.reaches.map(|reached| format!("{} {}.", node.id, stage::reaches(reached))));
     }
     if !flights.is_empty() {
-        let disc =
-            |y: &i32| Rect::around(Point { x: node_x.into(), y: (*y).into() }, (2 * NODE).into(), (2 * NODE).into());
-        flights::draw(&mut sheet, session, shown, heights.iter().map(disc).collect(), ROW);
+        flights::draw(&mut sheet, protocol, &board, &flow);
         flights::list(&mut sheet, &flights);
     }
+    sheet.svg.move_down(rise);
+    sheet.height = board.height as i32 + rise;
     sheet
 }
 
-/// Returns the two lines beside a node: what it does, and its epoch and delay.
-fn role(cluster: &Cluster, node: &Node, epoch_word: &str) -> [String; 2] {
+/// Lays out a stage whose rows are `row` high, as far as they can be.
+fn lay_out(content: &Content<'_>, traffic: &Traffic, row: f64) -> Layout {
+    let Sizes { many, gutter, .. } = Board::of(content, Room::new(STAGE.0, 0.0, FONT)).sizes;
+    let width = (STAGE.0 * GUTTER / gutter).clamp(STAGE.0, STAGE.1);
+    let room = |height: f64| Room::new(width, height, if many { FONT_OF_MANY } else { FONT });
+    let lowest = Board::of(content, room(0.0));
+    layout::layout(content, traffic, room(lowest.height + (row - lowest.sizes.row) * lowest.rows.len() as f64))
+}
+
+/// Returns the two lines beside a node: what it does, and its epoch and delay. One of `many` has its name there, too.
+fn role(cluster: &Cluster, node: &Node, epoch_word: &str, many: bool) -> [String; 2] {
     let newest = cluster.leaders().first().map_or(0, |leader| leader.epoch);
     let outdated = node.status == Status::Leads && node.epoch < newest;
     let mut more = Vec::new();
     more.extend((!epoch_word.is_empty() && node.epoch > 0).then(|| stage::epoch(epoch_word, node.epoch)));
     more.extend((node.slow_ms > 0).then(|| stage::slow(node.slow_ms)));
-    [if outdated { stage::OLD_LEADER.to_owned() } else { stage::status(node) }, more.join(", ")]
+    let status = if outdated { stage::OLD_LEADER.to_owned() } else { stage::status(node) };
+    [if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status }, more.join(", ")]
 }
 
-/// Draws the walls between the sides of the network, their notes and their commit lines. The notes begin at `left`.
-/// Returns the height of each node.
-fn sides(sheet: &mut Sheet, table: &Table, cluster: &Cluster, logs: &Logs, problem: Problem, left: i32) -> Vec<i32> {
-    let row = if table.links.is_empty() { ROW } else { LINKED_ROW };
-    let (mut heights, mut walls, mut y) = (vec![0; cluster.nodes.len()], Vec::new(), sheet.height);
-    for (number, side) in cluster.sides.iter().enumerate() {
-        if number > 0 {
-            walls.push(y + LINE / 2);
-            y += LINE;
-        }
-        let top = y;
-        for node in side.nodes.iter() {
-            heights[node.index()] = y + row / 2;
-            y += row;
-        }
-        let mut free_from = 0;
-        if let Some((title, text)) = SideNote::of(cluster, side, problem).map(SideNote::words) {
-            let note = format!("{title}{} {text}", if cluster.divided() { ":" } else { "" });
-            sheet.svg.text((left, y + LINE / 2), &note, BODY, INK);
-            free_from = left + BODY.width(&note) + 2 * GAP;
-            sheet.description += &format!("{}: {note}. ", crate::english::nodes(side.nodes));
-        }
-        if let Some(column) = table.commit_lines.get(number) {
-            let (x, label) = (table.columns[*column].x - GAP / 2, logs::line_label(logs, number));
-            if x < free_from {
-                // The note of the side has this line of words.
-                sheet.svg.line((x, top + 2), (x, y), Pen(INK, 2.5, SOLID));
-                y += LINE;
-                sheet.svg.line((x, y + 2), (x, y + LINE - 4), Pen(INK, 2.5, SOLID));
-            } else {
-                sheet.svg.line((x, top + 2), (x, y + LINE - 4), Pen(INK, 2.5, SOLID));
-            }
-            sheet.svg.text((x + 7, y + LINE / 2), &label, BODY, INK);
-            free_from = free_from.max(x + 7 + BODY.width(&label));
-        }
-        sheet.width = sheet.width.max(free_from);
-        y += if free_from > 0 { LINE } else { 0 };
-    }
-    let words = SMALL.width(stage::NO_MESSAGE_PASSES);
-    for wall in walls {
-        sheet.width = sheet.width.max(3 * words);
-        sheet.svg.line((0, wall), (sheet.width - words - GAP, wall), Pen(ALARM, 3.0, "10 5"));
-        sheet.svg.text((sheet.width - words, wall), stage::NO_MESSAGE_PASSES, SMALL, ALARM);
-    }
-    sheet.height = y;
-    heights
-}
-
-fn draw_node(svg: &mut Svg, node: &Node, at: At) {
+fn draw_node(svg: &mut Svg, node: &Node, at: At, radius: i32, named: bool) {
     let (fill, pen, name) = match node.status {
         Status::Leads => (INK, Pen(INK, 2.0, SOLID), PAPER),
         Status::Follows => (PAPER, Pen(INK, 2.0, SOLID), INK),
@@ -168,27 +156,32 @@ fn draw_node(svg: &mut Svg, node: &Node, at: At) {
         Status::Paused | Status::NotStarted => (PAPER, Pen(SOFT, 2.0, DOTTED), SOFT),
         Status::Crashed => (PAPER, Pen(ALARM, 1.2, SOLID), SOFT),
     };
-    svg.circle(at, NODE, fill, pen);
+    svg.circle(at, radius, fill, pen);
     if node.status == Status::Crashed {
-        svg.cross(at, NODE - 2, Pen(ALARM, 2.0, SOLID));
-        svg.circle(at, NODE - 5, PAPER, NO_PEN);
+        svg.cross(at, radius - 2, Pen(ALARM, 2.0, SOLID));
     }
-    svg.centred(at, &node.id.to_string(), BOLD, name);
+    if named {
+        if node.status == Status::Crashed {
+            svg.circle(at, radius - 5, PAPER, NO_PEN);
+        }
+        svg.centred(at, &node.id.to_string(), BOLD, name);
+    }
 }
 
-fn draw_link(svg: &mut Svg, link: &Link, table: &Table, heights: &[i32]) {
+fn draw_link(svg: &mut Svg, link: &Link, table: &Table, board: &Board, half_cell: i32) {
     let middle = |(node, column): (NodeId, usize)| {
-        (table.columns[column].x + table.columns[column].width / 2, heights[node.index()])
+        let y = board.rows.iter().find(|row| row.node == node).map_or(0.0, |row| row.area.middle().y);
+        (table.columns[column].x + table.columns[column].width / 2, y as i32)
     };
     let ((x0, y0), (x1, y1)) = (middle(link.from), middle(link.to));
     let down = (y1 - y0).signum();
-    let (y0, y1) = (y0 + down * HALF_CELL, y1 - down * HALF_CELL);
+    let (y0, y1) = (y0 + down * half_cell, y1 - down * half_cell);
     if link.colour.is_some() {
         return svg.line((x0, y0), (x1, y1), Pen(own(link.colour).1, 1.6, SOLID));
     }
     // The arrow keeps to the gaps: between the rows, and before the group of its end.
     let group = table.columns[..=link.to.1].iter().rev().find(|column| column.group.is_some());
-    let (gap, turn) = (group.map_or(x1, |column| column.x - GAP), down * (LINKED_ROW / 2 - HALF_CELL));
+    let (gap, turn) = (group.map_or(x1, |column| column.x - GAP), down * (board.sizes.row as i32 / 2 - half_cell));
     svg.path((x0, y0), &format!("v{turn}H{gap}V{}H{x1}V{y1}", y1 - turn), NONE, Pen(INK, 1.6, SOLID));
     svg.head((x1, y1 - turn), (x1, y1), INK, NO_PEN);
 }

@@ -8,6 +8,8 @@ use consensus_engine::protocol::NodeId;
 /// The distance of two columns, and the additional one of two groups.
 pub const GAP: i32 = 10;
 const GROUP_GAP: i32 = 16;
+/// The height of a line of headings.
+const HEADING: i32 = 18;
 
 /// A symbol for each node.
 pub struct Column {
@@ -72,22 +74,32 @@ impl Table {
         x.max(heading) - GAP
     }
 
-    /// Draws the headings, and returns their height.
-    pub fn headings(&self, svg: &mut Svg) -> i32 {
-        let mut y = 0;
-        for line in 0..3 {
-            let before = svg.0.len();
+    /// Returns which lines the headings have: the titles of the groups, their subtitles, and the labels of the columns.
+    fn heading_lines(&self) -> impl Iterator<Item = usize> {
+        let has = |line: usize, column: &Column| match line {
+            2 => !column.label.is_empty(),
+            _ => column.group.as_ref().is_some_and(|group| !group[line].is_empty()),
+        };
+        (0..3).filter(move |line| self.columns.iter().any(|column| has(*line, column)))
+    }
+
+    pub fn heading_height(&self) -> i32 {
+        HEADING * self.heading_lines().count() as i32
+    }
+
+    /// Draws the headings above the height `bottom`.
+    pub fn headings(&self, svg: &mut Svg, bottom: i32) {
+        for (place, line) in (0..).zip(self.heading_lines()) {
+            let y = bottom - self.heading_height() + HEADING * place + HEADING / 2;
             for column in &self.columns {
                 match (line, &column.group) {
-                    (0, Some([title, _])) => svg.text((column.x, y + 9), title, BOLD, INK),
-                    (1, Some([_, subtitle])) => svg.text((column.x, y + 9), subtitle, BODY, INK),
-                    (2, _) => svg.centred((column.x + column.width / 2, y + 9), &column.label, SMALL, SOFT),
+                    (0, Some([title, _])) => svg.text((column.x, y), title, BOLD, INK),
+                    (1, Some([_, subtitle])) => svg.text((column.x, y), subtitle, BODY, INK),
+                    (2, _) => svg.centred((column.x + column.width / 2, y), &column.label, SMALL, SOFT),
                     _ => {}
                 }
             }
-            y += if svg.0.len() > before { 18 } else { 0 };
         }
-        y
     }
 
     /// Returns the row of a node in words.

@@ -1,0 +1,53 @@
+//! What stands between the rows: the walls of the network, the note of each side, and its commit line.
+
+use super::logs;
+use super::table::{GAP, Table};
+use crate::figure::sheet::Sheet;
+use crate::figure::svg::{ALARM, INK, Pen, SOLID};
+use crate::stage::layout::{Board, Note, NoteKind};
+use crate::stage::logs::Logs;
+use crate::stage::words as stage;
+use crate::text::{BODY, SMALL};
+
+/// The height of a line of words.
+const LINE: i32 = 20;
+
+fn side_notes(board: &Board) -> impl Iterator<Item = &Note> {
+    board.notes.iter().filter(|note| matches!(note.kind, NoteKind::Side(_)))
+}
+
+/// Returns the right edge of the notes that share their line with a commit line.
+pub fn beside_commit_lines(board: &Board) -> i32 {
+    let shares = |note: &&Note| board.commit_lines.iter().any(|line| line.area.y == note.area.y);
+    side_notes(board).filter(shares).map(|note| note.area.right() as i32).max().unwrap_or(0)
+}
+
+/// Returns by how much the first band must rise, so that the table's headings fit between its words and the first row.
+pub fn rise(board: &Board, table: &Table) -> i32 {
+    let top = board.rows[0].area.y as i32;
+    let label = board.commit_lines.iter().take(table.commit_lines.len()).map(|line| line.area.y as i32 + LINE);
+    let words = side_notes(board).map(|note| note.area.bottom() as i32).chain(label).filter(|bottom| *bottom <= top);
+    words.max().unwrap_or(0) + table.heading_height() - top
+}
+
+/// Draws the bands, the first one higher by `rise`.
+pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: i32) {
+    let height = |y: f64| y as i32 - if y < board.rows[0].area.y { rise } else { 0 };
+    for note in side_notes(board) {
+        let words: String = note.lines.iter().flat_map(|(bold, regular)| [&**bold, regular]).collect();
+        sheet.svg.text((note.area.x as i32, height(note.area.middle().y)), &words, BODY, INK);
+        sheet.width = sheet.width.max(note.area.right() as i32);
+    }
+    for (side, (line, column)) in board.commit_lines.iter().zip(&table.commit_lines).enumerate() {
+        let (x, y, label) = (table.columns[*column].x - GAP / 2, height(line.area.y), logs::line_label(logs, side));
+        sheet.svg.line((x, y + 2), (x, line.area.bottom() as i32 - 2), Pen(INK, 2.5, SOLID));
+        sheet.svg.text((x + 7, y + LINE / 2), &label, BODY, INK);
+        sheet.width = sheet.width.max(x + 7 + BODY.width(&label));
+    }
+    let words = SMALL.width(stage::NO_MESSAGE_PASSES);
+    for wall in board.walls.iter().map(|wall| wall.middle().y as i32) {
+        sheet.width = sheet.width.max(3 * words);
+        sheet.svg.line((0, wall), (sheet.width - words - GAP, wall), Pen(ALARM, 3.0, "10 5"));
+        sheet.svg.text((sheet.width - words, wall), stage::NO_MESSAGE_PASSES, SMALL, ALARM);
+    }
+}
