@@ -1,9 +1,11 @@
-//! Chooses what a space–time diagram or a sequence diagram shows: the events, the messages, and the sentences below.
+//! Chooses what a space–time diagram or a sequence diagram shows of its stretch: the messages, the marks, and the sentences below.
 
-use super::{Moment, Options, story, words};
-use crate::beats::{self, Beat, BeatClaim};
+use super::extent::{Extent, READ};
+use super::{Options, story, words};
+use crate::beats::{Beat, BeatClaim};
 use crate::english::upper;
 use crate::perspective::Perspective;
+use crate::spacetime::coins;
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, State, Stretch, Title};
 use crate::spacetime::transcript::Transcript;
@@ -15,31 +17,14 @@ use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use indexmap::IndexSet;
-use std::ops::Range;
 
-/// The number of beats in a stretch whose beginning is not given, and the number of events in which they are searched.
-const RECENT: (usize, u32) = (8, 4000);
 /// The most messages that are drawn.
 const DRAWN: usize = 300;
-/// The most events that are played again.
-const READ: usize = 20_000;
 /// The most numbered sentences, and the most faults in one of them.
 const SENTENCES: usize = 48;
 const FAULTS: usize = 6;
 /// The most beats that are told in full. More have their names only.
 const IN_FULL: usize = 18;
-
-/// The beginning of a stretch.
-#[derive(Clone, Copy)]
-pub enum Beginning {
-    Chosen(Moment),
-    /// The first event of a scenario's point.
-    Point(u32),
-    /// A few beats before its end. Unless that end is chosen, the silence before it is left out.
-    Recent {
-        end_chosen: bool,
-    },
-}
 
 /// Which messages are wanted.
 pub struct Filter<'a> {
@@ -80,10 +65,10 @@ pub struct Excerpt {
 }
 
 impl Excerpt {
-    /// Reads the stretch from `beginning` to the cursor, at the time `shown`.
-    pub fn of(session: &Session, beginning: Beginning, shown: u64, filter: &Filter<'_>) -> Excerpt {
+    /// Reads a stretch of `session`. `shown` is the time of the cursor, µs.
+    pub fn of(session: &Session, extent: &Extent, shown: u64, filter: &Filter<'_>) -> Excerpt {
         let (world, bare) = (session.world(), filter.options.bare);
-        let (events, times, beats) = bounds(session, beginning, shown);
+        let (events, times, beats) = (&extent.events, extent.times, &extent.beats);
         let mut milestones = Milestones::default();
         milestones.read(world);
         let stretch = Stretch {
@@ -102,7 +87,7 @@ impl Excerpt {
         }
         let all = filter.options.heartbeats == Some(true)
             || excerpt.stretch.messages.iter().any(|it| it.heartbeat && filter.wants(it));
-        excerpt.choose_messages(world, &beats, filter, all || matches!(beginning, Beginning::Chosen(_)));
+        excerpt.choose_messages(world, beats, filter, all || extent.chosen);
         if bare {
             excerpt.conceal_outcome();
         } else {
@@ -115,7 +100,7 @@ impl Excerpt {
             (message.record.ended, message.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
         }
         let told = !bare && !excerpt.crowded && beats.len() <= SENTENCES;
-        excerpt.number(world, if told { &beats } else { &[] });
+        excerpt.number(world, if told { beats } else { &[] });
         excerpt
     }
 
@@ -145,7 +130,10 @@ impl Excerpt {
         let drawn = self.stretch.messages.len();
         if !self.crowded {
             self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
-            self.notes.extend(words::not_drawn(protocol.problem, without_heartbeats, drawn < news));
+            self.notes.extend(match coins::are_tossed(world) && drawn < news {
+                true => Some(words::UNCOUNTED.to_owned()),
+                false => words::not_drawn(protocol.problem, without_heartbeats, drawn < news),
+            });
         }
         self.advice.extend(match drawn {
             _ if self.crowded => Some(words::too_many(DRAWN)),
@@ -213,33 +201,6 @@ impl Excerpt {
         }
         self.notes.extend((unlisted > 0).then(|| words::unlisted(unlisted)));
     }
-}
-
-/// Returns the events of a stretch, its beginning and its end in µs, and its beats.
-fn bounds(session: &Session, beginning: Beginning, shown: u64) -> (Range<u32>, (u64, u64), Vec<Beat>) {
-    let (events, end) = (&session.world().trace().events, session.world().events());
-    let time = |event: u32| events.get(event as usize).map_or(shown, |event| event.at);
-    let (first, begins) = match beginning {
-        Beginning::Chosen(Moment::Time(at)) => (events.partition_point(|event| event.at < at) as u32, at),
-        Beginning::Chosen(Moment::Event(event)) | Beginning::Point(event) => (event, time(event)),
-        Beginning::Recent { end_chosen } => {
-            let searched = end.saturating_sub(RECENT.1);
-            let mut beats = beats::between(session, searched..end);
-            beats.drain(..beats.len().saturating_sub(RECENT.0));
-            // A beat that tells of answers needs their question.
-            let told = beats.first().into_iter().flat_map(|beat| {
-                let sent = beat.messages.iter().map(|it| session.world().trace().messages[it.id as usize].sent);
-                sent.filter(|sent| *sent >= beat.events.start).chain([beat.events.end.saturating_sub(1)])
-            });
-            let first = told.min().unwrap_or(end.saturating_sub(40));
-            return match beats.last().filter(|_| !end_chosen) {
-                Some(last) => (first..last.events.end, (time(first), time(last.events.end.saturating_sub(1))), beats),
-                None => (first..end, (time(first), shown), beats),
-            };
-        }
-    };
-    let beats = if (first..end).len() > READ { Vec::new() } else { beats::between(session, first..end) };
-    (first..end, (begins, shown), beats)
 }
 
 /// Returns the sentence about the leader and the faults in `world`, if there are any.

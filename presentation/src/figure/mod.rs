@@ -3,11 +3,12 @@
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → SVG
-//!                   └─ excerpt ─┬─ the layout of the history, strip by strip → sheet → SVG
-//!                               └─ mermaid
+//!                   └─ extent → excerpt ─┬─ the layout of the history, strip by strip → sheet → SVG
+//!                                        └─ mermaid
 //! ```
 
 mod excerpt;
+mod extent;
 mod mermaid;
 mod options;
 mod point;
@@ -26,7 +27,9 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
-use excerpt::{Beginning, Excerpt, Filter};
+use excerpt::{Excerpt, Filter};
+use extent::{Beginning, Extent};
+use sheet::Sheet;
 use std::cell::OnceCell;
 use std::ops::Range;
 
@@ -100,8 +103,18 @@ pub struct Figure<'a> {
     options: Options,
     /// The places of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
+    stretch: OnceCell<Stretch>,
     /// The SVG document and the advice, once they are made.
     drawn: OnceCell<(String, Vec<String>)>,
+}
+
+/// The stretch of a diagram. Finding it takes its beats, so that is done once for all formats.
+struct Stretch {
+    extent: Extent,
+    /// The run at the end of the scenario's point, if that is the stretch.
+    at_point: Option<Session>,
+    /// The diagram with the default options, if the search has drawn it.
+    default: Option<Sheet>,
 }
 
 impl<'a> Figure<'a> {
@@ -130,8 +143,9 @@ impl<'a> Figure<'a> {
         }
         let world = session.world();
         let untraced = world.trace().events.len() < world.events() as usize;
-        let (Request { from, to, .. }, options, drawn) = (request.clone(), options.clone(), OnceCell::new());
-        let mut figure = Figure { given: session, replayed: None, shown, request, options, kinds, drawn };
+        let (Request { from, to, .. }, options) = (request.clone(), options.clone());
+        let (stretch, drawn) = Default::default();
+        let mut figure = Figure { given: session, replayed: None, shown, request, options, kinds, stretch, drawn };
         if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
             (figure.replayed, figure.shown) = (Some(replayed), shown);
@@ -157,16 +171,25 @@ impl<'a> Figure<'a> {
 
     fn drawn(&self) -> &(String, Vec<String>) {
         self.drawn.get_or_init(|| {
-            let (Request { columns, perspective, steps, .. }, session) = (&self.request, self.session());
+            let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
             let (mut sheet, advice) = match self.request.kind() {
                 Kind::Rows => (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), Vec::new()),
-                Kind::Spacetime => self.with_excerpt(false, |world, excerpt| {
-                    spacetime::draw(world, excerpt, *steps, self.options.width_mm.unwrap_or(WIDTH_MM.2))
-                }),
+                Kind::Spacetime => self.spacetime(),
             };
             sheet.bare = self.options.bare;
             (sheet.finish(session.world(), self.title()), advice)
         })
+    }
+
+    /// Returns the space–time diagram, and the advice.
+    fn spacetime(&self) -> (Sheet, Vec<String>) {
+        let (steps, width) = (self.request.steps, self.options.width_mm.unwrap_or(WIDTH_MM.2));
+        let Options { messages, heartbeats, bare, .. } = &self.options;
+        let is_default = steps.is_none() && width == WIDTH_MM.2 && messages.is_none() && heartbeats.is_none() && !bare;
+        match &self.stretch().default {
+            Some(sheet) if is_default => (sheet.clone(), Vec::new()),
+            _ => self.with_excerpt(false, |world, excerpt| spacetime::draw(world, excerpt, steps, width)),
+        }
     }
 
     /// Returns the stretch as a sequence diagram in Mermaid's syntax. An error is one sentence.
@@ -197,19 +220,26 @@ impl<'a> Figure<'a> {
         (!point.is_empty() && (world.events() <= until || world.ended().is_some())).then_some(point)
     }
 
+    fn stretch(&self) -> &Stretch {
+        self.stretch.get_or_init(|| {
+            if let Some(point) = self.point()
+                && let Ok((session, _)) = replay(self.given, Moment::Event(point.end))
+            {
+                let (extent, default) = point::extent(&session, point.start);
+                return Stretch { extent, at_point: Some(session), default };
+            }
+            let recent = Beginning::Recent { end_chosen: self.request.to.is_some() };
+            let extent = Extent::of(self.session(), self.request.from.map_or(recent, Beginning::Chosen), self.shown);
+            Stretch { extent, at_point: None, default: None }
+        })
+    }
+
     /// Returns what `write` makes of the stretch. `heartbeats`: whether it has them unless the options say otherwise.
     fn with_excerpt<T>(&self, heartbeats: bool, write: impl FnOnce(&World, &Excerpt) -> T) -> T {
-        let point =
-            self.point().and_then(|point| Some((point.start, replay(self.given, Moment::Event(point.end)).ok()?.0)));
-        let (session, beginning, shown) = match (&point, self.request.from) {
-            (Some((opening, session)), _) => {
-                (session, Beginning::Point(point::beginning(session, *opening)), session.world().now())
-            }
-            (None, Some(from)) => (self.session(), Beginning::Chosen(from), self.shown),
-            (None, None) => (self.session(), Beginning::Recent { end_chosen: self.request.to.is_some() }, self.shown),
-        };
+        let Stretch { extent, at_point, .. } = self.stretch();
+        let (session, shown) = at_point.as_ref().map_or((self.session(), self.shown), |it| (it, it.world().now()));
         let filter = Filter { options: &self.options, kinds: self.kinds.as_deref(), heartbeats };
-        write(session.world(), &Excerpt::of(session, beginning, shown, &filter))
+        write(session.world(), &Excerpt::of(session, extent, shown, &filter))
     }
 }
 

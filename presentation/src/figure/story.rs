@@ -1,11 +1,14 @@
 //! Reduces a stretch to the story that its beats tell.
 
-use crate::beats::Beat;
+use crate::beats::{Beat, BeatClaim};
 use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title};
 use crate::spacetime::transcript::trigger;
 use consensus_engine::protocol::Problem;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use indexmap::IndexSet;
+
+/// The most messages of a stretch in which a broadcast that takes several events is drawn whole.
+const FEW: usize = 60;
 
 /// Keeps the messages of which `beats` tell, the marks that belong to them, and the messages that lead to either.
 pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
@@ -29,7 +32,18 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
     // A broadcast is drawn whole, if it is sent within the stretch.
     let round = |message: &Message| (message.record.sent, message.record.kind);
     let rounds: IndexSet<_> = messages.iter().filter(|it| told.contains(&it.id)).map(round).collect();
-    messages.retain(|it| told.contains(&it.id) || events.contains(&it.record.sent) && rounds.contains(&round(it)));
+    let few = messages.len() <= FEW;
+    let goes_on = |it: &Message| it.continues.is_some_and(|first| told.contains(&first));
+    let is_whole =
+        |it: &Message| rounds.contains(&round(it)) || few && goes_on(it) && it.record.status == MessageStatus::Arrived;
+    messages.retain(|it| told.contains(&it.id) || events.contains(&it.record.sent) && is_whole(it));
+
+    // All nodes of Ben-Or tell all others, but each acts on the first messages only. A broadcast that no node counts keeps
+    // one arrow, and so does a message that a fault strikes.
+    let faults = beats.iter().filter(|beat| matches!(beat.claim, BeatClaim::Faults(_)));
+    let struck: IndexSet<u32> = faults.flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+    let mut heard: IndexSet<_> = messages.iter().filter(|it| !it.uncounted).map(round).collect();
+    messages.retain(|it| !it.uncounted || heard.insert(round(it)) || struck.contains(&it.id));
 
     let ends = messages.iter().flat_map(|it| [trigger(trace, it.record.sent), it.record.sent, it.record.ended]);
     let drawn: IndexSet<u32> = ends.chain(last_events()).collect();
@@ -37,7 +51,7 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
         _ if drawn.contains(&mark.event) => true,
         MarkKind::Timeout => false,
         MarkKind::Delivery => drawn.contains(&trigger(trace, mark.event)) || !log && !folded(mark.event),
-        MarkKind::Elected => !folded(mark.event),
+        MarkKind::Elected | MarkKind::Toss | MarkKind::Adoption => !folded(mark.event),
         _ => true,
     });
     for beat in beats.iter().filter(|beat| beat.folded) {

@@ -51,6 +51,8 @@ pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the way of the value that passed through most nodes";
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
 pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
+pub(super) const UNCOUNTED: &str =
+    "Routine messages are not drawn, nor are most of those that their receivers do not count.";
 pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
 pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter stretch, or fewer kinds of message.";

@@ -7,7 +7,7 @@ use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_h
 use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title, Weight};
 use super::transcript::Transcript;
 use super::{signs, words};
-use crate::beats::{self, Beat};
+use crate::beats::{self, Beat, BeatClaim};
 use crate::geometry::Point;
 use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
@@ -23,6 +23,8 @@ pub const FAR_US: u64 = 2_500_000;
 const DENSE: u32 = 4000;
 /// The number of events that are read before the window, for a visitor who goes on to the left.
 const BEFORE: u32 = 500;
+/// The fewest events on each side of the window whose beats are kept, so that a moving window seldom needs new ones.
+const AROUND: u32 = 100;
 /// The most events that are kept.
 const KEPT: usize = 3 * DENSE as usize;
 /// The distance within which the pointer is on an event.
@@ -102,7 +104,9 @@ impl History {
         let x = |events: u32, at: u64| origin + scale * if window.steps { u64::from(events) * STEP } else { at } as f64;
         let (first, last) = window.rows.iter().fold((f64::MAX, 0.0_f64), |(low, high), y| (low.min(*y), high.max(*y)));
         let margin = 8.0 + 2.0 * line_height(FONT);
-        let area = Area { left: 0.0, top: (first - margin).max(0.0), right: window.size.0, bottom: last + margin };
+        // The brackets of folded labels keep clear of the labels below the last line.
+        let bottom = last + margin + 5.0;
+        let area = Area { left: 0.0, top: (first - margin).max(0.0), right: window.size.0, bottom };
         let frame = Frame {
             trace,
             axis: match window.steps {
@@ -117,6 +121,7 @@ impl History {
             end: x(head.events(), head.now().max(window.shown)),
             longest: window.size.0,
             most_hidden: 2,
+            folds: true,
             worded: true,
             far,
         };
@@ -198,15 +203,29 @@ impl History {
         // Heartbeats make no beat, so they are no reason to tell the run again.
         let sent = stretch.messages.iter().filter(|it| !it.heartbeat).flat_map(|it| [it.record.sent, it.record.ended]);
         let news = sent.chain(stretch.marks.iter().map(|mark| mark.event)).filter(|event| events.contains(event)).max();
-        let known = &self.beats.0;
-        if news.is_some_and(|news| events.start < known.start || news >= known.end) {
-            let wanted = events.start.saturating_sub(events.len() as u32 / 4)..events.end;
+        let (known, around) = (&self.beats.0, (events.len() as u32 / 2).max(AROUND));
+        let wanted = events.start.saturating_sub(around)..events.end + around;
+        // The beats of a much longer stretch fold what this window has room for.
+        if news.is_some_and(|news| events.start < known.start || news >= known.end || known.len() > 3 * wanted.len()) {
             self.beats = (wanted.clone(), beats::between(session, wanted));
         }
         let trace = session.head().trace();
-        stretch
-            .headings
-            .extend(self.beats.1.iter().map(|beat| Heading::of(beat, trace, Title::Name(beat.name.clone()))));
+        let mut beats: Vec<&Beat> = self.beats.1.iter().filter(|beat| beat.events.end <= events.end).collect();
+        beats.sort_by_key(|beat| turning_point(beat).unwrap_or(u8::MAX));
+        stretch.headings.extend(beats.into_iter().map(|beat| {
+            let title = if turning_point(beat).is_some() { Title::Name } else { Title::Aside };
+            Heading::of(beat, trace, title(beat.name.clone()))
+        }));
+    }
+}
+
+/// Returns the place of a beat among those whose names get their room first; `None` for the steps in between.
+fn turning_point(beat: &Beat) -> Option<u8> {
+    match beat.claim {
+        BeatClaim::Violated { .. } => Some(0),
+        BeatClaim::Leads { .. } => Some(1),
+        BeatClaim::Faults(_) => Some(2),
+        _ => None,
     }
 }
 

@@ -5,6 +5,7 @@
 //! transcript ─┘
 //! ```
 
+pub(crate) mod coins;
 pub mod commits;
 pub(crate) mod contents;
 pub mod history;

@@ -23,6 +23,7 @@ pub(crate) enum Sign {
     Leads,
     Heartbeat,
     Delivery,
+    Coin,
     Leaderless,
     Timeout,
     Crash,
@@ -71,6 +72,10 @@ impl Sign {
             Sign::Restart => drawing.add(Form::Circle(at, 4.5), Style::hollow(Ink::Text, 2.0)),
             Sign::Delivery => {
                 drawing.add(polygon([(0.0, -5.0), (5.0, 0.0), (0.0, 5.0), (-5.0, 0.0)]), Style::hollow(Ink::Text, 1.5));
+            }
+            Sign::Coin => {
+                drawing.add(Form::Circle(at, 5.0), Style::hollow(Ink::Text, 1.0));
+                drawing.add(Form::Circle(at, 2.8), Style::filled(Ink::Text));
             }
             Sign::Timeout => {
                 let hourglass = polygon([(-4.0, -5.0), (4.0, -5.0), (-4.0, 5.0), (4.0, 5.0)]);
@@ -125,6 +130,7 @@ impl Sign {
             Sign::Heartbeat => "heartbeat",
             Sign::Delivery => contents::delivers(protocol.problem).1,
             Sign::Leaderless => words::NO_LEADER,
+            Sign::Coin => "coin toss",
             Sign::Timeout => "timeout",
             Sign::Crash => "crash",
             Sign::Down => "down",

@@ -29,8 +29,12 @@ pub(crate) struct Message {
     pub colour: Option<u8>,
     /// For a reply: the message that it answers, and the event in which that was sent.
     pub answers: Option<(u32, u32)>,
+    /// The first message of its broadcast, if that was sent in an earlier event.
+    pub continues: Option<u32>,
     /// Whether it is a heartbeat or the reply to one.
     pub heartbeat: bool,
+    /// Whether it is one of Ben-Or that its receiver has not counted so far.
+    pub uncounted: bool,
     pub weight: Weight,
 }
 
@@ -54,6 +58,9 @@ pub(crate) enum MarkKind {
     Restart,
     Elected,
     Delivery,
+    /// A node of Ben-Or takes its next value from a coin, or from a proposal.
+    Toss,
+    Adoption,
     /// Words that explain the event.
     Remark,
     /// A timeout that begins an election.
@@ -112,6 +119,8 @@ pub(crate) enum Title {
     /// The number of a sentence below the diagram.
     Number(usize),
     Name(String),
+    /// A name that is left out rather than stacked on others.
+    Aside(String),
 }
 
 /// The contents of a diagram. Each list is in the order of its events.

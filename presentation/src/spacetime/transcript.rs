@@ -1,9 +1,10 @@
 //! The messages of a part of a run with what they carry, and its deliveries. The trace has neither, so that part is played
 //! again. What has been read is kept from frame to frame.
 
-use super::contents;
 use super::stretch::{Mark, MarkKind, Message, Weight};
+use super::{coins, contents};
 use crate::colour;
+use consensus_engine::protocol::pseudocode::AppliedRule;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
@@ -17,7 +18,7 @@ pub(crate) struct Transcript {
     world: World,
     /// By their ids. Their records are those of the moment at which they were read.
     messages: IndexMap<u32, Message>,
-    /// Deliveries and timeouts.
+    /// Deliveries, timeouts, and the next values of Ben-Or.
     marks: Vec<Mark>,
     /// The kinds of message that have served as heartbeats.
     heartbeats: IndexSet<u8>,
@@ -46,9 +47,12 @@ impl Transcript {
     pub fn read(&mut self, end: u32) {
         while self.world.events() < end {
             let (messages, milestones) = (self.world.trace().messages.len(), self.world.trace().milestones.len());
-            if !self.world.step() {
-                break;
-            }
+            let rules = match coins::are_tossed(&self.world) {
+                true => self.world.step_reporting(),
+                false => self.world.step().then(Vec::new),
+            };
+            let Some(rules) = rules else { break };
+            self.read_rules(&rules);
             if self.world.trace().messages.len() > messages {
                 self.read_messages(Some(messages as u32));
             }
@@ -65,7 +69,7 @@ impl Transcript {
         })
     }
 
-    /// Returns the deliveries and the timeouts among `events`.
+    /// Returns the marks of `events`.
     pub fn marks(&self, events: Range<u32>) -> impl Iterator<Item = Mark> {
         self.marks.iter().filter(move |mark| events.contains(&mark.event)).cloned()
     }
@@ -107,7 +111,7 @@ impl Transcript {
                 self.marks.extend(timeout(world, trigger, self.marks.last()));
             }
             let mut commands = contents.iter().flat_map(|contents| &contents.commands);
-            let message = Message {
+            let mut message = Message {
                 id,
                 record,
                 kind,
@@ -115,10 +119,36 @@ impl Transcript {
                 colour: commands.find_map(|(_, command)| colour::colour(*command, world.values())),
                 contents: contents.map(|it| contents::contents(world, kind, &it, true)).unwrap_or_default().into(),
                 answers: cause.filter(|_| kind.reply).map(|id| (id, trace.messages[id as usize].sent)),
+                continues: None,
                 heartbeat,
+                uncounted: coins::are_tossed(world),
                 weight: Weight::Plain,
             };
+            message.continues = self.begun_by(&message);
             self.messages.insert(id, message);
+        }
+    }
+
+    /// Returns the message with which the broadcast of `message` began in an earlier event. FloodSet sends to one node first,
+    /// so that a crash can cut its broadcast short.
+    fn begun_by(&self, message: &Message) -> Option<u32> {
+        if self.world.scenario().protocol.id != "floodset" {
+            return None;
+        }
+        let earlier = self.messages.values().rev().filter(|it| it.record.from == message.record.from);
+        let first = earlier.take_while(|it| it.contents == message.contents).last()?;
+        (first.record.sent < message.record.sent).then_some(first.id)
+    }
+
+    /// Reads the rules of Ben-Or that were applied in the last event.
+    fn read_rules(&mut self, rules: &[AppliedRule]) {
+        self.marks.extend(rules.iter().filter_map(|applied| coins::mark(&self.world, applied)));
+        let event = self.world.trace().events[self.world.events() as usize - 1];
+        if event.kind == EventKind::Arrive
+            && coins::counts(rules)
+            && let Some(message) = self.messages.get_mut(&event.data)
+        {
+            message.uncounted = false;
         }
     }
 

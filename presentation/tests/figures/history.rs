@@ -8,7 +8,7 @@ use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 use consensus_presentation::geometry::Point;
 use consensus_presentation::spacetime::history::{History, STEP, Window};
-use consensus_presentation::spacetime::shapes::{Area, Drawing};
+use consensus_presentation::spacetime::shapes::{Area, Drawing, Form};
 
 /// Returns the window with the last `width` of the run, on a canvas that is `pixels` wide.
 fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window {
@@ -72,6 +72,53 @@ fn an_election_has_labels_beats_and_a_legend() {
     assert!(!words.contains(&"crash"), "{words:?}");
     let far = History::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
     assert!(self::words(&far).contains(&"n4 leads") && !self::words(&far).contains(&"message"));
+}
+
+#[test]
+fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
+    for (name, ms) in [("raft-split-brain", 3480), ("vr-view-change", 2430), ("zab-epochs", 4300)] {
+        let session = shipped(name, ms);
+        let (trace, kinds) = (session.world().trace(), session.scenario().protocol.message_kinds());
+        for (width, pixels) in [(600_000, 310.0), (600_000, 1100.0), (2_400_000, 310.0), (2_400_000, 1100.0)] {
+            let window = window(&session, width, false, pixels);
+            let (drawing, case) =
+                (History::default().lay_out(&session, &window).0, format!("{name}, {width}, {pixels}"));
+            let lines = drawing.shapes.iter().filter_map(|shape| match (&shape.form, shape.style.stroke) {
+                (Form::Line(from, to), Some(stroke)) if stroke.dashes.is_empty() => Some((*from, *to)),
+                _ => None,
+            });
+            let below = window.rows.last().unwrap() + 25.0;
+            let brackets: Vec<_> =
+                lines.clone().filter(|(a, b)| a.y == b.y && (below..below + 2.0).contains(&a.y)).collect();
+            let mut requests = 0;
+            for message in trace.messages.iter().filter(|it| !kinds[usize::from(it.kind)].reply) {
+                let x = (trace.events[message.sent as usize].at as f64 - window.from as f64) * pixels / width as f64;
+                let (y, kind) = (window.rows[message.from.index()], kinds[usize::from(message.kind)].name);
+                // A heartbeat has no arrow.
+                if !lines.clone().any(|(a, b)| (a.x - x).abs() < 1e-6 && a.y == y && b.x > a.x && b.y != y) {
+                    continue;
+                }
+                let labelled = drawing.texts().any(|text| {
+                    let Area { left, top, right, bottom } = text.area;
+                    let near = left - 3.0 <= x && x <= right + 3.0 && top > y - 50.0 && bottom < y + 50.0;
+                    near && text.words.split([' ', '(']).any(|word| word == kind)
+                });
+                let folded = brackets.iter().any(|(a, b)| (a.x..=b.x).contains(&x));
+                assert!(labelled || folded, "{case}: {kind} of event {}", message.sent);
+                requests += 1;
+            }
+            assert!(requests >= 5, "{case}");
+        }
+    }
+}
+
+#[test]
+fn a_quick_election_is_named_by_its_outcome() {
+    for (name, ms) in [("raft-split-brain", 3480), ("vr-view-change", 2430)] {
+        let session = shipped(name, ms);
+        let drawing = History::default().lay_out(&session, &window(&session, 2_400_000, false, 310.0)).0;
+        assert!(words(&drawing).contains(&"n1 leads"), "{name}: {:?}", words(&drawing));
+    }
 }
 
 #[test]

@@ -115,10 +115,7 @@ fn any_stretch_of_any_run_can_be_read() {
         incomplete.extend(lacking.map(|advice| format!("{case}: {advice}")));
         assert!(!words(&svg).contains("Choose"), "{case}");
     }
-    // A known defect: the label at the arrival of a message that was sent much earlier can lack room.
-    let known =
-        "vr with seed 11: There is no room for one label or sign. Choose a shorter stretch, or a greater width.";
-    assert_eq!(incomplete, [known]);
+    assert!(incomplete.is_empty(), "{incomplete:#?}");
 }
 
 #[test]
@@ -128,6 +125,25 @@ fn a_finished_scenario_shows_its_point_and_a_moment_what_led_to_it() {
     assert!(["Prepare", "Promise", "Nack", "not to scale"].iter().all(|it| words(&duel).contains(it)), "{duel}");
     let later = words(&draw(&shipped("raft-split-brain", 9000), &spacetime(), &Options::default()).0);
     assert!(later.contains("from 7.") && later.contains("commits B40"), "{later}");
+}
+
+#[test]
+fn ben_or_shows_its_coins_and_the_messages_that_count() {
+    let svg = draw(&finished("ben-or-coin"), &spacetime(), &Options::default()).0;
+    let labels = texts(&svg, "text");
+    for expected in ["tosses 0", "tosses 1", "adopts 1", "decides 1", "coin toss"] {
+        assert!(labels.iter().any(|it| it == expected), "{expected}: {labels:?}");
+    }
+    assert!(!labels.iter().any(|it| it == "lost"), "n4 is down from the beginning, and counts nothing");
+}
+
+#[test]
+fn floodset_shows_which_broadcasts_are_cut_short() {
+    let diagram = Figure::of(&finished("floodset-rounds"), 0, &Request::default()).unwrap().mermaid().unwrap();
+    let receivers = |label: &str| diagram.matches(label).count();
+    assert_eq!([receivers("Flood(round 1, red)"), receivers("Flood(round 1, green)")], [1, 2], "{diagram}");
+    let labels = texts(&draw(&finished("floodset-rounds"), &spacetime(), &Options::default()).0, "text");
+    assert_eq!(labels.iter().filter(|it| it.ends_with("(round 1, green)")).count(), 1, "{labels:?}");
 }
 
 #[test]

@@ -82,7 +82,7 @@ pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64
     let strips = spaced.unwrap_or_else(|| vec![timed]);
     diagram.write(&strips, &mut sheet);
     let mut advice = excerpt.advice.clone();
-    let unlabelled = strips.iter().flat_map(|strip| &strip.cramped).filter(|label| label.hides.is_none()).count();
+    let unlabelled = strips.iter().flat_map(|strip| &strip.cramped).filter(|label| label.flaws.is_none()).count();
     let missing = unlabelled + strips.iter().map(|strip| strip.left_out).sum::<usize>();
     advice.extend((missing > 0).then(|| words::without_room(missing, !wanted)));
     advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
@@ -107,6 +107,7 @@ impl Diagram<'_> {
             end: f64::INFINITY,
             longest: (self.width - NAMES) * 0.9,
             most_hidden: usize::MAX,
+            folds: false,
             worded: false,
             far: false,
         };
@@ -146,12 +147,12 @@ impl Diagram<'_> {
         (spacing.len() <= SPACED).then(|| {
             // On one long strip, more room changes its neighbourhood only. Wrapping then cramps a few labels at the edges.
             self.make_room(&mut spacing, Spacing::unwrapped, |_| true);
-            let mut layouts = self.make_room(&mut spacing, Spacing::strips, |label| label.hides.is_none());
+            let mut layouts = self.make_room(&mut spacing, Spacing::strips, |label| label.flaws.is_none());
             // In a long stretch, the search ends before every label has had its turn. And its room does not count at the
             // ends of a strip.
             for _ in 0..LAST_RESORTS {
                 let missing: Vec<_> =
-                    layouts.iter().flat_map(|it| &it.cramped).filter(|it| it.hides.is_none()).collect();
+                    layouts.iter().flat_map(|it| &it.cramped).filter(|it| it.flaws.is_none()).collect();
                 if missing.is_empty() {
                     break;
                 }
@@ -177,7 +178,7 @@ impl Diagram<'_> {
         while tries < TRIES {
             let open =
                 layouts.iter().flat_map(|it| &it.cramped).filter(|it| troubled(it) && !hopeless.contains(&it.event));
-            let Some(label) = open.min_by_key(|label| (label.hides.is_some(), label.event)).copied() else { break };
+            let Some(label) = open.min_by_key(|label| (label.flaws.is_some(), label.event)).copied() else { break };
             let before = spacing.room(label.event);
             let mut best = before;
             for room in before.larger(label.width) {
@@ -204,7 +205,7 @@ impl Diagram<'_> {
         };
         let layouts: Vec<Layout> = (0..strips.count).map(strip).collect();
         let cramped =
-            layouts.iter().flat_map(|it| &it.cramped).map(|it| it.hides.map_or(MISSING, |hides| HIDDEN * hides as f64));
+            layouts.iter().flat_map(|it| &it.cramped).map(|it| it.flaws.map_or(MISSING, |flaws| HIDDEN * flaws as f64));
         ((strips.count - 1) as f64 * width + strips.last + cramped.sum::<f64>(), layouts)
     }
 
@@ -237,7 +238,7 @@ impl Diagram<'_> {
                 below.write(Text::new(&line, point(at.x + 13.5, y + 8.5), Align::Left, SMALL), Ink::Text);
                 y += line_height(SMALL) + 1.0;
             }
-            y += 4.5;
+            y += 5.5;
             bottom = bottom.max(y);
             sheet.description += &format!("{number}: {sentence} ");
         }

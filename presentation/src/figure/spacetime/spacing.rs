@@ -90,7 +90,7 @@ impl Spacing {
             match mark.kind {
                 MarkKind::Folded => needs.alone = Some(2.0 * SIGN),
                 MarkKind::Network | MarkKind::Violation => needs.alone = needs.alone.or(Some(ORDER)),
-                MarkKind::Elected | MarkKind::NodeFault => {}
+                MarkKind::Elected | MarkKind::Adoption | MarkKind::NodeFault => {}
                 // A second sign stands beside the first.
                 MarkKind::Restart | MarkKind::Delivery if needs.after > 0.0 => needs.after += SIGN,
                 _ => (needs.gap, needs.after) = (if needs.ends.is_empty() { 3.0 } else { SIGN }, 4.0),

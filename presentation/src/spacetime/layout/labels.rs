@@ -1,34 +1,42 @@
-//! Labels: which there are, and where each one stands. A broadcast has one label, and so have the equal replies to it. A
-//! kind of message always has the same name.
+//! The labels of a stretch. A broadcast has one label, and so have the equal replies to it. A kind of message always has the
+//! same name.
 
-use super::{Cramped, Draft, room};
-use crate::geometry::Point;
-use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height, point};
+use crate::spacetime::shapes::Ink;
 use crate::spacetime::stretch::{MarkKind, Message, Stretch, Weight};
 use crate::text::Font;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Purpose};
 use indexmap::IndexMap;
 
-/// The distance between a node's line and the nearest label.
-const CLEAR: f64 = 6.0;
-/// The most labels above each other on one side of a line.
-const TIERS: u32 = 4;
 /// The most labels of the messages that are sent in one event. If there are more, each kind has one.
-const AT_ONCE: usize = 3;
-/// The most events that are tried for one label.
-const ANCHORS: usize = 4;
+pub const AT_ONCE: usize = 3;
+
+/// How much a label matters where not all have room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    /// A new leader, a violation, or a remark.
+    Outcome,
+    /// A message of an election, or the first one of its winner.
+    Election,
+    /// What a node delivers, tosses or adopts.
+    Result,
+    Routine,
+}
 
 /// Words at an event.
 #[derive(Clone, Debug)]
 pub(crate) struct Label {
     /// The events at which it can stand, the best one first.
-    pub anchors: Vec<(u32, NodeId)>,
+    pub(super) anchors: Vec<(u32, NodeId)>,
     /// Whether it stands where a message arrives.
-    on_arrival: bool,
+    pub(super) on_arrival: bool,
     /// Its words in one line, and the same in two.
-    forms: Vec<Vec<String>>,
-    bold: bool,
-    ink: Ink,
+    pub(super) forms: Vec<Vec<String>>,
+    /// Its words without the details, if it has any.
+    pub(super) brief: Option<Vec<String>>,
+    /// The kind of its messages; `None` for the label of a mark, which is bold.
+    pub(super) kind: Option<&'static str>,
+    pub(super) rank: Rank,
+    pub(super) ink: Ink,
 }
 
 impl Label {
@@ -38,20 +46,31 @@ impl Label {
         marks.sort_by_key(|mark| mark.kind);
         let mut labels = Vec::new();
         for mark in marks {
-            let (words, ink) = match mark.kind {
-                MarkKind::Violation => (&*mark.text, Ink::Alarm),
-                MarkKind::Remark => (&*mark.text, Ink::Text),
-                MarkKind::Elected | MarkKind::Delivery => (mark.text.split_once(' ').unwrap_or_default().1, Ink::Text),
+            let predicate = mark.text.split_once(' ').unwrap_or_default().1;
+            let (words, ink, rank) = match mark.kind {
+                MarkKind::Violation => (&*mark.text, Ink::Alarm, Rank::Outcome),
+                MarkKind::Remark => (&*mark.text, Ink::Text, Rank::Outcome),
+                MarkKind::Elected => (predicate, Ink::Text, Rank::Outcome),
+                MarkKind::Delivery | MarkKind::Toss | MarkKind::Adoption => (predicate, Ink::Text, Rank::Result),
                 _ => continue,
             };
             let middle = words.match_indices(' ').map(|(at, _)| at).min_by_key(|at| at.abs_diff(words.len() / 2));
             let cut = words.find(" of ").or(words.find(" is ")).or(middle.filter(|_| words.len() > 12));
             let mut forms = vec![vec![words.to_owned()]];
             forms.extend(cut.map(|cut| vec![words[..cut].to_owned(), words[cut + 1..].to_owned()]));
-            labels.push(Label { anchors: vec![(mark.event, mark.node)], on_arrival: false, forms, bold: true, ink });
+            let brief = words.split_once(" of ").filter(|_| mark.kind == MarkKind::Elected);
+            let (anchors, brief) = (vec![(mark.event, mark.node)], brief.map(|(role, _)| vec![role.to_owned()]));
+            labels.push(Label { anchors, on_arrival: false, forms, brief, kind: None, rank, ink });
         }
         let labelled = |it: &&Message| it.weight != Weight::Faint && it.record.sent >= stretch.events.start;
-        labels.extend(sendings(&stretch.messages.iter().filter(labelled).collect::<Vec<_>>()));
+        let ids: indexmap::IndexSet<u32> = stretch.messages.iter().filter(labelled).map(|it| it.id).collect();
+        let begins = |it: &&Message| it.continues.is_none_or(|first| !ids.contains(&first));
+        let mut sent = sendings(&stretch.messages.iter().filter(labelled).filter(begins).collect::<Vec<_>>());
+        for won in stretch.marks.iter().filter(|mark| mark.kind == MarkKind::Elected) {
+            let later = sent.iter_mut().filter(|it| it.anchors[0].1 == won.node && it.anchors[0].0 >= won.event);
+            later.min_by_key(|label| label.anchors[0].0).into_iter().for_each(|first| first.rank = Rank::Election);
+        }
+        labels.extend(sent);
         labels
     }
 
@@ -64,13 +83,22 @@ impl Label {
     fn of(message: &Message, before: &str, after: &str, anchors: Vec<(u32, NodeId)>) -> Label {
         let (name, rest) = (format!("{before}{}", message.kind.name), format!("{}{after}", message.contents));
         let mut forms = vec![vec![format!("{name}{rest}")]];
+        let brief = (!message.contents.is_empty()).then(|| vec![format!("{name}{after}")]);
         forms.extend((!rest.is_empty()).then(|| vec![name, rest.trim_start().to_owned()]));
         let ink = if message.kind.reply { Ink::Soft } else { Ink::Text };
-        Label { anchors, on_arrival: false, forms, bold: false, ink }
+        let rank = match message.purpose {
+            Some(Purpose::AskToLead | Purpose::Support) => Rank::Election,
+            _ => Rank::Routine,
+        };
+        Label { anchors, on_arrival: false, forms, brief, kind: Some(message.kind.name), rank, ink }
     }
 
-    fn width(&self, lines: &[String], font: Font) -> f64 {
-        lines.iter().map(|line| Font(font.0, self.bold).width(line)).max().unwrap_or(0).into()
+    pub(super) fn font(&self, font: Font) -> Font {
+        Font(font.0, self.kind.is_none())
+    }
+
+    pub(super) fn width(&self, lines: &[String], font: Font) -> f64 {
+        lines.iter().map(|line| self.font(font).width(line)).max().unwrap_or(0).into()
     }
 }
 
@@ -137,126 +165,4 @@ fn by_kind(messages: &[&Message]) -> Vec<Label> {
 /// Returns the nodes that get any of these messages.
 fn receivers_of<'a>(messages: impl Iterator<Item = &'a &'a Message>) -> indexmap::IndexSet<NodeId> {
     messages.map(|message| message.record.to).collect()
-}
-
-/// A place for a label.
-struct Spot<'a> {
-    at: Point,
-    lines: &'a [String],
-    area: Area,
-    align: Align,
-    /// The line from the event to the label.
-    pole: Area,
-    /// The numbers of arrows and of other lines that it hides.
-    hides: (usize, usize),
-    cost: f64,
-}
-
-impl Draft<'_> {
-    pub(super) fn labels(&mut self, labels: &[Label]) {
-        let frame = self.frame;
-        let arrivals = std::mem::take(&mut self.arrivals);
-        let all = || labels.iter().chain(&arrivals);
-        for label in all() {
-            let at = |(event, node): (u32, NodeId)| {
-                let place = frame.place(event);
-                (event, point(if label.on_arrival { place.arrives } else { place.acts }, frame.y(node)))
-            };
-            let (event, first) = at(label.anchors[0]);
-            if !frame.shows(first.x) {
-                continue;
-            }
-            let anchors = label.anchors.iter().copied().map(at).filter(|(_, at)| frame.shows(at.x)).take(ANCHORS);
-            let crowded = all().filter(|other| other.anchors[0].0 == event).count() > AT_ONCE;
-            let best =
-                anchors.filter_map(|(_, at)| self.spot(label, at, crowded)).min_by(|a, b| a.cost.total_cmp(&b.cost));
-            let hides = best.as_ref().map(|spot| spot.hides.0);
-            if hides != Some(0) {
-                let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
-                self.layout.cramped.push(Cramped { event, width, hides });
-            }
-            if let Some(spot) = best.filter(|spot| spot.hides.0 <= frame.most_hidden) {
-                self.label(label, &spot);
-            }
-        }
-    }
-
-    /// Returns the best free place for a label at an event. At a `crowded` one, it leaves as many places as it can to the
-    /// others: it takes one line, on one side of the event.
-    fn spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
-        let (frame, line) = (self.frame, line_height(self.frame.font));
-        let reach = label.width(&label.forms[0], frame.font) + 8.0;
-        let room = self.room.between(at.x - reach, at.x + reach);
-        let mut best: Option<Spot<'a>> = None;
-        for lines in &label.forms {
-            let (width, height) = (label.width(lines, frame.font), line * lines.len() as f64);
-            for (tier, side) in (0..TIERS).flat_map(|tier| [(tier, -1.0), (tier, 1.0)]) {
-                let near = at.y + side * (CLEAR + f64::from(tier) * (line + 0.5));
-                let mut area = Area::around(point(at.x, near + side * height / 2.0), width, height);
-                if frame
-                    .rows
-                    .iter()
-                    .any(|y| *y != at.y && (*y - at.y) * side > 0.0 && (*y - near) * side < height + 3.0)
-                {
-                    continue;
-                }
-                let (top, bottom) = if side < 0.0 { (near, at.y - CLEAR) } else { (at.y + CLEAR, near) };
-                let pole = Area { left: at.x - 1.0, right: at.x + 1.0, top, bottom };
-                // A label may join the others of its event, whose pole then carries it.
-                let stacked = self
-                    .labelled
-                    .iter()
-                    .any(|(event, other)| *event == at && other.overlaps(&Area::around(point(at.x, near), 8.0, 4.0)));
-                let pole = if stacked { Area { bottom: top, ..pole } } else { pole };
-                let lefts = [
-                    (Align::Middle, at.x - width / 2.0),
-                    (Align::Left, at.x - 4.0),
-                    (Align::Right, at.x + 4.0 - width),
-                    (Align::Left, at.x + 2.0),
-                    (Align::Right, at.x - 2.0 - width),
-                ];
-                for (align, left) in lefts {
-                    let left = left.min(frame.area.right - width).max(frame.area.left);
-                    (area.left, area.right) = (left, left + width);
-                    let free = room.is_free(&area.widened(2.5)) && (tier == 0 || stacked || room.is_free(&pole));
-                    if !free || !frame.area.widened(0.01).contains(&area) {
-                        continue;
-                    }
-                    let hides = (room::crossing(&room.arrows, &area.widened(1.0)), room::crossing(&room.guides, &area));
-                    let cost =
-                        8.0 * hides.0 as f64 + 0.5 * hides.1 as f64 + 1.5 * f64::from(tier) + 0.6 * lines.len() as f64;
-                    let places = lines.len() * if left < at.x && at.x < left + width { 2 } else { 1 };
-                    let cost = cost + if crowded { 1000.0 * places as f64 } else { 0.0 };
-                    if best.as_ref().is_none_or(|best| cost < best.cost) {
-                        best = Some(Spot { at, lines, area, align, pole, hides, cost });
-                    }
-                }
-            }
-        }
-        best
-    }
-
-    fn label(&mut self, label: &Label, Spot { at, lines, area, align, pole, hides, .. }: &Spot<'_>) {
-        let font = Font(self.frame.font.0, label.bold);
-        let near = if area.top > at.y { area.top } else { area.bottom };
-        if (near - at.y).abs() < CLEAR + 1.0 || pole.top < pole.bottom {
-            self.back.line(*at, point(at.x, near), Stroke::solid(Ink::Soft, 0.7));
-        }
-        self.labelled.push((*at, *area));
-        for (line, words) in lines.iter().enumerate() {
-            let x = match align {
-                Align::Left => area.left,
-                Align::Middle => area.middle().x,
-                Align::Right => area.right,
-            };
-            let text = Text::new(words, point(x, area.top + line_height(font) * (line as f64 + 0.5)), *align, font);
-            // The history has the line of the present behind it.
-            if *hides != (0, 0) || self.frame.worded {
-                self.front.add(Form::Box(text.area, 2.0), Style::filled(Ink::Paper));
-            }
-            self.front.write(text, label.ink);
-        }
-        self.room.taken.push(*area);
-        self.room.taken.extend((pole.top < pole.bottom).then_some(*pole));
-    }
 }

@@ -25,7 +25,9 @@ impl Draft<'_> {
         let (frame, area) = (self.frame, self.frame.area);
         let spans: Vec<_> = self.stretch.spans.iter().filter_map(|span| Some((span, self.ends(span)?))).collect();
         for (_, (left, right)) in spans.iter().filter(|(span, _)| matches!(span.state, State::Leaderless)) {
-            self.back.add(Form::Box(Area { left: *left, right: *right, ..area }, 0.0), Style::filled(Ink::Shade));
+            let shade = Area { left: *left, right: *right, ..area };
+            self.back.add(Form::Box(shade, 0.0), Style::filled(Ink::Shade));
+            self.shaded.push(shade);
             self.layout.signs.insert(Sign::Leaderless);
         }
         for (node, y) in frame.rows.iter().copied().enumerate() {
@@ -87,6 +89,7 @@ impl Draft<'_> {
                 MarkKind::Crash => Sign::Crash,
                 MarkKind::Restart => Sign::Restart,
                 MarkKind::Delivery => Sign::Delivery,
+                MarkKind::Toss => Sign::Coin,
                 MarkKind::Timeout => Sign::Timeout,
                 MarkKind::Heartbeat => Sign::Heartbeat,
                 MarkKind::Folded => {
@@ -109,7 +112,7 @@ impl Draft<'_> {
                     }
                     continue;
                 }
-                MarkKind::Elected | MarkKind::Remark | MarkKind::Scheduling => continue,
+                MarkKind::Elected | MarkKind::Adoption | MarkKind::Remark | MarkKind::Scheduling => continue,
             };
             // A node that restarts delivers again what is on its disk. That sign stands beside the one of the restart.
             let restarts = |other: &Mark| other.kind == MarkKind::Restart && other.event == mark.event;
@@ -138,14 +141,18 @@ impl Draft<'_> {
                 continue;
             }
             let mut places = Vec::new();
-            for y in self.header_lines() {
+            let lines = match heading.title {
+                Title::Aside(_) => 1,
+                _ => usize::MAX,
+            };
+            for y in self.header_lines().take(lines) {
                 match &heading.title {
                     Title::Number(number) => places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|shift| {
                         let at = point(event.x + shift * (2.0 * NUMBER + 1.0), y);
                         let text = Text::new(&number.to_string(), at, Align::Middle, frame.font);
                         (Area::around(at, 2.0 * NUMBER, 2.0 * NUMBER), text)
                     })),
-                    Title::Name(name) => {
+                    Title::Name(name) | Title::Aside(name) => {
                         places.extend([(Align::Left, -2.0), (Align::Right, 2.0)].map(|(align, by)| {
                             let text = Text::new(name, point(event.x + by, y), align, Font(frame.font.0, true));
                             (text.area.widened(3.0), text)

@@ -1,14 +1,16 @@
 //! The layout of a space–time diagram: from a stretch and a frame to shapes. The history lays out its window with it, and a
 //! figure each of its strips.
 //!
-//! Signs get their room first, then headings, then labels. Whatever finds no free room is left out and reported, so nothing
-//! covers anything else.
+//! Signs get their room first, then headings, then labels. Whatever finds no free room is folded, or left out and reported,
+//! so nothing covers anything else.
 
 mod arrows;
 mod axis;
+mod folds;
 mod labels;
 mod lanes;
 mod room;
+mod spots;
 
 pub(crate) use axis::{Axis, Place};
 pub(crate) use labels::Label;
@@ -40,8 +42,10 @@ pub(crate) struct Frame<'a> {
     pub end: f64,
     /// The longest arrow. A message that takes longer is drawn as two short arrows.
     pub longest: f64,
-    /// The most arrows of which a label may hide a part.
+    /// The most arrows of which a label may hide a part. One that tells an outcome may hide twice as many.
     pub most_hidden: usize,
+    /// Whether labels that lack a clear place at their line are folded into brackets. Paper makes room instead.
+    pub folds: bool,
     /// Whether lasting states have words.
     pub worded: bool,
     /// Whether the time of a leader is a block, and events have no labels.
@@ -67,14 +71,14 @@ impl Frame<'_> {
     }
 }
 
-/// A label that has no room, or that hides a part of an arrow.
+/// A label that has no room, that hides a part of an arrow, or that stands away from its line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cramped {
     pub event: u32,
     /// The width of its narrowest form.
     pub width: f64,
-    /// The number of arrows that it hides; `None` if it is left out.
-    pub hides: Option<usize>,
+    /// The number of arrows that it hides, and one more if it stands away; `None` if it is left out.
+    pub flaws: Option<usize>,
 }
 
 /// A diagram that is laid out.
@@ -99,6 +103,8 @@ struct Draft<'a> {
     front: Drawing,
     /// The labels of the messages that were sent earlier.
     arrivals: Vec<Label>,
+    /// The times without a leader.
+    shaded: Vec<Area>,
     /// The labels so far, each with its event.
     labelled: Vec<(Point, Area)>,
     layout: Layout,
@@ -106,8 +112,8 @@ struct Draft<'a> {
 
 /// Lays out the part of `stretch` that lies within `frame`. `labels` are those of [`Label::all`].
 pub(crate) fn lay_out(stretch: &Stretch, labels: &[Label], frame: &Frame<'_>) -> Layout {
-    let (room, back, arrows, ends, front, arrivals, labelled, layout) = Default::default();
-    let mut draft = Draft { frame, stretch, room, back, arrows, ends, front, arrivals, labelled, layout };
+    let (room, back, arrows, ends, front, arrivals, shaded, labelled, layout) = Default::default();
+    let mut draft = Draft { frame, stretch, room, back, arrows, ends, front, arrivals, shaded, labelled, layout };
     draft.lanes();
     draft.marks();
     draft.messages();

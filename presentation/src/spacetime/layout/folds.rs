@@ -1,0 +1,81 @@
+//! Messages that are too close for labels of their own. A bracket below the lines spans them, and names their kinds.
+
+use super::Draft;
+use super::labels::Rank;
+use crate::geometry::Point;
+use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height, point};
+use indexmap::IndexSet;
+
+/// The widest gap between two messages of one bracket.
+const GAP: f64 = 30.0;
+/// The length by which a bracket reaches beyond its outer messages, and the least distance of its words from the next ones.
+const OVERHANG: f64 = 4.0;
+const APART: f64 = 12.0;
+
+/// A label of messages that has no place.
+#[derive(Clone, Copy)]
+pub struct Folded {
+    pub x: f64,
+    pub kind: &'static str,
+    pub rank: Rank,
+}
+
+/// Returns the ways to name the kinds of some messages, the longest one first. Those of an election are the last to go.
+fn names(messages: &[Folded]) -> Vec<String> {
+    let mut ranked = messages.to_vec();
+    ranked.sort_by_key(|message| message.rank);
+    let kinds = Vec::from_iter(ranked.iter().map(|message| message.kind).collect::<IndexSet<_>>());
+    let first = |count: usize| kinds[..count].join(", ") + if count < kinds.len() { ", …" } else { "" };
+    (1..=kinds.len()).rev().map(first).collect()
+}
+
+/// Returns the positions of the first and of the last message.
+fn ends(messages: &[Folded]) -> (f64, f64) {
+    (messages[0].x, messages[messages.len() - 1].x)
+}
+
+impl Draft<'_> {
+    /// Returns the room of the brackets and their words.
+    pub(super) fn band(&self) -> Area {
+        Area { top: self.frame.area.bottom - line_height(self.frame.font) - 1.0, ..self.frame.area }
+    }
+
+    /// Draws the brackets. One that has no room for a name joins its nearest neighbour.
+    pub(super) fn fold(&mut self, mut messages: Vec<Folded>) {
+        messages.sort_by(|a, b| a.x.total_cmp(&b.x));
+        let mut groups: Vec<Vec<Folded>> = messages.chunk_by(|a, b| b.x - a.x <= GAP).map(<[_]>::to_vec).collect();
+        while groups.len() > 1
+            && let Some(place) = (0..groups.len()).find(|place| self.words_of(&groups, *place).is_none())
+        {
+            let gap = |right: &usize| ends(&groups[*right]).0 - ends(&groups[right - 1]).1;
+            let joints = (place.max(1)..=(place + 1).min(groups.len() - 1)).min_by(|a, b| gap(a).total_cmp(&gap(b)));
+            let right = joints.unwrap_or(1);
+            let joined = groups.remove(right);
+            groups[right - 1].extend(joined);
+        }
+        for (place, group) in groups.iter().enumerate() {
+            let (Some(text), (left, right), band) = (self.words_of(&groups, place), ends(group), self.band()) else {
+                continue;
+            };
+            let [from, to] =
+                [left - OVERHANG, right + OVERHANG].map(|x| point(x.clamp(band.left, band.right), band.top));
+            let up = |at: Point| point(at.x, at.y - OVERHANG);
+            for (from, to) in [(up(from), from), (from, to), (to, up(to))] {
+                self.back.line(from, to, Stroke::solid(Ink::Text, 1.0));
+            }
+            self.clear(text.area);
+            self.front.write(text, Ink::Text);
+        }
+    }
+
+    /// Returns the longest words of a group that keep to its half of the gaps on both sides.
+    fn words_of(&self, groups: &[Vec<Folded>], place: usize) -> Option<Text> {
+        let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[place]));
+        let left = groups[..place].last().map_or(band.left, |before| (ends(before).1 + first + APART) / 2.0);
+        let right = groups.get(place + 1).map_or(band.right, |after| (last + ends(after).0 - APART) / 2.0);
+        let words = names(&groups[place]).into_iter().find(|words| f64::from(font.width(words)) <= right - left)?;
+        let half = f64::from(font.width(&words)) / 2.0;
+        let x = ((first + last) / 2.0).min(right - half).max(left + half);
+        Some(Text::new(&words, point(x, band.bottom - line_height(font) / 2.0), Align::Middle, font))
+    }
+}

@@ -1,0 +1,196 @@
+//! Where each label stands: at its event, and over as few arrows as possible.
+
+use super::folds::Folded;
+use super::labels::{AT_ONCE, Label, Rank};
+use super::{Cramped, Draft, room};
+use crate::geometry::Point;
+use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height, point};
+use consensus_engine::protocol::NodeId;
+
+/// The distance between a node's line and the nearest label.
+const CLEAR: f64 = 6.0;
+/// The distance from its event at which a label is clear of the head of an arrow that ends there.
+const BESIDE_HEAD: f64 = 10.0;
+/// The most labels above each other on one side of a line, and the same in a frame that folds.
+const TIERS: [u32; 2] = [4, 2];
+/// The most events that are tried for one label.
+const ANCHORS: usize = 4;
+/// In a frame that folds: the least distance from the next labelled event on its line at which a label can be told to belong
+/// to its own. Routine comes in long series, so it needs more.
+const DISTINCT: f64 = 14.0;
+const DISTINCT_ROUTINE: f64 = 32.0;
+/// The distance within which two events stand at one place.
+const SAME_PLACE: f64 = 2.0;
+
+/// A place for a label.
+struct Spot<'a> {
+    at: Point,
+    lines: &'a [String],
+    area: Area,
+    align: Align,
+    /// The line from the event to the label.
+    pole: Area,
+    /// The numbers of arrows and of other lines that it hides.
+    hides: (usize, usize),
+    /// Whether it stands away from its line, where it can be taken for the label of another event.
+    astray: bool,
+    cost: f64,
+}
+
+/// Returns whether a label at an event cannot be taken for that of a neighbouring one. `all` are the labels with their events.
+fn is_distinct(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> bool {
+    let least = match label.rank {
+        Rank::Outcome => return true,
+        Rank::Election => DISTINCT,
+        Rank::Result | Rank::Routine => DISTINCT_ROUTINE,
+    };
+    let rivals = all.iter().filter(|(other, _)| other.kind.is_some() == label.kind.is_some()).flat_map(|it| &it.1);
+    rivals.filter(|other| other.y == at.y).all(|other| !(SAME_PLACE..least).contains(&(other.x - at.x).abs()))
+}
+
+impl Draft<'_> {
+    pub(super) fn labels(&mut self, labels: &[Label]) {
+        let frame = self.frame;
+        let arrivals = std::mem::take(&mut self.arrivals);
+        let at = |label: &Label, (event, node): (u32, NodeId)| {
+            let place = frame.place(event);
+            point(if label.on_arrival { place.arrives } else { place.acts }, frame.y(node))
+        };
+        let shown = |label: &Label| {
+            label.anchors.iter().map(|anchor| at(label, *anchor)).filter(|at| frame.shows(at.x)).collect::<Vec<_>>()
+        };
+        // On paper, a label belongs to the strip of its first event.
+        let here = |label: &&Label| frame.folds || frame.shows(at(label, label.anchors[0]).x);
+        let mut all: Vec<_> = labels.iter().chain(&arrivals).filter(here).map(|label| (label, shown(label))).collect();
+        all.retain(|(_, anchors)| !anchors.is_empty());
+        if frame.folds {
+            all.sort_by_key(|(label, _)| label.rank);
+            self.room.taken.push(self.band());
+        }
+        let mut folded = Vec::new();
+        for (label, anchors) in &all {
+            let event = label.anchors[0].0;
+            let crowded = || all.iter().filter(|(other, _)| other.anchors[0].0 == event).count() > AT_ONCE;
+            let distinct = anchors.iter().take(ANCHORS).filter(|at| !frame.folds || is_distinct(label, **at, &all));
+            let best =
+                distinct.filter_map(|at| self.spot(label, *at, crowded())).min_by(|a, b| a.cost.total_cmp(&b.cost));
+            let flaws = best.as_ref().map(|spot| spot.hides.0 + usize::from(spot.astray));
+            if flaws != Some(0) {
+                let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
+                self.layout.cramped.push(Cramped { event, width, flaws });
+            }
+            match (best, label.kind) {
+                (Some(spot), _) => self.label(label, &spot),
+                (None, Some(kind)) => {
+                    folded.extend(anchors.iter().map(|at| Folded { x: at.x, kind, rank: label.rank }))
+                }
+                (None, None) => {}
+            }
+        }
+        if frame.folds {
+            self.fold(folded);
+        }
+    }
+
+    /// Returns the best free place for a label at an event. At a `crowded` one, it leaves as many places as it can to the
+    /// others: it takes one line, on one side of the event.
+    fn spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
+        let (frame, line) = (self.frame, line_height(self.frame.font));
+        let reach = label.width(&label.forms[0], frame.font) + 8.0;
+        let room = self.room.between(at.x - reach, at.x + reach);
+        let mut best: Option<Spot<'a>> = None;
+        let forms = label.forms.iter().map(|lines| (lines, 0.6 * lines.len() as f64));
+        for (lines, own_cost) in forms.chain(label.brief.iter().filter(|_| frame.folds).map(|lines| (lines, 6.0))) {
+            let (width, height) = (label.width(lines, frame.font), line * lines.len() as f64);
+            for (tier, side) in (0..TIERS[usize::from(frame.folds)]).flat_map(|tier| [(tier, -1.0), (tier, 1.0)]) {
+                let near = at.y + side * (CLEAR + f64::from(tier) * (line + 0.5));
+                let mut area = Area::around(point(at.x, near + side * height / 2.0), width, height);
+                if frame
+                    .rows
+                    .iter()
+                    .any(|y| *y != at.y && (*y - at.y) * side > 0.0 && (*y - near) * side < height + 3.0)
+                {
+                    continue;
+                }
+                let (top, bottom) = if side < 0.0 { (near, at.y - CLEAR) } else { (at.y + CLEAR, near) };
+                let pole = Area { left: at.x - 1.0, right: at.x + 1.0, top, bottom };
+                // A label may join the others of its event, whose pole then carries it.
+                let stacked = self
+                    .labelled
+                    .iter()
+                    .any(|(event, other)| *event == at && other.overlaps(&Area::around(point(at.x, near), 8.0, 4.0)));
+                let pole = if stacked { Area { bottom: top, ..pole } } else { pole };
+                let astray = tier > 0 && !stacked;
+                if astray && frame.folds {
+                    continue;
+                }
+                let lefts = [
+                    (Align::Middle, at.x - width / 2.0),
+                    (Align::Left, at.x - 4.0),
+                    (Align::Right, at.x + 4.0 - width),
+                    (Align::Left, at.x + 2.0),
+                    (Align::Right, at.x - 2.0 - width),
+                    (Align::Left, at.x + BESIDE_HEAD),
+                    (Align::Right, at.x - BESIDE_HEAD - width),
+                ];
+                for (align, left) in lefts {
+                    let left = left.min(frame.area.right - width).max(frame.area.left);
+                    (area.left, area.right) = (left, left + width);
+                    let free = room.is_free(&area.widened(2.5)) && (tier == 0 || stacked || room.is_free(&pole));
+                    if !free || !frame.area.widened(0.01).contains(&area) {
+                        continue;
+                    }
+                    let hides = (room::crossing(&room.arrows, &area.widened(1.0)), room::crossing(&room.guides, &area));
+                    let aside = (left - at.x).max(at.x - left - width) > 4.0;
+                    if aside && frame.folds && !label.on_arrival
+                        || hides.0 > frame.most_hidden.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 })
+                    {
+                        continue;
+                    }
+                    let flaws = (hides.0 + usize::from(astray)) as f64;
+                    let cost = 8.0 * flaws + 0.5 * hides.1 as f64 + 1.5 * f64::from(tier) + own_cost;
+                    let cost = cost + if aside { 3.0 } else { 0.0 };
+                    let places = lines.len() * if left < at.x && at.x < left + width { 2 } else { 1 };
+                    let cost = cost + if crowded { 1000.0 * places as f64 } else { 0.0 };
+                    if best.as_ref().is_none_or(|best| cost < best.cost) {
+                        best = Some(Spot { at, lines, area, align, pole, hides, astray, cost });
+                    }
+                }
+            }
+        }
+        best
+    }
+
+    /// Hides the lines in an area, but not the background.
+    pub(super) fn clear(&mut self, area: Area) {
+        self.front.add(Form::Box(area, 0.0), Style::filled(Ink::Paper));
+        for shade in self.shaded.iter().filter(|shade| shade.overlaps(&area)) {
+            let part = Area { left: area.left.max(shade.left), right: area.right.min(shade.right), ..area };
+            self.front.add(Form::Box(part, 0.0), Style::filled(Ink::Shade));
+        }
+    }
+
+    fn label(&mut self, label: &Label, Spot { at, lines, area, align, pole, hides, .. }: &Spot<'_>) {
+        let font = label.font(self.frame.font);
+        let near = if area.top > at.y { area.top } else { area.bottom };
+        if (near - at.y).abs() < CLEAR + 1.0 || pole.top < pole.bottom {
+            self.back.line(*at, point(at.x, near), Stroke::solid(Ink::Soft, 0.7));
+        }
+        self.labelled.push((*at, *area));
+        for (line, words) in lines.iter().enumerate() {
+            let x = match align {
+                Align::Left => area.left,
+                Align::Middle => area.middle().x,
+                Align::Right => area.right,
+            };
+            let text = Text::new(words, point(x, area.top + line_height(font) * (line as f64 + 0.5)), *align, font);
+            // The history has the line of the present behind it.
+            if *hides != (0, 0) || self.frame.worded {
+                self.clear(text.area);
+            }
+            self.front.write(text, label.ink);
+        }
+        self.room.taken.push(*area);
+        self.room.taken.extend((pole.top < pole.bottom).then_some(*pole));
+    }
+}
