@@ -33,8 +33,6 @@ pub use roles::{RoleKind, RoleLine};
 pub use sizes::{Room, Sizes};
 
 use super::traffic::Traffic;
-use crate::geometry::Rect;
-use consensus_engine::protocol::NodeId;
 
 /// The stage at one moment.
 #[derive(Clone, Debug)]
@@ -49,15 +47,4 @@ pub fn layout(content: &Content<'_>, traffic: &Traffic, room: Room) -> Layout {
     let board = Board::of(content, room);
     let flow = Flow::of(&board.gutter, traffic);
     Layout { board, flow }
-}
-
-/// Returns the inboxes and the moving messages in `area`, beside nodes that have their places already. A figure has no size of
-/// its own, so its rows follow from their contents.
-pub(crate) fn beside(discs: Vec<Rect>, row: f64, area: Rect, font: f64, traffic: &Traffic) -> (Vec<Inbox>, Flow) {
-    let inbox = |(node, disc): (NodeId, &Rect)| {
-        Inbox::of(traffic.inboxes(), node, Rect::new(area.x, disc.middle().y - row / 2.0, area.width, row), font)
-    };
-    let inboxes: Vec<Inbox> = NodeId::all(discs.len()).zip(&discs).map(inbox).collect();
-    let flow = Flow::of(&Gutter::new(area, font, discs, &Vec::from_iter(&inboxes)), traffic);
-    (inboxes, flow)
 }
