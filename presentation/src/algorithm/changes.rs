@@ -1,6 +1,8 @@
 //! A changed variable, short enough for one row.
 
+use crate::details::names::name_commands;
 use consensus_engine::session::VariableChange;
+use consensus_engine::simulation::World;
 
 /// The number of characters up to which a value is shown whole.
 const SHORT: usize = 28;
@@ -17,12 +19,12 @@ pub struct Change {
 }
 
 impl Change {
-    pub(super) fn of(change: &VariableChange) -> Change {
+    pub(super) fn of(change: &VariableChange, world: &World) -> Change {
         let (before, after) = match (&change.before, &change.after) {
             (Some(before), Some(after)) => differences(before, after),
             (before, after) => (before.clone().unwrap_or_default(), after.clone().unwrap_or_default()),
         };
-        let shown = |value: String| if value.is_empty() { ABSENT.to_owned() } else { value };
+        let shown = |value: String| if value.is_empty() { ABSENT.to_owned() } else { name_commands(&value, world) };
         Change { name: change.name, before: shown(before), after: shown(after) }
     }
 }

@@ -5,6 +5,7 @@ pub mod words;
 
 pub use changes::Change;
 
+use crate::details::names::name_commands;
 use consensus_engine::protocol::pseudocode::{self, Part};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::{Scenario, library};
@@ -162,16 +163,16 @@ impl Algorithm {
     fn step_of(&self, world: &World, explanation: &Explanation) -> Step {
         let reason = |reason: &session::Reason| Reason {
             line: self.lines().find(|line| line.id == reason.line.id()).map_or(0, |line| line.number),
-            sentence: reason.sentence.clone(),
+            sentence: name_commands(&reason.sentence, world),
             departs: reason.rule.variant.is_some(),
         };
         Step {
             event: explanation.number,
             title: session::describe(world, &explanation.event),
-            fields: words::fields(&explanation.fields),
+            fields: name_commands(&words::fields(&explanation.fields), world),
             reasons: explanation.reasons.iter().take(MOST_REASONS).map(reason).collect(),
             unlisted: explanation.reasons.len().saturating_sub(MOST_REASONS),
-            changes: explanation.changes.iter().map(Change::of).collect(),
+            changes: explanation.changes.iter().map(|change| Change::of(change, world)).collect(),
         }
     }
 }

@@ -4,6 +4,7 @@
 use super::claim::Reason;
 use super::observer::Handler;
 use super::template;
+use crate::details::names::name_value;
 use crate::english;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, Value};
@@ -233,13 +234,13 @@ pub fn first(world: &World, handler: &Handler, wanted: Use) -> Option<Reason> {
 fn show(world: &World, operand: &Operand) -> String {
     let text = |value: &Value| match *value == Command::NOOP.value {
         true => template::NO_OP.to_owned(),
-        false => template::quoted(world.values().show(*value)),
+        false => template::quoted(name_value(*value, world)),
     };
     match operand {
         Operand::Nodes(nodes) => template::nodes(*nodes),
         Operand::Value(value) => text(value),
         Operand::Values(values) => english::joined(&values.iter().map(text).collect::<Vec<_>>()),
-        _ => operand.show(&|value| world.values().show(value)),
+        _ => operand.show(&|value| name_value(value, world)),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::colour;
 use crate::details::message_words as words;
+use crate::details::names::name_value;
 use crate::english::count;
 use crate::protocols::facts::{self, FieldKind, Place, Places, Sent};
 use crate::protocols::{self, neutral};
@@ -88,7 +89,7 @@ fn line(world: &World, shown: u64, slot: u32, flight: &InFlight) -> MessageLine 
     let protocol = world.scenario().protocol;
     let sent = Sent::of(world, slot, flight);
     let speech = (protocols::find(protocol).message)(&sent).unwrap_or_else(|| neutral::message(&sent));
-    let fields = world.cluster().message_fields(slot, &|value| world.values().show(value));
+    let fields = world.cluster().message_fields(slot, &|value| name_value(value, world));
     MessageLine {
         id: flight.id,
         kind: protocol.message_kinds().get(usize::from(flight.kind)).map_or("message", |kind| kind.name),

@@ -4,6 +4,7 @@ mod fields;
 mod meanings;
 pub mod message_words;
 pub mod messages;
+pub(crate) mod names;
 pub mod node;
 pub mod node_words;
 pub mod properties;

@@ -1,5 +1,6 @@
 //! The state of one node.
 
+use crate::details::names::{name_commands, name_value};
 use crate::details::{meanings, node_words};
 use crate::events::detail::command_at;
 use crate::protocols::{self, facts::Subject};
@@ -80,13 +81,13 @@ impl NodeDetail {
     /// Returns the state of a node.
     pub fn of(session: &Session, id: NodeId, before: &mut WorldBefore) -> NodeDetail {
         let world = session.world();
-        let show = |value| world.values().show(value);
+        let show = |value| name_value(value, world);
         let last = last(world, id).map(|event| {
             let text = session::describe(world, &world.trace().events[event as usize]);
             LastEvent { event, text, rule: algorithm::last_line(&before.get(session, event)) }
         });
         let earlier = last.as_ref().map(|last| before.get(session, last.event));
-        let was = earlier.map(|world| world.cluster().variables(id, &|value| world.values().show(value)));
+        let was = earlier.map(|world| world.cluster().variables(id, &show));
         let (mut durable, mut volatile) = (Vec::new(), Vec::new());
         let presenter = protocols::find(world.scenario().protocol);
         let named = |position: u64| {
@@ -126,7 +127,8 @@ impl NodeDetail {
         let newest = commands.len().saturating_sub(NEWEST);
         let newest = commands.into_iter().skip(newest);
         // The state machine is in the memory: a node that is down has none.
-        let state = if view.is_some() { application.state(world.values()) } else { String::new() };
+        let state =
+            if view.is_some() { name_commands(&application.state(world.values()), world) } else { String::new() };
         NodeDetail {
             id,
             not_up: view.is_none().then(|| details::words::not_up(world.started(id))),

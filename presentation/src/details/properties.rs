@@ -1,15 +1,15 @@
 //! The properties with their status, and the broken assumptions.
 
+pub(crate) use super::names::name_commands;
 use crate::claims::verdict::breach;
 use crate::claims::{Claim, Verdict};
 use crate::network;
 use crate::stage::violation;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::properties::{Property, Status};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::report;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{World, letters};
+use consensus_engine::simulation::World;
 
 /// A property.
 #[derive(Clone, Debug, PartialEq)]
@@ -112,51 +112,5 @@ impl PropertyLine {
         let (status, event, why) = report::words(status);
         debug_assert!(!counterexample || event.is_some());
         PropertyLine { name, source, status, event, why: why.map(|why| name_commands(&why, world)) }
-    }
-}
-
-/// Returns a sentence of the engine with the commands of clients named as in their cells: "b5" becomes "B5". A value that a
-/// person has typed stays as it is, and so does the name of a node.
-pub(crate) fn name_commands(sentence: &str, world: &World) -> String {
-    let clients = world.scenario().clients.as_ref().map_or(0, |clients| u32::from(clients.count));
-    // A text that the run has not seen gets a new number.
-    let is_typed = |text: &str| world.values().op(world.values().clone().text(text)).is_some();
-    let is_command = |word: &str| {
-        let client = word.trim_end_matches(|it: char| it.is_ascii_digit());
-        client.len() < word.len()
-            && (0..clients).any(|number| letters(number) == client)
-            && NodeId::all(world.scenario().nodes.into()).all(|node| node.to_string() != word)
-            && !is_typed(word)
-    };
-    let name = |token: &str| {
-        let word = token.trim_matches(|it: char| it.is_whitespace() || "“”\"().,:;".contains(it));
-        if is_command(word) { token.to_ascii_uppercase() } else { token.to_owned() }
-    };
-    let parts = sentence.split_inclusive(['“', '”']);
-    let part = |part: &str| match part.strip_suffix('”') {
-        Some(quoted) if is_typed(quoted) => part.to_owned(),
-        _ => part.split_inclusive(' ').map(name).collect(),
-    };
-    parts.map(part).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::setup;
-    use consensus_engine::scenario::Verb;
-
-    #[test]
-    fn only_the_commands_of_clients_get_capital_letters() {
-        let mut session = Session::new(setup::opening()).unwrap();
-        session.play(setup::OPENING_US, 100_000);
-        for value in ["a77", "my b2"] {
-            session.perform(Verb::Propose { node: NodeId(0), value: value.to_owned() });
-        }
-        session.play(setup::OPENING_US + 100_000, 100_000);
-        assert_eq!(
-            name_commands("n1 has b5, “write a2”, a77, “my b2” and z3 in a log.", session.world()),
-            "n1 has B5, “write A2”, a77, “my b2” and z3 in a log."
-        );
     }
 }

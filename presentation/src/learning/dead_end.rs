@@ -6,12 +6,13 @@
 
 use super::course::Course;
 use super::words;
+use crate::details::names::name_value;
 use crate::english;
 use consensus_engine::evaluation::holds;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::{Limits, Solution, verb};
 use consensus_engine::learning::lesson::Exercise;
-use consensus_engine::protocol::{NodeId, NodeRole};
+use consensus_engine::protocol::{NodeId, NodeRole, Value};
 use consensus_engine::scenario::condition::{List, Quantity, Time, Which};
 use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::simulation::World;
@@ -155,14 +156,15 @@ impl Run<'_> {
     /// Returns what `node` has delivered or decided in place of `value`.
     fn taken(&self, node: NodeId, list: List, value: &str, position: Option<u64>) -> Option<String> {
         let delivered = self.world.application(node).delivered.iter().filter(|delivery| delivery.applied);
-        let mut delivered = delivered.map(|it| (it.position, self.world.values().show(it.command.value)));
+        let mut delivered = delivered.map(|it| (it.position, it.command.value));
+        let differs = |other: Value| self.world.values().show(other) != value;
         if list == List::Decided {
-            let (_, decided) = delivered.next().filter(|(_, decided)| decided != value)?;
-            return Some(format!("{node} has already decided {decided}."));
+            let (_, decided) = delivered.next().filter(|(_, decided)| differs(*decided))?;
+            return Some(format!("{node} has already decided {}.", name_value(decided, self.world)));
         }
         let position = position?;
-        let (_, other) = delivered.find(|(at, other)| *at == position && other != value)?;
-        Some(format!("{node} has already delivered “{other}” at position {position}."))
+        let (_, other) = delivered.find(|(at, other)| *at == position && differs(*other))?;
+        Some(format!("{node} has already delivered “{}” at position {position}.", name_value(other, self.world)))
     }
 
     /// Returns why `node` can no longer lead in `epoch`.

@@ -1,5 +1,6 @@
 //! Why a node refused a message that a learner has just delivered.
 
+use crate::details::names::name_value;
 use consensus_engine::session::Session;
 
 /// The largest number of events after an intervention that are searched for refusals.
@@ -16,7 +17,7 @@ pub fn refusal(session: &Session) -> Option<String> {
     while world.events() < now.events().min(begin + EVENTS) {
         let number = world.events();
         let rules = world.step_reporting()?;
-        let mut sentences = rules.iter().map(|rule| rule.sentence(&|value| world.values().show(value)));
+        let mut sentences = rules.iter().map(|rule| rule.sentence(&|value| name_value(value, &world)));
         if let Some(reason) = sentences.find_map(|sentence| sentence.strip_prefix(REFUSED).map(str::to_owned)) {
             let event = world.trace().events.get(number as usize)?;
             return Some(format!("{} refused {}: “{reason}.”", event.node, event.peer));

@@ -1,6 +1,7 @@
 //! A broken guarantee, and the two nodes that disagree.
 
 use crate::colour;
+use crate::details::names::name_commands;
 use crate::events::detail::delivery;
 use consensus_engine::properties::{Assumption, Status};
 use consensus_engine::protocol::{LivenessCondition, NodeId, Problem, ProtocolInfo, TimingModel};
@@ -61,7 +62,7 @@ impl BrokenGuarantee {
             name,
             says,
             source,
-            why: why.clone(),
+            why: name_commands(why, world),
             more: broken.len() - 1,
             event: *event,
             disagreement,
