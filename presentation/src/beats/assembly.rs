@@ -68,6 +68,9 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
         from = events.end;
         beats.push(folding(world, events, fold));
     }
+    if outlook.problem == Problem::Broadcast {
+        words::tell_namesakes_apart(&mut beats);
+    }
     beats.extend(end.map(|end| words::beat(world, from..end.max(from), BeatClaim::Ended, Vec::new())));
     beats
 }

@@ -19,8 +19,9 @@ pub enum BeatClaim {
     /// Each of these votes is the last one that its node has cast. The beat's messages carry them to their candidates; if all
     /// nodes vote for themselves, they carry the first vote to the others.
     Voted { votes: Vec<Vote> },
-    /// The node has become the leader of the epoch. `elected`: a quorum has answered it.
-    Leads { node: NodeId, epoch: u64, elected: bool, reason: Option<Reason> },
+    /// The node has become the leader of the epoch. `elected`: a quorum has answered it. `ended`: it has stepped down while
+    /// the news of its victory was waiting for its disk.
+    Leads { node: NodeId, epoch: u64, elected: bool, ended: bool, reason: Option<Reason> },
     /// The node has led, is up, and no longer leads.
     StepsDown { node: NodeId, reason: Option<Reason> },
     /// The node has applied these commands, at positions that no node had applied before. `stored`: a quorum has had them in its logs.

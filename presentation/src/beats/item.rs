@@ -38,6 +38,8 @@ impl ThreadKind {
 #[derive(Clone, Debug)]
 pub struct Item {
     pub event: u32,
+    /// The event in which it began. An election lasts until its messages have left.
+    pub first_event: u32,
     /// The node at which it happens.
     pub node: NodeId,
     pub thread: Option<Thread>,
@@ -57,6 +59,7 @@ impl Item {
     pub fn new(event: u32, node: NodeId, claim: BeatClaim) -> Item {
         Item {
             event,
+            first_event: event,
             node,
             thread: None,
             opens: false,

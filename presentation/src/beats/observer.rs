@@ -3,8 +3,8 @@
 use super::beat::{BeatMessage, Fate};
 use consensus_engine::protocol::pseudocode::AppliedRule;
 use consensus_engine::protocol::{Contents, Effect, LogEntry, NodeId, NodeRole, TimerPurpose, Wait};
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind, Trace, World};
-use std::collections::{BTreeMap, VecDeque};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 /// The number of entries at the end of a log in which replacements are noticed.
@@ -93,6 +93,8 @@ pub struct Observer {
     writers: BTreeMap<u32, Rc<Handler>>,
     /// The contents of the messages in flight.
     contents: BTreeMap<u32, Contents>,
+    /// The messages that nodes have sent, without the copies that the network has made.
+    originals: BTreeSet<u32>,
 }
 
 impl Observer {
@@ -101,7 +103,7 @@ impl Observer {
         let nodes = all.clone().map(|node| NodeState::of(&world, node)).collect();
         let contents = world.in_flight().map(|(slot, flight)| (flight.id, world.message_contents(slot))).collect();
         let unsent = all.map(|_| VecDeque::new()).collect();
-        Observer { world, nodes, unsent, writers: BTreeMap::new(), contents }
+        Observer { world, nodes, unsent, writers: BTreeMap::new(), contents, originals: BTreeSet::new() }
     }
 
     /// Returns the world after the last event.
@@ -116,16 +118,32 @@ impl Observer {
         let rules = self.world.step_reporting()?;
         let event = *self.world.trace().events.get(number as usize)?;
         let before = std::mem::replace(&mut self.nodes[event.node.index()], NodeState::of(&self.world, event.node));
-        let message = (event.kind == EventKind::Arrive).then(|| original(self.world.trace(), event.data));
+        let message = (event.kind == EventKind::Arrive).then(|| self.original(event.data));
         let about = self.about(&event);
         let handler = Rc::new(Handler { number, event, message, about, rules, before });
         let sent = self.read_sent(&handler);
         self.read_unsent(&handler);
+        self.originals.extend(sent.iter().map(|it| it.message.id));
         let milestones = self.world.trace().milestones.from(milestones).map(|mark| mark.kind).collect();
         let travelling = sent.iter().map(|sent| &sent.message).filter(|it| it.fate == Fate::InFlight);
         self.contents.extend(travelling.map(|it| (it.id, it.contents.clone())));
         let written = (event.kind == EventKind::Write).then(|| self.writers.remove(&event.cause)).flatten();
         Some(Observation { cause: written.unwrap_or_else(|| handler.clone()), handler, sent, milestones })
+    }
+
+    /// Returns the message of which this one is a copy, or else itself.
+    fn original(&self, id: u32) -> u32 {
+        let trace = self.world.trace();
+        let record = trace.messages[id as usize];
+        let copies = |earlier: &u32| {
+            let earlier = trace.messages[*earlier as usize];
+            (earlier.sent, earlier.to, earlier.kind) == (record.sent, record.to, record.kind)
+        };
+        match trace.events[record.sent as usize] {
+            Event { kind: EventKind::Duplicate, data, .. } => self.original(data),
+            _ if self.originals.contains(&id) => id,
+            _ => id.checked_sub(1).filter(copies).unwrap_or(id),
+        }
     }
 
     fn about(&mut self, event: &Event) -> Option<BeatMessage> {
@@ -159,18 +177,5 @@ impl Observer {
         if handler.event.runs_handler() && self.world.writing(node) {
             self.writers.insert(handler.number, handler.clone());
         }
-    }
-}
-
-/// Returns the message of which this one is a copy, or else itself.
-fn original(trace: &Trace, id: u32) -> u32 {
-    let record = trace.messages[id as usize];
-    let copies = |earlier: &u32| {
-        let earlier = trace.messages[*earlier as usize];
-        (earlier.sent, earlier.to, earlier.kind) == (record.sent, record.to, record.kind)
-    };
-    match trace.events[record.sent as usize] {
-        Event { kind: EventKind::Duplicate, data, .. } => original(trace, data),
-        _ => id.checked_sub(1).filter(copies).unwrap_or(id),
     }
 }

@@ -151,7 +151,20 @@ impl Selection {
         let mut survey = Survey::of(outlook);
         // Only a story's first part can be a prelude: one that begins shortly before a fault begins with that fault.
         survey.is_prelude &= self.threads.is_empty() && !outlook.manual;
-        outlook.part().iter().map(|item| self.choose_item(&survey, item)).collect()
+        let part = outlook.part();
+        let mut choices: Vec<Choice> = part.iter().map(|item| self.choose_item(&survey, item)).collect();
+        // No fold covers an event that is told, so an election in such an event needs a beat of its own.
+        let told: BTreeSet<u32> =
+            part.iter().zip(&choices).filter(|(_, it)| it.is_told()).map(|(it, _)| it.event).collect();
+        for (item, choice) in part.iter().zip(&mut choices) {
+            if *choice == Choice::Folded
+                && matches!(item.claim, BeatClaim::Leads { .. })
+                && told.contains(&item.first_event)
+            {
+                *choice = Choice::Told;
+            }
+        }
+        choices
     }
 
     fn choose_item(&mut self, survey: &Survey<'_>, item: &Item) -> Choice {

@@ -7,6 +7,7 @@ use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Pu
 use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
+use std::collections::BTreeSet;
 
 pub type Checked = Result<(), String>;
 
@@ -88,8 +89,15 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             }
             tally.map_or(Ok(()), |tally| count(witness, beat, tally))?;
         }
-        BeatClaim::Leads { node, epoch, elected, reason } => {
-            ensure!(world.leadership(*node).is_some_and(|it| it.epoch == *epoch));
+        BeatClaim::Leads { node, epoch, elected, ended, reason } => {
+            let leads = world.leadership(*node).is_some_and(|it| it.epoch == *epoch);
+            if *ended {
+                ensure!(world.leaderships().iter().any(|it| (it.node, it.epoch) == (*node, *epoch)));
+                ensure!(witness.event(last).kind == EventKind::Write);
+                ensure!(!leads || world.cluster().summary(*node).is_some_and(|it| !it.leads));
+            } else {
+                ensure!(leads);
+            }
             let answered: NodeSet = witness.arrivals(*node, end).map(|it| it.peer).chain([*node]).collect();
             ensure!(
                 !elected || answered.len() >= majority(world.members().len()).min(world.scenario().nodes as usize / 2)
@@ -365,13 +373,9 @@ fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         );
     }
     let sent = || witness.messages(beat.events.end).filter(|(record, _)| record.sent >= beat.events.start);
-    let distinct = |mut all: Vec<u64>| {
-        all.sort_unstable();
-        all.dedup();
-        all.len()
-    };
-    ensure!(fold.rounds <= distinct(sent().map(|(_, contents)| contents.epoch).collect()));
-    let values = sent().flat_map(|(_, contents)| &contents.commands).map(|(_, command)| command.value.0.into());
-    ensure!(fold.broadcast <= distinct(values.collect()));
+    let epochs: BTreeSet<u64> = sent().map(|(_, contents)| contents.epoch).collect();
+    ensure!(fold.rounds <= epochs.len());
+    let commands: BTreeSet<Command> = sent().flat_map(|(_, contents)| &contents.commands).map(|(_, it)| *it).collect();
+    ensure!(fold.broadcast <= commands.len());
     Ok(())
 }

@@ -58,6 +58,28 @@ fn the_beats_of_every_shipped_scenario_are_true() {
     assert!(counts["Violated"] > 40, "{counts:?}");
 }
 
+#[test]
+fn the_beats_of_rare_runs_are_true() {
+    let cases = [
+        // Two folded broadcasts have the same value.
+        (432, "Nine more messages are broadcast."),
+        // A node wins an election and removes an entry in one event.
+        (584, "n0 becomes the leader of ballot 6"),
+        // In such an event, some of the winner's messages wait for its disk.
+        (1904, "n1 becomes the leader of ballot 10"),
+        // A node delivers two messages with the same value in one event.
+        (916, "It has the same name as the previous one, but it is another message."),
+        // A leader steps down before its disk has written. Also, one handler sends two different Accepts to one node.
+        (1172, "n3 became the leader of ballot 24, but it stepped down while its disk was writing."),
+    ];
+    for (seed, words) in cases {
+        let session = runs::random(seed);
+        let wrong = examine(&format!("seed {seed}"), &session, &mut BTreeMap::new());
+        assert!(wrong.is_empty(), "{wrong:#?}");
+        assert!(told(&session, EVENTS).iter().any(|beat| beat.sentence.contains(words)), "seed {seed}: {words}");
+    }
+}
+
 /// `BEAT_RUNS` sets the number of runs.
 #[test]
 fn the_beats_of_random_runs_are_true() {

@@ -110,10 +110,12 @@ impl Reader {
         let Some(epoch) = seen.milestones.iter().find_map(elected).filter(|_| self.is_log()) else { return };
         let (handler, world) = (&*seen.cause, self.world());
         let node = handler.event.node;
+        let has_left = self.has_phrases() && world.cluster().summary(node).is_some_and(|it| !it.leads);
         let claim = BeatClaim::Leads {
             node,
             epoch,
             elected: handler.event.kind == EventKind::Arrive && self.is_trusted(),
+            ended: seen.handler.event.kind == EventKind::Write && (has_left || world.leadership(node).is_none()),
             reason: reasons::first(world, handler, Use::Remark),
         };
         let round = self.cause(handler).or(self.last_round[node.index()]);

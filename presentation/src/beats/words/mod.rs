@@ -10,7 +10,7 @@ use super::phrases;
 use super::reasons;
 use super::template::{self, Blanks};
 use crate::colour;
-use crate::english::{count, joined, short_seconds, upper};
+use crate::english::{count, joined, number, short_seconds, upper};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{MilestoneKind, World};
@@ -38,6 +38,17 @@ pub(super) fn beat(world: &World, events: Range<u32>, claim: BeatClaim, mut mess
     Beat { events, name, sentence, nodes, messages, folded: false, claim, repeats: false }
 }
 
+/// Adds a remark to each delivery that would read like the previous one: in one event, a node delivers several messages with
+/// the same name.
+pub(super) fn tell_namesakes_apart(beats: &mut [Beat]) {
+    let delivers = |beat: &Beat| matches!(beat.claim, BeatClaim::Delivered { .. });
+    let alike = |a: &Beat, b: &Beat| delivers(a) && delivers(b) && a.name == b.name && b.events.is_empty();
+    for (earlier, beat) in beats.chunk_by_mut(alike).flat_map(|run| run.iter_mut().enumerate().skip(1)) {
+        beat.sentence +=
+            &format!(" It has the same name as the previous {}, but it is another message.", number(earlier));
+    }
+}
+
 /// Writes about one beat.
 struct Words<'a> {
     world: &'a World,
@@ -57,9 +68,14 @@ impl Words<'_> {
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
             BeatClaim::Voted { votes } => self.votes(votes),
-            BeatClaim::Leads { node, epoch, elected, reason } => {
+            BeatClaim::Leads { node, epoch, elected, ended, reason } => {
                 let of = self.epoch(*epoch).map_or(String::new(), |epoch| format!(" of {epoch}"));
                 let why = if *elected { "With the answers of a quorum, " } else { "" };
+                if *ended {
+                    let sentence =
+                        format!("{why}{node} became the {leader}{of}, but it stepped down while its disk was writing.");
+                    return (format!("{node} has led only briefly"), sentence);
+                }
                 let tells = if self.messages.is_empty() { "" } else { ", and says so" };
                 let remark = self.reason(reason, one(*node), None);
                 (format!("{node} leads"), format!("{why}{node} becomes the {leader}{of}{tells}. {remark}"))
