@@ -82,7 +82,7 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
                     <rect class="stretch" x={px(x(stretch.from))} y="2" width={px(x(stretch.to) - x(stretch.from))} height={px(GROUND - 2.0)} />
                 }) }
                 if let Some(gst) = story.gst {
-                    <path class="gst" d={format!("M{:.1} 0V{}", x(gst), GROUND + 6.0)} />
+                    <path class="gst" d={format!("M{:.1} {top}V{}", x(gst), GROUND + 6.0)} />
                 }
                 <path class="ground" d={format!("M0 {GROUND}H{width:.1}")} />
                 <path class="rise" d={rise} />

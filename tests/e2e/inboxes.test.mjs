@@ -33,6 +33,15 @@ async function deliver(page, { kind = "", from, to, skip = 0 }) {
   await drawn(page);
 }
 
+test("the question of the first lesson shows both late copies in the inbox, on a phone", async () => {
+  for (const step of [1, 2]) {
+    const address = `?lesson=the-answer-came-first&step=${step}`;
+    const page = await open(stage, { viewport: { width: 390, height: 844 }, reducedMotion: "reduce", address });
+    for (const from of ["n0", "n1"]) await button(page, new RegExp(`“2\\+2\\?” from ${from} to n2, late$`)).waitFor();
+    await page.context().close();
+  }
+});
+
 test("the first lesson is done on a phone with three taps", async () => {
   const page = await open(stage, { ...PHONE, address: LESSON });
   await inbox(page, 3).locator(".letter").nth(2).waitFor();

@@ -76,6 +76,13 @@ pub fn matters(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> b
     contents.epoch == 0 || contents.epoch >= receiver.epoch
 }
 
+/// Returns whether a message of a broadcast is a copy of one that its receiver has delivered.
+pub(crate) fn is_delivered(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> bool {
+    let delivered = || world.application(flight.to).delivered.iter().map(|delivery| delivery.command);
+    world.scenario().protocol.problem == Problem::Broadcast
+        && matches!(contents.commands[..], [(_, command)] if delivered().any(|own| own == command))
+}
+
 /// Goes on until questions are on their way that a visitor wants to follow, or the answers to them; for a second at most. Returns
 /// the moment at which they are best seen, µs: shortly before the first one arrives.
 pub fn next(session: &mut Session) -> u64 {

@@ -1,7 +1,7 @@
 //! The messages of one frame, before they have places: which move, which wait, and what is written beside them.
 
 use super::elections::elections;
-use super::flights::{Flight, News, flights, is_answer, matters};
+use super::flights::{Flight, News, flights, is_answer, is_delivered, matters};
 use super::inboxes::{Inboxes, Waiting};
 use super::signs::{Glyph, Sign};
 use super::words;
@@ -152,7 +152,10 @@ impl Traffic {
         let mut moving = Vec::new();
         for it in flights(world).chain(to_itself) {
             let flight = it.flight;
-            let (part, late) = (part(scene, flight), network::overdue(world, flight, scene.shown).is_some());
+            // A question tells which messages will be late, and leaves the ways to the others.
+            let late = network::overdue(world, flight, scene.shown).is_some()
+                || scene.question && !flight.held && world.is_late(flight);
+            let part = part(scene, flight);
             let waits = match flight.held {
                 // A script's or an adversary's messages are seen to travel first.
                 true => by_hand || !network.manual() || self.still || part >= 1.0,
@@ -220,7 +223,8 @@ impl Traffic {
         let world = scene.session.world();
         let traces_all = self.still && moving.iter().filter(|(it, _)| it.news != News::No).count() <= TRACED;
         for (it, part) in moving {
-            let (flight, idle) = (it.flight, !matters(world, it));
+            let (flight, idle) =
+                (it.flight, !matters(world, it) || moving.len() <= DETAILED && is_delivered(world, it));
             let mut sign = Sign::of(&it.contents, names);
             if it.news == News::Confirms {
                 let entry = world.cluster().log_entry(flight.from, it.contents.confirmed);

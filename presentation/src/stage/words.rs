@@ -127,10 +127,14 @@ pub(crate) fn sign(glyph: Glyph, problem: Problem, epoch_word: &str) -> &'static
         (Glyph::Command, _) => "",
         (Glyph::Ask, "term") => "vote request",
         (Glyph::Ask, "ballot") => "request for a promise",
+        (Glyph::Ask, "epoch") => "vote, or request for a promise",
+        (Glyph::Ask, "view") => "call for a view change",
         (Glyph::Ask, _) => "call for a new leader",
         (Glyph::Yes, "term") => "vote",
         (Glyph::Yes, "ballot") => "promise",
         (Glyph::Yes, "round") => "proposal of a value",
+        (Glyph::Yes, "epoch") => "follows, or promises",
+        (Glyph::Yes, "view") => "log for the next primary",
         (Glyph::Yes, _) => "consent",
         (Glyph::No, "round") => "proposal of no value",
         (Glyph::No, _) => "refusal",
@@ -138,6 +142,7 @@ pub(crate) fn sign(glyph: Glyph, problem: Problem, epoch_word: &str) -> &'static
         (Glyph::Commit, _) if problem == Problem::Consensus => "news of the decision",
         (Glyph::Commit, _) => "news of a commit",
         (Glyph::Plain, _) if problem == Problem::Replication => "heartbeat or other message",
+        (Glyph::Plain, _) if problem == Problem::Broadcast => "repetition or other message",
         (Glyph::Plain, _) => "other message",
     }
 }
@@ -175,6 +180,9 @@ pub(crate) fn route(senders: NodeSet, receiver: NodeId) -> String {
         count => format!("{count} nodes→{receiver}"),
     }
 }
+
+/// Explains the empty list of a crashed node.
+pub(crate) const NO_LOG_ON_DISK: &str = "no log on disk";
 
 /// Explains the button that opens an inbox.
 pub(crate) const OPENER: &str = "••• opens an inbox, with more actions";

@@ -276,7 +276,7 @@ impl Row {
             }
             (true, true) => (0.0, (BEAT_MARGIN * gutter).max(52.0 * unit).min(gutter)),
             // A question may be about the messages that wait.
-            (false, true) => (0.0, 0.6 * gutter),
+            (false, true) => (0.0, 0.68 * gutter),
         };
         let inbox = Inbox::of(content.inboxes, node, Rect::new(x, y, width, sizes.row), sizes.card);
         Row { node, area, disc, role: roles::lines(content, node, role_area, room.font, sizes), role_area, inbox }

@@ -68,6 +68,8 @@ enum Detail {
     Signed,
     /// The sign, and "n0→".
     Short,
+    /// A count, and whether the messages are late.
+    Counted,
     /// As little as tells that messages wait.
     Least,
 }
@@ -77,8 +79,6 @@ struct Maker {
     font: f64,
     height: f64,
     least_width: f64,
-    /// Whether a finger must hit the cards.
-    touched: bool,
     /// The receiver, if the cards stand away from it and must name it.
     away_from: Option<NodeId>,
 }
@@ -93,7 +93,7 @@ impl Inbox {
         let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
         let touched = inboxes.by_hand && height >= FINGER;
         let away_from = inboxes.stand_back().then_some(node);
-        let maker = Maker { font, height, touched, away_from, least_width: if touched { FINGER } else { 24.0 } };
+        let maker = Maker { font, height, away_from, least_width: if touched { FINGER } else { 24.0 } };
         let arrow = if touched { OPENER } else { ARROW }.max(font);
         let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
         let most = match () {
@@ -104,7 +104,7 @@ impl Inbox {
             () if waiting.iter().any(|message| message.late) => 1,
             () => 3,
         };
-        let mut cards = maker.fit(&waiting, most, arrow.x - room.x);
+        let mut cards = maker.fit(&waiting, most, arrow.x - room.x, touched || inboxes.asked);
         let mut right = arrow.x;
         for card in &mut cards {
             let x = right - card.area.width;
@@ -130,7 +130,8 @@ impl Inbox {
 
 impl Maker {
     /// Returns at most `most` cards, which say as much as `room` allows. One card with a count is always possible.
-    fn fit(&self, waiting: &[&Waiting], most: usize, room: f64) -> Vec<Card> {
+    /// `each`: a card for each message is worth more than words on a few.
+    fn fit(&self, waiting: &[&Waiting], most: usize, room: f64, each: bool) -> Vec<Card> {
         let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= room;
         let details = [Detail::Named, Detail::Signed, Detail::Short];
         let most = most.min((room / self.least_width) as usize);
@@ -147,15 +148,13 @@ impl Maker {
         };
         let all = (waiting.len() <= most).then_some(waiting.len());
         let counts = all.into_iter().chain((1..most.min(waiting.len())).rev());
-        let preferred = match self.touched {
-            // As many messages as possible are within reach of one click.
+        let preferred = match each {
             true => counts.flat_map(|singles| details.map(|detail| (singles, detail))).collect::<Vec<_>>(),
-            // A few messages that can be read tell more than many that cannot.
             false => {
                 details.into_iter().flat_map(|detail| counts.clone().map(move |singles| (singles, detail))).collect()
             }
         };
-        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail)));
+        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail))).chain([(0, Detail::Counted)]);
         let found = choices.map(|(singles, detail)| cards(singles, detail)).find(fits);
         found.unwrap_or_else(|| cards(0, Detail::Least))
     }
@@ -199,7 +198,7 @@ impl Maker {
             (Detail::Short, away) if (late || away.is_some()) && senders.len() == 1 => {
                 (format!("{count} {state}"), words::sender(senders, true))
             }
-            (Detail::Short, _) => (count.to_string(), state.to_owned()),
+            (Detail::Short | Detail::Counted, _) => (count.to_string(), state.to_owned()),
             (Detail::Least, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
         };
         self.card(Face { sign: None, title, sender }, messages, detail)

@@ -204,9 +204,10 @@ impl Mark {
         let font = gutter.font.min(0.5 * size);
         let room = (0.6 * gutter.area.width).min(7.0 * font);
         let name = sign.name.as_ref().filter(|_| sign.glyph == Glyph::Command);
+        let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
         // A name that cannot be read is left out. The colour still tells whose command it is.
         let name =
-            name.map(|name| if font < LEGIBLE { String::new() } else { text::shortened(name, font, true, room) });
+            name.map(|name| if font < LEGIBLE { String::new() } else { text::shortened(&name, font, true, room) });
         let (width, height) = match sign.glyph {
             Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
             Glyph::Plain => (SMALL, SMALL),

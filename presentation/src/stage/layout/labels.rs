@@ -10,6 +10,8 @@ use crate::stage::traffic::Caption;
 const GAP: f64 = 5.0;
 /// The most lines of a label.
 const LINES: usize = 4;
+/// The width of a gutter whose ways are so short that a label must not hide any part of them, as a multiple of the font's size.
+const NARROW: f64 = 11.0;
 /// What a place costs: for each point of a way that it hides, for each further line, and for not being beside its sign.
 const HIDES: f64 = 3.0;
 const WRAPS: f64 = 2.0;
@@ -70,6 +72,9 @@ impl<'a> Labeller<'a> {
                         continue;
                     }
                     let hidden = ways.iter().filter(|at| area.contains(Rect::new(at.x, at.y, 0.0, 0.0))).count();
+                    if hidden > 0 && self.gutter.area.width < NARROW * font {
+                        continue;
+                    }
                     let cost = cost + HIDES * hidden as f64;
                     best = best.filter(|(least, ..)| *least <= cost).or(Some((cost, area, mark, shape)));
                 }

@@ -8,8 +8,9 @@ use crate::learning;
 use crate::protocols::paxos;
 use crate::protocols::picture::Picture;
 use crate::stage::cluster::Status;
+use crate::stage::logs::List;
 use crate::stage::words;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Problem};
 
 /// The gap between two facts in one line, px.
 const GAP: f64 = 8.0;
@@ -45,11 +46,20 @@ pub(super) fn lines(content: &Content<'_>, id: NodeId, area: Rect, font: f64, si
     facts.extend(tally.map(|(_, have, need)| (words::tally(have, need), RoleKind::Fact)));
     let bet = content.bets.iter().position(|bet| *bet == id);
     facts.extend(bet.map(|place| (learning::words::your_bet(place).to_string(), RoleKind::Bet)));
+    // The list of a crashed node shows its disk.
+    let is_empty = |list: &List| !list.earlier && list.before.is_none() && list.cells.iter().all(Option::is_none);
+    let has_no_log = node.status == Status::Crashed
+        && content.problem == Problem::Replication
+        && cluster.perspective.is_none()
+        && content.cells().next().is_some()
+        && content.disagreement().is_none()
+        && content.logs.lists.get(id.index()).is_some_and(|list| is_empty(list));
     match content.picture {
         // The other pictures number the epochs themselves.
         Picture::Lists if cluster.shows_epoch(node) && !sizes.many => {
             facts.push((words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact));
         }
+        Picture::Lists if has_no_log => facts.push((words::NO_LOG_ON_DISK.to_owned(), RoleKind::Fact)),
         Picture::Attempts(attempts) if !attempts.detailed => {
             let wants = attempts.wants[id.index()].iter();
             facts.extend(wants.map(|value| (format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact)));
