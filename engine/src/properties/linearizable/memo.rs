@@ -88,8 +88,8 @@ impl Memo {
 
 /// Returns whether `less` has used no more open calls than `more` in every class.
 fn no_more(less: &[u32], more: &[u32]) -> bool {
-    let mut more = more.chunks_exact(2);
-    less.chunks_exact(2).all(|spent| {
+    let mut more = more.as_chunks::<2>().0.iter();
+    less.as_chunks::<2>().0.iter().all(|spent| {
         let same_class = more.find(|other| other[0] >= spent[0]);
         same_class.is_some_and(|other| other[0] == spent[0] && other[1] >= spent[1])
     })

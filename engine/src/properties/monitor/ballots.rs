@@ -29,7 +29,7 @@ impl BallotMonitor {
         NameSet::promised(info).any(BALLOTS).then(|| BallotMonitor {
             history: Ballots::new(nodes),
             ballot_word: info.epoch_word(),
-            position_word: Some(info.position_word).filter(|_| info.problem != Problem::Consensus),
+            position_word: (info.problem != Problem::Consensus).then_some(info.position_word),
         })
     }
 
