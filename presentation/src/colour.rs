@@ -72,9 +72,18 @@ impl Label {
     }
 }
 
-/// Returns a command as a cell shows it: "a5" of client A as "A5", and of "write a5" the value only.
+/// Returns a command as a cell shows it: "a5" of client A as "A5", and of "write a5" the value only, and "cas a1 b2" as
+/// "cas A1 B2".
 pub fn name(command: Command, values: &Values) -> String {
+    let operand = |value: &Value| match values.op(*value) {
+        Some(Op::Numbered { .. }) => values.show(*value).to_ascii_uppercase(),
+        _ => values.show(*value),
+    };
     let text = match values.op(command.value) {
+        Some(Op::Cas(key, old, new)) => {
+            let key = key.map_or(String::new(), |key| format!(" {}", values.show(key)));
+            format!("cas{key} {} {}", operand(old), operand(new))
+        }
         Some(Op::Write(_, value)) => values.show(*value),
         _ => values.show(command.value),
     };

@@ -8,7 +8,7 @@ pub(crate) fn name_value(value: Value, world: &World) -> String {
     let text = world.values().show(value);
     match world.values().op(value) {
         Some(Op::Numbered { .. }) => text.to_ascii_uppercase(),
-        Some(Op::Write(..)) => name_commands(&text, world),
+        Some(Op::Write(..) | Op::Cas(..)) => name_commands(&text, world),
         _ => text,
     }
 }
@@ -84,8 +84,7 @@ mod tests {
                 ];
                 for (panel, text) in panels {
                     let is_raw = |part: &&str| part.split(|it: char| !it.is_alphanumeric()).any(|it| raw.contains(it));
-                    // The cell of a compare-and-set shows its operands in small letters.
-                    let parts = text.split('"').filter(|part| !part.contains("cas "));
+                    let parts = text.split('"');
                     wrong.extend(parts.filter(is_raw).map(|part| format!("{}, {panel}: {part}", entry.stem)));
                 }
             }
