@@ -2,11 +2,11 @@
 
 use super::beat::{Beat, BeatMessage, Fate};
 use super::claim::{BeatClaim, Fold, Reason};
-use super::item::{Item, ThreadKind};
+use super::item::{Item, Note, Thread, ThreadKind};
 use super::reasons::REFUSE_ACCEPT;
 use super::selection::{Choice, Outlook};
 use super::words;
-use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::protocol::{Command, NodeSet, Problem};
 use consensus_engine::simulation::World;
 use std::ops::Range;
 
@@ -38,8 +38,21 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
             let continues = |(it, _): &(&Item, &Choice)| !it.late && it.group.is_some() && it.group == other.item.group;
             explains || told[number..].iter().any(continues)
         };
-        match earlier_part(outlook, &joined, item).filter(|place| !item.late || joined[place + 1..].iter().all(goes_on))
-        {
+        // How a node came to its value is not put off past a beat that shows it using that value, unless that beat follows.
+        let keeps_order = |place: usize| {
+            let uses = |it: &&Joined| {
+                let is_round = it.item.thread.is_some_and(|it| it.kind == ThreadKind::Round);
+                is_round && matches!(it.item.claim, BeatClaim::Sent { .. }) && it.nodes.0 & joined[place].nodes.0 != 0
+            };
+            let follows = |(nth, other): (usize, &Joined)| {
+                other.item.thread != item.thread
+                    && told[number..].iter().any(|(it, _)| it.group == other.item.group && (nth == 0 || !it.late))
+            };
+            !matches!(item.claim, BeatClaim::Applied { .. })
+                || joined[place + 1..].iter().filter(uses).enumerate().all(follows)
+        };
+        let may_wait = |place: &usize| keeps_order(*place) && (!item.late || joined[place + 1..].iter().all(goes_on));
+        match earlier_part(outlook, &joined, item).filter(may_wait) {
             Some(place) => new = join(joined.remove(place), new),
             None if item.late => continue,
             None => {}
@@ -61,7 +74,7 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
         }
         let events = from..next.item.event + 1;
         from = events.end;
-        beats.push(beat(world, events, next));
+        beats.push(beat(world, events, next, &beats));
     }
     let goes_on = end.is_none() && joined.last().is_some_and(|last| last.again);
     if let Some((events, fold)) = fold(outlook, &folded, from..u32::MAX, false).filter(|_| !goes_on) {
@@ -71,7 +84,7 @@ pub fn assemble(world: &World, outlook: &Outlook<'_>, choices: &[Choice], from: 
     if outlook.problem == Problem::Broadcast {
         words::tell_namesakes_apart(&mut beats);
     }
-    beats.extend(end.map(|end| words::beat(world, from..end.max(from), BeatClaim::Ended, Vec::new())));
+    beats.extend(end.map(|end| words::beat(world, from..end.max(from), BeatClaim::Ended, Vec::new(), &[])));
     beats
 }
 
@@ -159,10 +172,11 @@ fn join(earlier: Joined, later: Joined) -> Joined {
     }
     item.event = later.item.event;
     item.messages.extend(later.item.messages);
+    item.notes.extend(later.item.notes);
     Joined { item, nodes: NodeSet(nodes.0 | later.nodes.0), again }
 }
 
-fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joined) -> Beat {
+fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joined, earlier: &[Beat]) -> Beat {
     let at_end = |message: &BeatMessage| {
         let record = &world.trace().messages[message.id as usize];
         let known = BeatMessage::new(message.id, record, message.contents.clone());
@@ -173,17 +187,42 @@ fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joine
         BeatClaim::Voted { votes } => votes.iter().any(|it| (it.from, it.candidate) == (message.from, message.to)),
         _ => true,
     };
-    let messages = item.messages.iter().filter(is_shown).map(at_end).collect();
+    let messages = match (&item.claim, &item.notes[..]) {
+        (BeatClaim::Delivered { reason: Some(_), .. }, [Note::Counted(counted)]) => counted,
+        _ => &item.messages,
+    };
+    let messages = messages.iter().filter(is_shown).map(at_end).collect();
     let nodes = match &item.claim {
         BeatClaim::Faults(faults) => faults.iter().filter(|it| it.event.kind.local()).map(|it| it.event.node).collect(),
         BeatClaim::Violated { .. } => NodeSet::default(),
         _ => *nodes,
     };
-    Beat { nodes, repeats: *again, ..words::beat(world, events, item.claim.clone(), messages) }
+    Beat { nodes, repeats: *again, ..words::beat(world, events, item.claim.clone(), messages, &news(item, earlier)) }
+}
+
+/// Returns the notes of an item. Of the earlier commands in a log, it keeps those that the story has passed over.
+fn news(item: &Item, earlier: &[Beat]) -> Vec<Note> {
+    let committed = earlier.last().and_then(|beat| match &beat.claim {
+        BeatClaim::Committed { commands, .. } => commands.last(),
+        _ => None,
+    });
+    let last_told =
+        item.notes.iter().position(|it| matches!(it, Note::Behind { command, .. } if Some(command) == committed));
+    let is_shown = |command: &Command| {
+        let messages = earlier.iter().rev().take(REACH).flat_map(|beat| &beat.messages).chain(&item.messages);
+        messages.flat_map(|message| &message.contents.commands).any(|(_, it)| it == command)
+    };
+    let is_news = |(place, note): &(usize, &Note)| match note {
+        Note::Behind { command, open } => {
+            (*open || last_told.is_some_and(|last| *place > last)) && !command.is_noop() && !is_shown(command)
+        }
+        _ => true,
+    };
+    item.notes.iter().enumerate().filter(is_news).map(|(_, note)| note.clone()).collect()
 }
 
 fn folding(world: &World, events: Range<u32>, fold: Fold) -> Beat {
-    Beat { folded: true, ..words::beat(world, events, BeatClaim::Folded(fold), Vec::new()) }
+    Beat { folded: true, ..words::beat(world, events, BeatClaim::Folded(fold), Vec::new(), &[]) }
 }
 
 /// Returns what the folded items among `events` amount to, and the events up to the last of them; `None` if that is too little
@@ -201,6 +240,13 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
             (_, Some(ThreadKind::Round)) => fold.rounds += 1,
             _ => {}
         }
+    }
+    let was_told = |first: &&Item| {
+        first.opens && first.event < events.start && folded.iter().all(|it| it.thread != first.thread || !it.opens)
+    };
+    if outlook.problem == Problem::Consensus && !fold.failed.is_empty() {
+        let told = outlook.items.iter().filter(was_told);
+        fold.ended = told.filter_map(|first| refused(items.iter().copied(), first.thread)).collect();
     }
     let attempts = items.iter().filter(|it| it.opens && fold.failed.contains(&it.event));
     let preempted: Vec<&&Item> = attempts.filter(|it| is_preempted(outlook, it)).collect();
@@ -229,12 +275,24 @@ fn is_preempted(outlook: &Outlook<'_>, first: &Item) -> bool {
     outlook.problem == Problem::Consensus && outlook.items.iter().any(|it| it.thread == first.thread && refuses(it))
 }
 
-/// Returns whether the attempt that `first` opens is known to fail: it does not win, and its node or another one moves on.
+/// Returns the ballot of a thread, if a quorum refuses its Accept in these items.
+fn refused<'a>(items: impl Iterator<Item = &'a Item>, thread: Option<Thread>) -> Option<u64> {
+    let mut refusers = NodeSet::default();
+    items.filter(|it| it.thread == thread).find_map(|item| {
+        let BeatClaim::Answered { answers, epoch, tally: Some(tally), .. } = &item.claim else { return None };
+        answers[0].reason.as_ref().filter(|it| it.rule == REFUSE_ACCEPT)?;
+        refusers.insert(item.node);
+        (refusers.len() >= tally.need).then_some(*epoch)
+    })
+}
+
+/// Returns whether the attempt that `first` opens is known to fail: it does not win, and a quorum refuses it or a node moves on.
 fn fails(outlook: &Outlook<'_>, first: &Item) -> bool {
     let later = || outlook.items[outlook.items.partition_point(|it| it.event <= first.event)..].iter();
     let replaces = |it: &Item| {
         let attempts = it.opens && it.thread.is_some_and(|it| it.kind == ThreadKind::Attempt && it.node == first.node);
         attempts || it.wins()
     };
-    later().any(replaces) && !later().any(|it| it.thread == first.thread && it.wins())
+    (later().any(replaces) || refused(later(), first.thread).is_some())
+        && !later().any(|it| it.thread == first.thread && it.wins())
 }

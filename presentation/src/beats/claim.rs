@@ -12,7 +12,8 @@ pub enum BeatClaim {
     /// A timer of the node has fired in `event`, and the node has begun an election because of it.
     TimedOut { node: NodeId, event: u32, silence: Silence },
     /// The nodes of `from` have sent the beat's messages, of one kind, to those of `to`. `joins`: another node has sent that
-    /// kind first. `epoch` is the one that the messages name, or 0.
+    /// kind first. `epoch` is the one that the messages name, or 0. Of a round of Ben-Or, the beat may keep only the messages
+    /// to one node.
     Sent { kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool, reason: Option<Reason> },
     /// Messages of `kind` from `asker`, with these commands, have arrived, and the beat's messages answer them.
     Answered { kind: u8, asker: NodeId, epoch: u64, commands: Vec<Command>, answers: Vec<Answer>, tally: Option<Tally> },
@@ -134,6 +135,8 @@ pub struct Reason {
 pub struct Fold {
     /// The first event of each election or ballot that begins here and fails.
     pub failed: Vec<u32>,
+    /// The ballots that were told and were still open, and that a quorum refuses here.
+    pub ended: Vec<u64>,
     /// In a duel: those of them whose Accept is refused for a higher ballot of another node. They are more than half.
     pub preempted: Vec<u32>,
     /// The proposers of the preempted ballots: none, or several.

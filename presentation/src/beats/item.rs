@@ -3,7 +3,7 @@
 
 use super::beat::BeatMessage;
 use super::claim::BeatClaim;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{Command, NodeId};
 
 /// A chain of causes: an election, a command or a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +34,21 @@ impl ThreadKind {
     }
 }
 
+/// What led to an item, as far as the words of its beat need it.
+#[derive(Clone, Debug)]
+pub enum Note {
+    /// The node has called for an election on a message of `by`, or else by itself.
+    Prompted { node: NodeId, by: Option<NodeId> },
+    /// The node has proposed after this many reports of 0 and of 1.
+    Heard { node: NodeId, zeros: usize, ones: usize },
+    /// The answer has gone to every node.
+    ToAll,
+    /// The messages of other nodes that a node has counted for its decision.
+    Counted(Vec<BeatMessage>),
+    /// An earlier command in the sender's log. `open`: it is not committed yet.
+    Behind { command: Command, open: bool },
+}
+
 /// A part of a beat.
 #[derive(Clone, Debug)]
 pub struct Item {
@@ -52,6 +67,7 @@ pub struct Item {
     pub parent: Option<u32>,
     pub claim: BeatClaim,
     pub messages: Vec<BeatMessage>,
+    pub notes: Vec<Note>,
 }
 
 impl Item {
@@ -68,6 +84,7 @@ impl Item {
             parent: None,
             claim,
             messages: Vec::new(),
+            notes: Vec::new(),
         }
     }
 

@@ -174,7 +174,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Round,
             "the proposals of {epoch}",
-            "The rule is to propose a value only if more than half of all nodes have reported it.",
+            "The rule is to propose only a value heard from more than half of all nodes.",
             "propose{s} {what}",
         ),
     ),

@@ -3,6 +3,7 @@
 use super::account::{Account, Situation};
 use super::suggestion::Suggestion;
 use crate::claims::{DecisionClaim, Verdict};
+use crate::english;
 use crate::stage::violation;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::{NodeId, NodeSet, TimingModel};
@@ -57,8 +58,13 @@ pub(super) fn sum_up_duel(situation: Situation<'_>, diagnosis: Option<&Diagnosis
     let rests = world.network().manual() && world.interventions().is_empty() && world.only_manual_steps_left();
     let is_over = (rests || world.ended().is_some()) && !world.network().adversarial() && world.frontier() == 0;
     let Some(duel) = diagnosis.filter(|it| is_over && it.kind == Cause::Duel) else { return account };
+    // The last ballot may still be open.
+    let why = format!(
+        "{} preempt each other: they take turns, and each new ballot interrupts the one before it.",
+        english::nodes(duel.nodes)
+    );
     Account::titled(DecisionClaim::Undecided)
-        .stressing(Some(Verdict::Because(duel.why.clone())))
+        .stressing(Some(Verdict::Because(why)))
         .saying([Verdict::Because(LIVELOCK.to_owned())])
         .saying(situation.absences())
         .saying(situation.cut())

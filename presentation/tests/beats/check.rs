@@ -57,7 +57,14 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         BeatClaim::Faults(faults) => faults.iter().try_for_each(|it| fault(witness, it, end))?,
         BeatClaim::TimedOut { node, event, silence } => timeout(witness, *node, *event, *silence)?,
         BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
-            ensure!((*from, *to) == (ends(|it| it.from), ends(|it| it.to)));
+            if beat.sentence.contains("Only the messages to") {
+                let sends = |node| {
+                    witness.messages(end).any(|(it, own)| (it.from, it.kind, own.epoch) == (node, *kind, *epoch))
+                };
+                ensure!(from.iter().all(sends) && ends(|it| it.from).0 & !from.0 == 0 && ends(|it| it.to).len() == 1);
+            } else {
+                ensure!((*from, *to) == (ends(|it| it.from), ends(|it| it.to)));
+            }
             for message in &beat.messages {
                 ensure!(message.kind == *kind && message.contents == witness.contents[&message.id]);
                 ensure!(message.contents.epoch == *epoch);

@@ -7,6 +7,7 @@ mod runs;
 mod telling;
 mod transcripts;
 mod witness;
+mod words;
 
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
@@ -37,11 +38,12 @@ fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) 
     let end = beats.last().map_or(0, |beat| beat.events.end);
     let witness = Witness::of(session, end + EVENTS / 10);
     let (mut wrong, mut previous) = (Vec::new(), None);
-    for beat in &beats {
+    for (place, beat) in beats.iter().enumerate() {
         let claim = format!("{:?}", beat.claim);
         *counts.entry(claim.split([' ', '(']).next().unwrap().to_owned()).or_default() += 1;
         let start = previous.map_or(session.world().events(), |it: &Beat| it.events.end);
         let result = check::form(beat, previous, start).and_then(|()| check::claim(&witness, beat));
+        let result = result.and_then(|()| words::check(&witness, beat, &beats[..place]));
         wrong.extend(result.err().map(|why| format!("{name}, {:?}: {why}: {} {claim}", beat.events, beat.sentence)));
         previous = Some(beat);
     }

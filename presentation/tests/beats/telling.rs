@@ -148,6 +148,7 @@ fn the_duel_ends_with_a_summary_of_its_livelock() {
             assert!(sentence.contains(part), "{sentence}");
         }
     }
+    assert!(!said[said.len() - 1].contains("refused"), "the last ballot is still open");
     let world = player.session().world();
     assert!(world.frontier() == 0 && world.monitor().violated().is_none());
 }
@@ -158,4 +159,14 @@ fn the_view_of_one_node_tells_no_beat() {
     crash_leader(&mut player);
     player.set_options(|options| options.perspective = Some(NodeId(0)));
     assert!(player.beat().is_none() && !player.view().headline.title.contains("crashed"));
+}
+
+#[test]
+fn nodes_that_time_out_by_themselves_do_not_join_a_view_change() {
+    let mut player = player(log("vr"));
+    crash_leader(&mut player);
+    let beats = crate::told(player.session(), 1500);
+    let sentences: Vec<&str> = beats.iter().take(8).map(|beat| beat.sentence.as_str()).collect();
+    assert!(sentences.iter().any(|it| it.contains("own timer")), "{sentences:#?}");
+    assert_eq!(crate::examine("vr", player.session(), &mut Default::default()), [""; 0]);
 }

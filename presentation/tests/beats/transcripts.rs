@@ -123,3 +123,28 @@ fn a_protocol_without_phrases_is_told_by_the_purposes_of_its_messages() {
         ]
     );
 }
+
+fn says(session: &Session, words: &str) {
+    let sentences: Vec<String> = told(session, 1500).into_iter().take(25).map(|beat| beat.sentence).collect();
+    assert!(sentences.iter().any(|it| it.contains(words)), "{words}: {sentences:#?}");
+}
+
+#[test]
+fn the_fold_of_the_duel_counts_every_ballot_that_is_refused_in_it() {
+    says(&opened("paxos-duel"), "15 more attempts fail. This includes ballot 9, which was still open.");
+}
+
+#[test]
+fn a_proposal_of_ben_or_names_the_reports_that_its_node_has_heard() {
+    says(&opened("ben-or-coin"), "heard 1, 1, 0 and propose no value");
+}
+
+#[test]
+fn acceptors_tell_every_node() {
+    says(&opened("paxos-one-value"), "goes to every node; only the messages to n4 are drawn.");
+}
+
+#[test]
+fn a_command_names_those_that_the_story_passes_over() {
+    says(&opened("zab-first-run"), "first; its messages are not drawn.");
+}

@@ -3,7 +3,7 @@
 use super::Reader;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{Answer, BeatClaim};
-use crate::beats::item::{Item, ThreadKind};
+use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::observer::Handler;
 use crate::beats::phrases::Part;
 use crate::beats::reasons::{self, Use};
@@ -14,6 +14,8 @@ impl Reader {
         let Some(place) = self.cause(handler) else { return };
         let (node, asker) = (handler.event.node, self.rounds[place].from);
         self.by_message.extend(sent.iter().map(|message| (message.id, place)));
+        let to_all = sent.iter().any(|message| message.to != asker && message.to != node) && self.has_phrases();
+        let notes = Vec::from_iter(to_all.then_some(Note::ToAll));
         // Copies for other learners say nothing new.
         let Some(message) = sent.into_iter().find(|message| message.to == asker) else { return };
         let yes = message.contents.purpose != Purpose::Refuse;
@@ -53,6 +55,13 @@ impl Reader {
             tally: round.tally.filter(|_| !decided && counts),
         };
         let (thread, group, parent) = (Some(round.thread), Some(round.replies), Some(round.group));
-        self.items.push(Item { thread, group, parent, messages: vec![message], ..Item::new(event, node, claim) });
+        self.items.push(Item {
+            thread,
+            group,
+            parent,
+            messages: vec![message],
+            notes,
+            ..Item::new(event, node, claim)
+        });
     }
 }

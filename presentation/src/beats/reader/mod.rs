@@ -3,12 +3,14 @@
 
 mod answers;
 mod estimates;
+mod notes;
 mod requests;
 mod results;
 mod rounds;
 mod threads;
 mod votes;
 
+use super::beat::BeatMessage;
 use super::item::{Item, Thread};
 use super::observer::Observer;
 use super::phrases;
@@ -54,6 +56,8 @@ pub struct Reader {
     histories: IndexMap<NodeId, votes::History>,
     /// When a message last arrived, by receiver and sender, µs.
     heard: IndexMap<(NodeId, NodeId), u64>,
+    /// Where nodes decide one value: the messages that have arrived, by receiver, kind and epoch, and then by sender.
+    arrived: IndexMap<(NodeId, u8, u64), IndexMap<NodeId, BeatMessage>>,
     /// The handler in which the last leader of a log was elected, and the group of that item. Its messages announce it.
     election: Option<(u32, u32)>,
     /// How often a leader has sent entries to a node without being asked by a client, by epoch and receiver.
@@ -81,6 +85,7 @@ impl Reader {
             unwritten: Vec::new(),
             histories: IndexMap::new(),
             heard: IndexMap::new(),
+            arrived: IndexMap::new(),
             lagging: nodes.filter(|node| world.application(*node).position + 2 < world.frontier()).collect(),
             violation: None,
             election: None,
@@ -98,6 +103,7 @@ impl Reader {
     pub fn read(&mut self) -> bool {
         let Some(seen) = self.observer.step() else { return false };
         let event = seen.handler.event;
+        self.read_arrival(&seen.handler);
         self.read_fault(&seen);
         self.read_changes(&seen);
         self.read_estimates(&seen);

@@ -93,8 +93,18 @@ impl Reader {
                 reason: reasons::first(self.world(), handler, Use::Remark),
             },
         };
+        let notes = self.request_notes(handler, thread.kind, joins, &first);
         let (thread, opens, group) = (Some(thread), opens && !times_out, Some(group));
-        self.items.push(Item { thread, opens, late, group, parent, messages: sent, ..Item::new(event, node, claim) });
+        self.items.push(Item {
+            thread,
+            opens,
+            late,
+            group,
+            parent,
+            messages: sent,
+            notes,
+            ..Item::new(event, node, claim)
+        });
     }
 
     /// Returns how many rounds of commands have come before these messages in their thread.

@@ -171,7 +171,8 @@ impl Reader {
             };
             let group = self.group(Topic::Delivered(command));
             let messages = arrived.into_iter().filter(brings).collect();
-            self.items.push(Item { thread, group, messages, ..Item::new(number, node, claim) });
+            let notes = Vec::from_iter(self.counted(handler));
+            self.items.push(Item { thread, group, messages, notes, ..Item::new(number, node, claim) });
         }
     }
 

@@ -40,33 +40,26 @@ impl Words<'_> {
             ..Blanks::default()
         };
         if joins {
-            let name = format!("{} {}", nodes(from), blanks.fill(phrase.reply));
-            return (
-                name.clone(),
-                format!(
-                    "{name}. {}",
-                    upper(&blanks.fill("{it} send{s} {kind} back to {to}, and to every other node."))
-                ),
-            );
+            return self.joining(&blanks, phrase.reply);
         }
         if phrase.part != Part::Round {
             return (blanks.fill(phrase.name), blanks.fill(phrase.sentence));
         }
-        let mut senders: IndexMap<String, NodeSet> = IndexMap::new();
-        for message in self.messages {
+        let mut senders: IndexMap<(String, String), NodeSet> = IndexMap::new();
+        for message in self.all {
             let what = if message.contents.commands.is_empty() {
                 "no value".to_owned()
             } else {
                 self.commands(&commands(message))
             };
-            senders.entry(what).or_default().insert(message.from);
+            senders.entry((self.heard(message.from), what)).or_default().insert(message.from);
         }
-        let clause = |(what, from): (String, NodeSet)| {
-            format!("{} {}", nodes(from), Blanks { from, what, ..Blanks::default() }.fill(phrase.reply))
+        let clause = |((heard, what), from): ((String, String), NodeSet)| {
+            format!("{} {heard}{}", nodes(from), Blanks { from, what, ..Blanks::default() }.fill(phrase.reply))
         };
         let clauses: Vec<String> = senders.into_iter().map(clause).collect();
         let told = if clauses.len() <= NAMED + 1 { format!(" {}.", upper(&clauses.join("; "))) } else { String::new() };
-        (blanks.fill(phrase.name), format!("{}{told}", phrase.sentence))
+        (blanks.fill(phrase.name), format!("{} {}{told}", self.awaited(), phrase.sentence))
     }
 
     /// Returns what some nodes answer, as in "n0 and n2 vote for n1".
@@ -123,7 +116,7 @@ impl Words<'_> {
             };
             format!("{makes}; a quorum is {}.", number(need))
         }));
-        sentences.push(self.losses());
+        sentences.extend([self.left_out(), self.losses()]);
         let of = |yes: bool| answers.iter().filter(|it| it.yes == yes).map(|it| it.from).collect::<NodeSet>();
         let name = match (of(true), of(false)) {
             (yes, NodeSet(0)) if self.messages.iter().all(|it| it.kind == self.messages[0].kind) => {

@@ -2,10 +2,12 @@
 
 mod faults;
 mod messages;
+mod notes;
 mod votes;
 
 use super::beat::{Beat, BeatMessage};
 use super::claim::{BeatClaim, Fold, Reason, Silence};
+use super::item::Note;
 use super::phrases;
 use super::reasons;
 use super::template::{self, Blanks};
@@ -29,8 +31,11 @@ pub const TRAIL: &str = "The story so far";
 const NAMED: usize = 3;
 
 /// Returns the beat of a claim, with its words and the labels of its messages.
-pub(super) fn beat(world: &World, events: Range<u32>, claim: BeatClaim, mut messages: Vec<BeatMessage>) -> Beat {
-    let words = Words { world, messages: &messages };
+pub(super) fn beat(world: &World, events: Range<u32>, claim: BeatClaim, all: Vec<BeatMessage>, notes: &[Note]) -> Beat {
+    let example = notes::example(world, &claim, &all);
+    let mut messages: Vec<BeatMessage> =
+        all.iter().filter(|it| example.is_none_or(|to| to == it.to)).cloned().collect();
+    let words = Words { world, messages: &messages, all: &all, notes };
     let (name, sentence) = words.claim(&claim);
     let labels: Vec<String> = messages.iter().map(|message| words.label(&claim, &name, message)).collect();
     messages.iter_mut().zip(labels).for_each(|(message, label)| message.label = label);
@@ -52,7 +57,10 @@ pub(super) fn tell_namesakes_apart(beats: &mut [Beat]) {
 /// Writes about one beat.
 struct Words<'a> {
     world: &'a World,
+    /// The messages that are drawn, and all that the beat speaks of.
     messages: &'a [BeatMessage],
+    all: &'a [BeatMessage],
+    notes: &'a [Note],
 }
 
 impl Words<'_> {
@@ -64,7 +72,7 @@ impl Words<'_> {
             BeatClaim::TimedOut { node, silence, .. } => (format!("{node} times out"), self.timeout(*node, *silence)),
             BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);
-                (name, format!("{sentence} {} {}", self.reason(reason, *from, None), self.losses()))
+                (name, format!("{sentence} {} {} {}", self.reason(reason, *from, None), self.left_out(), self.losses()))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
             BeatClaim::Voted { votes } => self.votes(votes),
@@ -205,7 +213,7 @@ impl Words<'_> {
         };
         let failed = match protocol.problem {
             Problem::Replication => more(fold.failed.len(), "election fails", "elections fail"),
-            _ => more(fold.failed.len(), "attempt fails", "attempts fail"),
+            _ => more(fold.failed.len() + fold.ended.len(), "attempt fails", "attempts fail"),
         };
         let clauses = [
             match fold.leaders[..] {
@@ -231,10 +239,19 @@ impl Words<'_> {
             Problem::Consensus if is_open => " No node has decided yet.",
             _ => "",
         };
+        let ended: Vec<String> = fold.ended.iter().filter_map(|ballot| self.epoch(*ballot)).collect();
+        let ended = match ended.len() {
+            0 => String::new(),
+            all => format!(
+                " This includes {}, which {} still open.",
+                joined(&ended),
+                if all == 1 { "was" } else { "were" }
+            ),
+        };
         let duel = self.duel(fold, is_open);
         let meanwhile =
             if clauses.len() > 1 { format!(" Meanwhile, {}.", joined(&clauses[1..])) } else { String::new() };
-        (clauses[0].clone(), format!("{}.{last}{meanwhile}{nothing} {duel}", clauses[0]))
+        (clauses[0].clone(), format!("{}.{ended}{last}{meanwhile}{nothing} {duel}", clauses[0]))
     }
 
     /// Sums up a duel of proposers. `is_open`: no node has decided by its end.

@@ -36,6 +36,7 @@ impl Words<'_> {
             sentences.push(
                 "A node that looks for a leader votes for itself until it hears of a better candidate.".to_owned(),
             );
+            sentences.extend((votes.len() > 1).then(|| format!("Only the messages of {} are drawn.", votes[0].from)));
         } else if votes.iter().all(|vote| vote.merit != Some(Merit::FewerLosses)) {
             sentences.push(RULE.to_owned());
         }

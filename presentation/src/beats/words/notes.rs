@@ -1,0 +1,85 @@
+//! The words for what has led to a beat, and for the messages that it does not draw.
+
+use super::Words;
+use crate::beats::beat::BeatMessage;
+use crate::beats::claim::BeatClaim;
+use crate::beats::item::Note;
+use crate::beats::template::{Blanks, nodes};
+use crate::english::{count, number, upper};
+use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::simulation::World;
+use indexmap::IndexSet;
+
+/// The most reports that a sentence lists one by one.
+const LISTED: usize = 5;
+
+/// Returns the one node whose incoming messages are drawn, where several nodes of Ben-Or send to all.
+pub(super) fn example(world: &World, claim: &BeatClaim, all: &[BeatMessage]) -> Option<NodeId> {
+    let BeatClaim::Sent { from, .. } = claim else { return None };
+    let is_heap = world.scenario().protocol.id == "ben-or" && from.len() > 2;
+    from.iter().find(|node| is_heap && all.iter().any(|message| message.to == *node))
+}
+
+impl Words<'_> {
+    /// Tells of nodes that call for an election after another one. Only those that act on a message join it.
+    pub(super) fn joining(&self, blanks: &Blanks<'_>, joins: &str) -> (String, String) {
+        let prompted = |wanted: &dyn Fn(Option<NodeId>) -> bool| {
+            let node = |note: &Note| match note {
+                Note::Prompted { node, by } if wanted(*by) => Some(*node),
+                _ => None,
+            };
+            Blanks { from: self.notes.iter().filter_map(node).collect::<NodeSet>(), ..blanks.clone() }
+        };
+        let (alone, joiners) = (prompted(&|by| by.is_none()), prompted(&|by| by.is_some()));
+        let joined = joiners.fill(&format!("{{from}} {joins}"));
+        if prompted(&|by| by == Some(self.messages[0].to)).from == blanks.from {
+            let sends = upper(&blanks.fill("{it} send{s} {kind} back to {to}, and to every other node."));
+            return (joined.clone(), format!("{joined}. {sends}"));
+        }
+        let timers = alone.fill("{from} act{s} on {its} own timer{plural}, not on a message.");
+        let sends = upper(&blanks.fill("{each} sends {kind} to all others; only the messages to {to} are drawn."));
+        match (alone.from.len(), joiners.from.len()) {
+            (0, _) => (joined.clone(), format!("{joined}. {sends}")),
+            (_, 0) => (blanks.fill("{from} time{s} out, too"), format!("{timers} {sends}")),
+            _ => (blanks.fill("{from} call{s} for {epoch}, too"), format!("{timers} {}. {sends}", upper(&joined))),
+        }
+    }
+
+    /// Says for how many reports a node of Ben-Or waits before it proposes.
+    pub(super) fn awaited(&self) -> String {
+        let Some(Note::Heard { zeros, ones, .. }) = self.notes.first() else { return String::new() };
+        let only = if zeros + ones < self.world.scenario().nodes.into() { "only " } else { "" };
+        format!("A node waits for {only}{} (n − f).", count(zeros + ones, "report", "reports"))
+    }
+
+    /// Returns the reports after which a node has proposed, as in "heard 1, 1, 0 and ".
+    pub(super) fn heard(&self, proposer: NodeId) -> String {
+        let words = |note: &Note| match *note {
+            Note::Heard { node, zeros, ones } if node == proposer => Some(match (zeros, ones) {
+                _ if zeros + ones <= LISTED => [vec!["1"; ones], vec!["0"; zeros]].concat().join(", "),
+                (0, _) => "only 1".to_owned(),
+                (_, 0) => "only 0".to_owned(),
+                _ => format!("1 from {} and 0 from {},", count(ones, "node", "nodes"), number(zeros)),
+            }),
+            _ => None,
+        };
+        self.notes.iter().find_map(words).map_or(String::new(), |reports| format!("heard {reports} and "))
+    }
+
+    /// Says which messages are not drawn.
+    pub(super) fn left_out(&self) -> String {
+        let to = nodes(self.messages.iter().map(|message| message.to).collect());
+        let behind = |note: &Note| if let Note::Behind { command, .. } = note { Some(*command) } else { None };
+        let passed: Vec<Command> = self.notes.iter().filter_map(behind).collect::<IndexSet<_>>().into_iter().collect();
+        if self.messages.len() < self.all.len() {
+            format!("Only the messages to {to} are drawn.")
+        } else if self.notes.iter().any(|note| matches!(note, Note::ToAll)) {
+            format!("Each acceptance goes to every node; only the messages to {to} are drawn.")
+        } else if passed.is_empty() {
+            String::new()
+        } else {
+            let (comes, its) = if passed.len() == 1 { ("comes", "its") } else { ("come", "their") };
+            format!("In the log, {} {comes} first; {its} messages are not drawn.", self.commands(&passed))
+        }
+    }
+}
