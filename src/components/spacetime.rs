@@ -177,7 +177,7 @@ pub fn History(HistoryProps { explained, cluster, logs, problem, notice, broken 
         <>
             <section class="headline" id={selected.as_ref().map(|_| "picked")} aria-label={act::LABEL}>
                 <h1>{ title }</h1>
-                <p class="lead">{ lead }</p>
+                <p class={classes!("lead", (selected.is_none() && !far).then_some("general"))}>{ lead }</p>
                 if let Some(event) = explained_event {
                     <super::algorithm::Reasons {event} />
                 }

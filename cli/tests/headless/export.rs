@@ -45,7 +45,7 @@ fn a_png_has_three_times_the_size_and_the_text() {
     let (one, other) = (png("One"), png("Other"));
     let width = u32::from_be_bytes(one[16..20].try_into().unwrap());
     assert!(one.starts_with(b"\x89PNG"));
-    assert!(good(&["export", "fifo-two-orders"]).contains(&format!("viewBox=\"0 0 {} ", width / 3)));
+    assert!(good(&["export", "fifo-two-orders", "--title", "One"]).contains(&format!("viewBox=\"0 0 {} ", width / 3)));
     assert_ne!(one, other);
 }
 

@@ -171,8 +171,10 @@ impl Excerpt {
             _ if self.brief => format!("{}.", upper(&beat.name)),
             _ => beat.sentence.clone(),
         };
-        let mut all: Vec<_> =
-            beats.iter().map(|beat| (Heading::of(beat, trace, Title::Number(0)), told(beat))).collect();
+        let mut all: Vec<_> = beats
+            .iter()
+            .map(|beat| (Heading::of(beat, trace, &self.stretch.marks, Title::Number(0)), told(beat)))
+            .collect();
         let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
         let faults: Vec<&Mark> = self.stretch.marks.iter().filter(is_fault).collect();
         let mut unlisted = 0;

@@ -173,12 +173,32 @@ impl<'a> Figure<'a> {
         self.drawn.get_or_init(|| {
             let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
             let (mut sheet, advice) = match self.request.kind() {
-                Kind::Rows => (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), Vec::new()),
+                Kind::Rows => {
+                    (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), self.advice_on_rows())
+                }
                 Kind::Spacetime => self.spacetime(),
             };
             sheet.bare = self.options.bare;
-            (sheet.finish(session.world(), self.title()), advice)
+            let title = match self.opening_elsewhere() {
+                Some(_) => words::moment_of(session.world(), self.shown, self.title()),
+                None => self.title().to_owned(),
+            };
+            (sheet.finish(session.world(), &title), advice)
         })
+    }
+
+    /// Returns the time at which the scenario opens, µs, if the rows show another moment under its title, which may describe
+    /// that opening.
+    fn opening_elsewhere(&self) -> Option<u64> {
+        let titled = self.request.kind() == Kind::Rows && self.request.title.is_none() && !self.title().is_empty();
+        self.session().scenario().opens_at_us.filter(|at| titled && *at != self.shown)
+    }
+
+    /// Says how to get the opening, if the rows show the end only because no moment was chosen. A violation is the point itself.
+    fn advice_on_rows(&self) -> Vec<String> {
+        let world = self.session().world();
+        let unchosen = self.request.to.is_none() && world.ended().is_some() && world.monitor().violated().is_none();
+        self.opening_elsewhere().filter(|_| unchosen).map(words::opens_at).into_iter().collect()
     }
 
     /// Returns the space–time diagram, and the advice.

@@ -13,7 +13,7 @@ const FEW: usize = 60;
 /// Keeps the messages of which `beats` tell, the marks that belong to them, and the messages that lead to either.
 pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
     let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
-    let Stretch { messages, marks, events, .. } = stretch;
+    let Stretch { messages, marks, spans, events, .. } = stretch;
     let folded = |event: u32| beats.iter().any(|beat| beat.folded && beat.events.contains(&event));
     let last_events = || beats.iter().filter(|beat| !beat.folded).map(|beat| beat.events.end.saturating_sub(1));
     // The message on whose arrival a node acts in an event.
@@ -55,7 +55,16 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
         _ => true,
     });
     for beat in beats.iter().filter(|beat| beat.folded) {
-        let Heading { event, node, .. } = Heading::of(beat, trace, Title::Number(0));
+        let Heading { event, node, .. } = Heading::of(beat, trace, &[], Title::Number(0));
+        // A state that changes among the repetitions changes at their break, unless a mark shows the cause.
+        let causes = [MarkKind::Crash, MarkKind::Restart, MarkKind::Elected];
+        let hidden =
+            |at: u32| beat.events.contains(&at) && !marks.iter().any(|it| it.event == at && causes.contains(&it.kind));
+        for end in spans.iter_mut().flat_map(|span| [Some(&mut span.from), span.to.as_mut()]).flatten() {
+            if hidden(*end) {
+                *end = event;
+            }
+        }
         marks.push(Mark { event, node, kind: MarkKind::Folded, text: "".into() });
     }
 }

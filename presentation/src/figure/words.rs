@@ -72,6 +72,21 @@ pub(super) fn moment(world: &World, shown: u64) -> String {
     format!("at {}, after {}", time(shown), events(world.events()))
 }
 
+/// Returns the title of the rows at another moment than the opening of the scenario with this `title`.
+pub(super) fn moment_of(world: &World, shown: u64, title: &str) -> String {
+    match world.ended() {
+        Some(_) => format!("The end of the scenario “{title}”"),
+        None => format!("{} into the scenario “{title}”", time(shown)),
+    }
+}
+
+pub(super) fn opens_at(us: u64) -> String {
+    let ms = us / 1000;
+    format!(
+        "The rows show the end of the run. For the scenario's opening, choose {ms} ms (on the command line, --at-ms {ms})."
+    )
+}
+
 fn events(events: u32) -> String {
     format!("{events} {}", if events == 1 { "event" } else { "events" })
 }

@@ -13,6 +13,7 @@ use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::session::{Cone, Session, describe};
 use consensus_engine::simulation::{MessageStatus, Trace};
+use indexmap::IndexSet;
 use std::ops::Range;
 
 /// The length of a step, on an axis where each event is one.
@@ -122,14 +123,12 @@ impl History {
             longest: window.size.0,
             most_hidden: 2,
             folds: true,
+            present: Some(x(session.world().events(), window.shown)),
             worded: true,
             far,
         };
         let layout = lay_out(&stretch, &Label::all(&stretch), &frame);
-        let (mut drawing, present) = (Drawing::default(), x(session.world().events(), window.shown));
-        drawing.line(point(present, area.top), point(present, area.bottom), Stroke::solid(Ink::Text, 2.0));
-        drawing.append(layout.drawing);
-        drawing.add(Form::Circle(point(present, area.bottom), 5.0), Style::filled(Ink::Text));
+        let mut drawing = layout.drawing;
         let corner = point(2.0, area.bottom + 10.0 + line_height(FONT));
         drawing.append(signs::legend(&layout.signs, head.scenario().protocol, corner, window.size.0 - 4.0, FONT).0);
         let hover = window.pointer.filter(|_| !far).and_then(|at| nearest(&frame, events, at));
@@ -174,6 +173,7 @@ impl History {
                 later.for_each(|message| message.weight = Weight::Faint);
                 if !far {
                     self.name_beats(session, &mut stretch, events.clone());
+                    fade_repetitions(&mut stretch, &self.beats.1);
                 }
             }
         }
@@ -214,7 +214,7 @@ impl History {
         beats.sort_by_key(|beat| turning_point(beat).unwrap_or(u8::MAX));
         stretch.headings.extend(beats.into_iter().map(|beat| {
             let title = if turning_point(beat).is_some() { Title::Name } else { Title::Aside };
-            Heading::of(beat, trace, title(beat.name.clone()))
+            Heading::of(beat, trace, &stretch.marks, title(beat.name.clone()))
         }));
     }
 }
@@ -238,6 +238,15 @@ fn weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
         Weight::Plain
     } else {
         Weight::Faint
+    }
+}
+
+/// Lets the repeated messages recede, except those of which a beat tells.
+fn fade_repetitions(stretch: &mut Stretch, beats: &[Beat]) {
+    let told: IndexSet<u32> =
+        beats.iter().filter(|it| !it.folded).flat_map(|it| &it.messages).map(|it| it.id).collect();
+    for message in stretch.messages.iter_mut().filter(|it| it.repeats && !told.contains(&it.id)) {
+        message.weight = Weight::Faint;
     }
 }
 

@@ -6,6 +6,7 @@ use super::{contents, words};
 use crate::geometry::Point;
 use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::protocol::Problem;
 use std::collections::BTreeSet;
 
 pub(crate) const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
@@ -20,6 +21,11 @@ pub(crate) const HEAD: f64 = 8.0;
 pub(crate) enum Sign {
     Message,
     Reply,
+    /// The colours of arrows.
+    Election,
+    Command,
+    Refusal,
+    Repeated,
     Leads,
     Heartbeat,
     Delivery,
@@ -39,6 +45,16 @@ pub(crate) enum Sign {
 }
 
 impl Sign {
+    /// Returns the sign that explains the colour of an arrow.
+    pub fn of_ink(ink: Ink) -> Option<Sign> {
+        match ink {
+            Ink::Vote => Some(Sign::Election),
+            Ink::Command(_) => Some(Sign::Command),
+            Ink::Alarm => Some(Sign::Refusal),
+            _ => None,
+        }
+    }
+
     /// Returns the room that it needs on a node's line.
     pub fn area(self, at: Point) -> Area {
         match self {
@@ -106,6 +122,20 @@ impl Sign {
                     tail(drawing, point(from.x + 2.0, from.y), Ink::Text);
                 }
             }
+            Sign::Election => drawing.line(from, to, Stroke::solid(Ink::Vote, 2.0)),
+            Sign::Refusal => {
+                drawing.line(from, to, Stroke { ink: Ink::Alarm, width: 2.0, dashes: Sign::Reply.dashes() })
+            }
+            Sign::Command => {
+                for colour in 0..3 {
+                    let left = point(from.x + 8.0 * f64::from(colour), from.y);
+                    drawing.line(left, point(left.x + 8.0, left.y), Stroke::solid(Ink::Command(colour), 2.0));
+                }
+            }
+            Sign::Repeated => {
+                drawing
+                    .add(Form::Line(from, to), Style { faint: true, ..Style::stroked(Stroke::solid(Ink::Text, 1.0)) });
+            }
             Sign::Leads => drawing.line(from, to, LEADS),
             Sign::Down => drawing.line(from, to, DOWN),
             Sign::Fault => drawing.line(from, to, FAULT),
@@ -126,6 +156,11 @@ impl Sign {
         match self {
             Sign::Message => "message",
             Sign::Reply => "reply",
+            Sign::Election => "election",
+            Sign::Command if protocol.problem == Problem::Replication => "carries a command",
+            Sign::Command => "carries a value",
+            Sign::Refusal => "refusal",
+            Sign::Repeated => "same kind again",
             Sign::Leads => protocol.leader_word(),
             Sign::Heartbeat => "heartbeat",
             Sign::Delivery => contents::delivers(protocol.problem).1,

@@ -1,7 +1,8 @@
 //! What a space–time diagram shows of a stretch of a run, before anything has a place.
 
 use super::shapes::Ink;
-use crate::beats::Beat;
+use super::transcript::trigger;
+use crate::beats::{Beat, BeatClaim};
 use consensus_engine::protocol::{MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, Trace};
 use std::ops::Range;
@@ -35,6 +36,8 @@ pub(crate) struct Message {
     pub heartbeat: bool,
     /// Whether it is one of Ben-Or that its receiver has not counted so far.
     pub uncounted: bool,
+    /// Whether an earlier message on its link had the same kind and label, or it answers such a repetition.
+    pub repeats: bool,
     pub weight: Weight,
 }
 
@@ -134,9 +137,16 @@ pub(crate) struct Stretch {
 }
 
 impl Heading {
-    /// Returns the heading of a beat, above its last event.
-    pub fn of(beat: &Beat, trace: &Trace, title: Title) -> Heading {
-        let event = beat.events.end.saturating_sub(1);
+    /// Returns the heading of a beat: above the last toss or adoption among `marks` of which it tells, or else above its last
+    /// event.
+    pub fn of(beat: &Beat, trace: &Trace, marks: &[Mark], title: Title) -> Heading {
+        let last = beat.events.end.saturating_sub(1);
+        let told = |mark: &&Mark| {
+            matches!(mark.kind, MarkKind::Toss | MarkKind::Adoption)
+                && matches!(beat.claim, BeatClaim::Applied { nodes, .. } if nodes.contains(mark.node))
+                && (beat.events.contains(&mark.event) || mark.event == trigger(trace, last))
+        };
+        let event = marks.iter().filter(told).map(|mark| mark.event).max().unwrap_or(last);
         Heading { event, node: trace.events.get(event as usize).map_or(NodeId(0), |event| event.node), title }
     }
 }

@@ -10,6 +10,7 @@ use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
 use indexmap::{IndexMap, IndexSet};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// A run, read from one event on.
 pub(crate) struct Transcript {
@@ -22,13 +23,15 @@ pub(crate) struct Transcript {
     marks: Vec<Mark>,
     /// The kinds of message that have served as heartbeats.
     heartbeats: IndexSet<u8>,
+    /// The links, kinds and contents of the requests since the last election was won.
+    requests: IndexSet<(NodeId, NodeId, u8, Rc<str>)>,
 }
 
 impl Transcript {
     /// Begins before the event `first`, with the messages that are in flight there.
     pub fn new(session: &Session, first: u32) -> Transcript {
-        let (messages, marks, heartbeats) = Default::default();
-        let mut transcript = Transcript { first, world: session.at(first), messages, marks, heartbeats };
+        let (messages, marks, heartbeats, requests) = Default::default();
+        let mut transcript = Transcript { first, world: session.at(first), messages, marks, heartbeats, requests };
         transcript.read_messages(None);
         transcript
     }
@@ -53,6 +56,10 @@ impl Transcript {
             };
             let Some(rules) = rules else { break };
             self.read_rules(&rules);
+            if self.world.trace().milestones.from(milestones).any(|it| matches!(it.kind, MilestoneKind::Elected { .. }))
+            {
+                self.requests.clear();
+            }
             if self.world.trace().messages.len() > messages {
                 self.read_messages(Some(messages as u32));
             }
@@ -122,8 +129,15 @@ impl Transcript {
                 continues: None,
                 heartbeat,
                 uncounted: coins::are_tossed(world),
+                repeats: kind.reply && after.is_some_and(|request| request.repeats),
                 weight: Weight::Plain,
             };
+            // Other messages, such as the news of a commit, can differ in what their labels do not say.
+            let comparable = matches!(purpose, Some(Purpose::AskToLead | Purpose::Support | Purpose::Store));
+            if comparable && !kind.reply && !heartbeat {
+                message.repeats =
+                    !self.requests.insert((record.from, record.to, record.kind, message.contents.clone()));
+            }
             message.continues = self.begun_by(&message);
             self.messages.insert(id, message);
         }

@@ -3,12 +3,16 @@
 use super::shipped;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 use consensus_presentation::geometry::Point;
+use consensus_presentation::player::Player;
+use consensus_presentation::setup;
 use consensus_presentation::spacetime::history::{History, STEP, Window};
-use consensus_presentation::spacetime::shapes::{Area, Drawing, Form};
+use consensus_presentation::spacetime::shapes::{Area, Drawing, Form, Ink, Style};
+use consensus_presentation::view::ViewOptions;
 
 /// Returns the window with the last `width` of the run, on a canvas that is `pixels` wide.
 fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window {
@@ -84,7 +88,9 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
             let (drawing, case) =
                 (History::default().lay_out(&session, &window).0, format!("{name}, {width}, {pixels}"));
             let lines = drawing.shapes.iter().filter_map(|shape| match (&shape.form, shape.style.stroke) {
-                (Form::Line(from, to), Some(stroke)) if stroke.dashes.is_empty() => Some((*from, *to)),
+                (Form::Line(from, to), Some(stroke)) if stroke.dashes.is_empty() && !shape.style.faint => {
+                    Some((*from, *to))
+                }
                 _ => None,
             });
             let below = window.rows.last().unwrap() + 25.0;
@@ -94,7 +100,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
             for message in trace.messages.iter().filter(|it| !kinds[usize::from(it.kind)].reply) {
                 let x = (trace.events[message.sent as usize].at as f64 - window.from as f64) * pixels / width as f64;
                 let (y, kind) = (window.rows[message.from.index()], kinds[usize::from(message.kind)].name);
-                // A heartbeat has no arrow.
+                // A heartbeat has no arrow, and a repetition a faint one.
                 if !lines.clone().any(|(a, b)| (a.x - x).abs() < 1e-6 && a.y == y && b.x > a.x && b.y != y) {
                     continue;
                 }
@@ -129,4 +135,93 @@ fn the_pointer_finds_the_event_under_it() {
     let x = ((u64::from(number) + 1) * STEP - window.from) as f64 / window.width as f64 * 1000.0;
     window.pointer = Some(Point { x: x + 3.0, y: window.rows[event.node.index()] });
     assert_eq!(History::default().lay_out(&session, &window).1, Some(number));
+}
+
+/// Returns the opening run of a protocol whose leader has crashed, 90 ms after the next one is elected.
+fn after_an_election(id: &str) -> Session {
+    let scenario = setup::with_protocol(&setup::opening(), registry::find(id).unwrap());
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    player.run_to(setup::OPENING_US);
+    let leaders = player.session().world().leaderships();
+    let (led, node) = (leaders.len(), leaders.iter().last().unwrap().node);
+    assert!(player.act(Action::Step(Verb::Crash { node })));
+    let mut session = Session::open(player.session().recording()).unwrap();
+    while session.world().leaderships().len() == led {
+        assert!(session.next_at().is_some());
+        session.step();
+    }
+    session.advance(session.world().now() + 90_000);
+    session
+}
+
+fn lines(drawing: &Drawing) -> impl Iterator<Item = (Point, Point, Style)> {
+    drawing.shapes.iter().filter_map(|shape| match shape.form {
+        Form::Line(from, to) => Some((from, to, shape.style)),
+        _ => None,
+    })
+}
+
+#[test]
+fn repetitions_recede_and_colours_have_a_key() {
+    for id in ["zab", "vr"] {
+        let session = after_an_election(id);
+        let drawing = History::default().lay_out(&session, &window(&session, 600_000, false, 780.0)).0;
+        let votes = lines(&drawing).filter(|(a, b, style)| a.y != b.y && style.stroke.unwrap().ink == Ink::Vote);
+        let (faint, plain): (Vec<_>, Vec<_>) = votes.partition(|(.., style)| style.faint);
+        assert!(faint.len() > plain.len() && !plain.is_empty(), "{id}: {} faint, {} plain", faint.len(), plain.len());
+        let role = session.scenario().protocol.leader_word();
+        assert!(words(&drawing).iter().filter(|it| it.contains(role) && !it.starts_with("no ")).count() > 1, "{id}");
+        for key in ["election", "carries a command", "same kind again"] {
+            assert!(words(&drawing).contains(&key), "{id}: {key}");
+        }
+    }
+}
+
+#[test]
+fn a_crashed_node_stays_down_beyond_the_present() {
+    let session = after_an_election("vr");
+    let window = window(&session, 600_000, false, 880.0);
+    let drawing = History::default().lay_out(&session, &window).0;
+    let y = window.rows[session.world().leaderships().get(0).unwrap().node.index()];
+    let last: Vec<_> = lines(&drawing).filter(|(a, b, _)| a.y == y && b.y == y && a.x < b.x && b.x == 880.0).collect();
+    assert!(matches!(last[..], [(.., style)] if !style.stroke.unwrap().dashes.is_empty()), "{last:?}");
+}
+
+#[test]
+fn words_keep_to_their_events_and_clear_of_the_present() {
+    let mut elected = 0;
+    for session in ["zab", "vr", "raft"].map(after_an_election) {
+        for pixels in [324.0, 600.0, 780.0, 880.0, 1200.0] {
+            let window = window(&session, 600_000, false, pixels);
+            let drawing = History::default().lay_out(&session, &window).0;
+            let x = |at: u64| (at - window.from) as f64 * pixels / 600_000.0;
+            let (top, end, _) = lines(&drawing)
+                .find(|(a, b, _)| a.x == b.x && (a.x - x(window.shown)).abs() < 0.01 && b.y - a.y > 300.0)
+                .unwrap();
+            let present = Area { left: top.x - 1.0, right: top.x + 1.0, top: top.y, bottom: end.y };
+            let band = window.rows.last().unwrap() + 26.0;
+            let brackets: Vec<f64> =
+                lines(&drawing).filter(|(a, b, _)| a.y == band && b.y == band).map(|(a, b, _)| b.x - a.x).collect();
+            let names = drawing.texts().filter(|text| (band..band + 2.0).contains(&text.area.top));
+            for (text, bracket) in names.zip(brackets) {
+                let kinds = text.words.trim_end_matches(", …").split(", ").count();
+                assert!(
+                    kinds == 1 || text.area.right - text.area.left <= 2.0 * bracket + 20.0,
+                    "{text:?} over {bracket}"
+                );
+            }
+            for text in drawing.texts() {
+                assert!(!text.area.overlaps(&present), "{pixels}: {text:?}");
+                if text.words.starts_with("becomes") {
+                    assert!(
+                        text.area.left > x(session.world().leaderships().iter().last().unwrap().from) - 5.0,
+                        "{text:?}"
+                    );
+                    elected += 1;
+                }
+            }
+        }
+    }
+    assert!(elected >= 3, "{elected}");
 }

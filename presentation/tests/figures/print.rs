@@ -193,3 +193,53 @@ fn advice_stays_out_of_the_figure() {
     );
     assert!(!svg.contains("no room") && !svg.contains("shorter"));
 }
+
+/// Returns the ends of the straight lines of this width.
+fn lines(svg: &str, width: &str) -> Vec<[f64; 4]> {
+    let document = Document::parse(svg).unwrap();
+    let paths = document
+        .descendants()
+        .filter(|it| it.attribute("stroke-width") == Some(width))
+        .filter_map(|it| it.attribute("d"));
+    let numbers = |path: &str| path[1..].split([' ', 'L']).filter_map(|it| it.parse().ok()).collect::<Vec<f64>>();
+    paths.filter_map(|path| numbers(path).try_into().ok()).collect()
+}
+
+#[test]
+fn what_changes_among_repetitions_changes_at_their_break() {
+    let svg = draw(&finished("paxos-duel"), &spacetime(), &Options::default()).0;
+    let slash = lines(&svg, "1.2")[0];
+    let bars = lines(&svg, "5.0");
+    let [.., ended, begun, _legend] = bars[..] else { panic!("{bars:?}") };
+    assert!([ended[2], begun[0]].iter().all(|x| (x - slash[0] - 1.0).abs() < 0.2), "{bars:?}, {slash:?}");
+}
+
+#[test]
+fn the_number_of_a_toss_stands_above_a_coin() {
+    let svg = draw(&finished("ben-or-coin"), &spacetime(), &Options::default()).0;
+    let document = Document::parse(&svg).unwrap();
+    let circles = |radius| {
+        document.descendants().filter(move |it| it.attribute("r") == Some(radius)).map(|it| it.attribute("cx"))
+    };
+    let first = circles("8").next().unwrap();
+    assert!(circles("2.8").any(|coin| coin == first), "{first:?}");
+}
+
+#[test]
+fn the_title_of_an_opening_does_not_describe_another_moment() {
+    let session = finished("raft-figure-8");
+    let rows = |request: Request| {
+        let (svg, advice) = draw(&session, &request, &Options::default());
+        (texts(&svg, "text").remove(0), advice.concat())
+    };
+    let at = |ms: u64| Request { to: Some(Moment::Time(ms * 1000)), ..Request::default() };
+    let (title, advice) = rows(Request::default());
+    assert_eq!(title, "The end of the scenario “Three different logs”");
+    assert!(advice.contains("--at-ms 142"), "{advice}");
+    assert_eq!(rows(at(142)), ("Three different logs".to_owned(), String::new()));
+    assert!(rows(at(50)).0.ends_with("into the scenario “Three different logs”"));
+    assert_eq!(
+        rows(Request { title: Some("Mine".to_owned()), ..Request::default() }),
+        ("Mine".to_owned(), String::new())
+    );
+}

@@ -108,6 +108,7 @@ impl Diagram<'_> {
             longest: (self.width - NAMES) * 0.9,
             most_hidden: usize::MAX,
             folds: false,
+            present: None,
             worded: false,
             far: false,
         };

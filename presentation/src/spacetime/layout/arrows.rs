@@ -79,12 +79,21 @@ impl Draft<'_> {
             let Some(line) = frame.clipped(from, tip) else { continue };
             let kind = if message.kind.reply { Sign::Reply } else { Sign::Message };
             let dashes = if sign == Sign::Lost { sign.dashes() } else { kind.dashes() };
-            let width = f64::from(frame.font.0) / if message.weight == Weight::Strong { 5.5 } else { 10.0 };
+            let width = f64::from(frame.font.0)
+                / match message.weight {
+                    Weight::Strong => 5.5,
+                    Weight::Faint if message.repeats => 20.0,
+                    _ => 10.0,
+                };
             self.arrows
                 .add(Form::Line(line.0, line.1), Style { faint, ..Style::stroked(Stroke { ink, width, dashes }) });
             self.layout.signs.extend([sign, if sign == Sign::Lost { sign } else { kind }]);
+            if frame.folds {
+                self.layout.signs.extend(Sign::of_ink(ink));
+                self.layout.signs.extend((faint && message.repeats).then_some(Sign::Repeated));
+            }
             self.room.arrows.extend((!faint).then_some(line));
-            if !with_heads && faint {
+            if faint && (!with_heads || message.repeats) {
                 continue;
             }
             let mut ends = Drawing::default();

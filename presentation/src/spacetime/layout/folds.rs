@@ -11,6 +11,8 @@ const GAP: f64 = 30.0;
 /// The length by which a bracket reaches beyond its outer messages, and the least distance of its words from the next ones.
 const OVERHANG: f64 = 4.0;
 const APART: f64 = 12.0;
+/// How many times as wide as its bracket a list of several kinds may be.
+const WIDER: f64 = 2.0;
 
 /// A label of messages that has no place.
 #[derive(Clone, Copy)]
@@ -73,7 +75,10 @@ impl Draft<'_> {
         let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[place]));
         let left = groups[..place].last().map_or(band.left, |before| (ends(before).1 + first + APART) / 2.0);
         let right = groups.get(place + 1).map_or(band.right, |after| (last + ends(after).0 - APART) / 2.0);
-        let words = names(&groups[place]).into_iter().find(|words| f64::from(font.width(words)) <= right - left)?;
+        let names = names(&groups[place]);
+        let widest =
+            f64::from(font.width(names.last()?)).max(WIDER * (last - first + 2.0 * OVERHANG)).min(right - left);
+        let words = names.into_iter().find(|words| f64::from(font.width(words)) <= widest)?;
         let half = f64::from(font.width(&words)) / 2.0;
         let x = ((first + last) / 2.0).min(right - half).max(left + half);
         Some(Text::new(&words, point(x, band.bottom - line_height(font) / 2.0), Align::Middle, font))

@@ -29,6 +29,8 @@ pub(crate) struct Label {
     pub(super) anchors: Vec<(u32, NodeId)>,
     /// Whether it stands where a message arrives.
     pub(super) on_arrival: bool,
+    /// Whether it tells of a state that begins at its event. On an axis of time, it must not start earlier.
+    pub(super) begins: bool,
     /// Its words in one line, and the same in two.
     pub(super) forms: Vec<Vec<String>>,
     /// Its words without the details, if it has any.
@@ -58,9 +60,11 @@ impl Label {
             let cut = words.find(" of ").or(words.find(" is ")).or(middle.filter(|_| words.len() > 12));
             let mut forms = vec![vec![words.to_owned()]];
             forms.extend(cut.map(|cut| vec![words[..cut].to_owned(), words[cut + 1..].to_owned()]));
-            let brief = words.split_once(" of ").filter(|_| mark.kind == MarkKind::Elected);
-            let (anchors, brief) = (vec![(mark.event, mark.node)], brief.map(|(role, _)| vec![role.to_owned()]));
-            labels.push(Label { anchors, on_arrival: false, forms, brief, kind: None, rank, ink });
+            // Of "becomes leader of term 2", the role remains.
+            let brief = words.split(' ').nth(1).filter(|_| mark.kind == MarkKind::Elected);
+            let (anchors, brief) = (vec![(mark.event, mark.node)], brief.map(|role| vec![role.to_owned()]));
+            let begins = mark.kind == MarkKind::Elected;
+            labels.push(Label { anchors, on_arrival: false, begins, forms, brief, kind: None, rank, ink });
         }
         let labelled = |it: &&Message| it.weight != Weight::Faint && it.record.sent >= stretch.events.start;
         let ids: indexmap::IndexSet<u32> = stretch.messages.iter().filter(labelled).map(|it| it.id).collect();
@@ -90,7 +94,7 @@ impl Label {
             Some(Purpose::AskToLead | Purpose::Support) => Rank::Election,
             _ => Rank::Routine,
         };
-        Label { anchors, on_arrival: false, forms, brief, kind: Some(message.kind.name), rank, ink }
+        Label { anchors, on_arrival: false, begins: false, forms, brief, kind: Some(message.kind.name), rank, ink }
     }
 
     pub(super) fn font(&self, font: Font) -> Font {

@@ -10,14 +10,38 @@ use crate::text::Font;
 const NUMBER: f64 = 8.5;
 /// The distance between two signs of one event.
 const BESIDE: f64 = 12.0;
+/// The distance of a break from the last event that it leaves out.
+const BREAK: f64 = 12.0;
 
 impl Draft<'_> {
     /// Returns the ends of a span within the area; `None` if it lies outside.
     fn ends(&self, span: &Span) -> Option<(f64, f64)> {
         let frame = self.frame;
-        let left = frame.place(span.from).acts.max(frame.area.left);
-        let right = span.to.map_or(frame.end, |to| frame.place(to).acts).min(frame.area.right);
+        // A solid line would say that the node comes back.
+        let open = if matches!(span.state, State::Down(_)) { frame.area.right } else { frame.end };
+        let left = self.change(span.from).max(frame.area.left);
+        let right = span.to.map_or(open, |to| self.change(to)).min(frame.area.right);
         (left < right).then_some((left, right))
+    }
+
+    /// Returns the position at which a state changes in an event: at the break, if the event is among those left out.
+    fn change(&self, event: u32) -> f64 {
+        let (place, kinds) = (self.frame.place(event), self.stretch.marks.iter().filter(|it| it.event == event));
+        match kinds.map(|mark| mark.kind).min() {
+            Some(MarkKind::Folded) => place.arrives - BREAK,
+            _ => place.acts,
+        }
+    }
+
+    /// Draws the line of the present. It ends above the words of the brackets.
+    pub(super) fn present(&mut self) {
+        let Some(x) = self.frame.present else { return };
+        let (top, end) = (point(x, self.frame.area.top), point(x, self.band().top - 4.0));
+        self.back.line(top, end, Stroke::solid(Ink::Text, 2.0));
+        self.back.add(Form::Circle(end, 4.0), Style::filled(Ink::Text));
+        self.room
+            .taken
+            .extend([Area { left: x - 1.0, right: x + 1.0, top: top.y, bottom: end.y }, Area::around(end, 8.0, 8.0)]);
     }
 
     /// Draws the times without a leader, the nodes' lines, and the times in which nodes lead or are down.
@@ -94,7 +118,7 @@ impl Draft<'_> {
                 MarkKind::Heartbeat => Sign::Heartbeat,
                 MarkKind::Folded => {
                     for y in frame.rows {
-                        self.sign(Sign::Folded, point(frame.place(mark.event).arrives - 12.0, *y));
+                        self.sign(Sign::Folded, point(frame.place(mark.event).arrives - BREAK, *y));
                     }
                     continue;
                 }

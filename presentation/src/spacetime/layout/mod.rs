@@ -46,6 +46,8 @@ pub(crate) struct Frame<'a> {
     pub most_hidden: usize,
     /// Whether labels that lack a clear place at their line are folded into brackets. Paper makes room instead.
     pub folds: bool,
+    /// The position of the line of the present, if there is one. No label crosses it.
+    pub present: Option<f64>,
     /// Whether lasting states have words.
     pub worded: bool,
     /// Whether the time of a leader is a block, and events have no labels.
@@ -117,6 +119,7 @@ pub(crate) fn lay_out(stretch: &Stretch, labels: &[Label], frame: &Frame<'_>) ->
     draft.lanes();
     draft.marks();
     draft.messages();
+    draft.present();
     draft.headings();
     if !frame.far {
         draft.labels(labels);

@@ -11,6 +11,8 @@ use consensus_engine::protocol::NodeId;
 const CLEAR: f64 = 6.0;
 /// The distance from its event at which a label is clear of the head of an arrow that ends there.
 const BESIDE_HEAD: f64 = 10.0;
+/// The same for the line of the present.
+const BESIDE_PRESENT: f64 = 3.75;
 /// The most labels above each other on one side of a line, and the same in a frame that folds.
 const TIERS: [u32; 2] = [4, 2];
 /// The most events that are tried for one label.
@@ -130,11 +132,16 @@ impl Draft<'_> {
                     (Align::Right, at.x + 4.0 - width),
                     (Align::Left, at.x + 2.0),
                     (Align::Right, at.x - 2.0 - width),
+                    (Align::Left, at.x + BESIDE_PRESENT),
+                    (Align::Right, at.x - BESIDE_PRESENT - width),
                     (Align::Left, at.x + BESIDE_HEAD),
                     (Align::Right, at.x - BESIDE_HEAD - width),
                 ];
                 for (align, left) in lefts {
                     let left = left.min(frame.area.right - width).max(frame.area.left);
+                    if frame.folds && label.begins && left < at.x - 4.5 {
+                        continue;
+                    }
                     (area.left, area.right) = (left, left + width);
                     let free = room.is_free(&area.widened(2.5)) && (tier == 0 || stacked || room.is_free(&pole));
                     if !free || !frame.area.widened(0.01).contains(&area) {
@@ -184,7 +191,7 @@ impl Draft<'_> {
                 Align::Right => area.right,
             };
             let text = Text::new(words, point(x, area.top + line_height(font) * (line as f64 + 0.5)), *align, font);
-            // The history has the line of the present behind it.
+            // The history has faint arrows behind it.
             if *hides != (0, 0) || self.frame.worded {
                 self.clear(text.area);
             }
