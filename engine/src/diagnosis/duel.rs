@@ -32,8 +32,8 @@ pub fn find(world: &World) -> Option<Diagnosis> {
         return None;
     }
     let why = format!(
-        "{} preempt each other: they led the last {ballots} ballots in turn, and each ballot was refused by nodes that had \
-         promised the next one.",
+        "{} preempt each other: they led the last {ballots} ballots in turn, and each new ballot interrupted the one \
+         before it.",
         names(proposers)
     );
     // Without one of them the other one succeeds.

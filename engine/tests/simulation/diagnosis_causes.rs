@@ -75,8 +75,8 @@ fn a_duel_is_pending_and_ends_when_one_steps_aside() {
         (diagnosis.cause, diagnosis.why.as_str()),
         (
             "duelling ballots",
-            "n0 and n1 preempt each other: they led the last 20 ballots in turn, and each ballot was refused by nodes \
-             that had promised the next one."
+            "n0 and n1 preempt each other: they led the last 20 ballots in turn, and each new ballot interrupted the \
+             one before it."
         )
     );
     assert!(!diagnosis.stuck, "chance may end it");
