@@ -3,7 +3,7 @@
 use super::answer::Answer;
 use super::cluster::bounds::UNCOUNTED;
 use super::cluster::trace_step::{TraceAction, TraceStep};
-use super::cluster::{ClusterBounds, Goal};
+use super::cluster::{ClusterBounds, Counterexample, Goal};
 use super::{Progress, StopReason};
 use crate::erased::program::NO_FAILURE;
 use crate::scenario::{Names, Scenario, json, link};
@@ -105,7 +105,7 @@ struct AnswerReport<'a> {
 
 /// The counterexample in the report.
 #[derive(Serialize)]
-struct CounterexampleReport<'a> {
+pub(super) struct CounterexampleReport<'a> {
     steps: Vec<String>,
     /// The link to a run that takes these steps.
     link: Option<String>,
@@ -113,6 +113,43 @@ struct CounterexampleReport<'a> {
     scenario: Option<Value>,
     /// Why there is no such run.
     no_run: Option<&'a String>,
+}
+
+impl<'a> CounterexampleReport<'a> {
+    pub(super) fn new(counterexample: &'a Counterexample, steps: Vec<String>) -> Self {
+        let run = counterexample.run.as_ref();
+        CounterexampleReport {
+            steps,
+            link: run.ok().and_then(|run| link::encode(&run.recording()).ok()),
+            scenario: run.ok().and_then(|run| run.file.as_ref()).map(Scenario::to_value),
+            no_run: run.err(),
+        }
+    }
+}
+
+/// Returns the numbered `steps` of a counterexample, its link and its scenario.
+pub(super) fn counterexample_text(counterexample: &Counterexample, steps: &[String]) -> String {
+    let mut text = String::new();
+    for (number, step) in (1..).zip(steps) {
+        text += &format!("  {number:>3}. {step}\n");
+    }
+    match &counterexample.run {
+        Ok(run) => {
+            if let Ok(link) = link::encode(&run.recording()) {
+                text += &format!("{link}\n");
+            }
+            if let Some(file) = &run.file {
+                text += &file.to_json();
+            }
+        }
+        Err(sentence) => text += &format!("  there is no run of these steps: {sentence}\n"),
+    }
+    text
+}
+
+/// Says that `property` is violated.
+pub(super) fn violation(property: &str) -> String {
+    if property == NO_FAILURE { "the program fails".to_owned() } else { format!("{property} is violated") }
 }
 
 impl Answer {
@@ -129,10 +166,7 @@ impl Answer {
     /// Returns the verdict in a few words.
     pub fn verdict(&self) -> String {
         if let Some(counterexample) = &self.counterexample {
-            return match counterexample.property {
-                NO_FAILURE => "the program fails".to_owned(),
-                property => format!("{property} is violated"),
-            };
+            return violation(counterexample.property);
         }
         match self.progress.ended {
             Some(StopReason::Exhausted) => "no violation; every state within the bounds was seen".to_owned(),
@@ -189,36 +223,18 @@ impl Answer {
         line("judged", self.judged.join(" · "));
         line("seen", seen.join(" · "));
         let Some(counterexample) = &self.counterexample else { return text };
-        for (number, step) in (1..).zip(&counterexample.trace) {
-            text += &format!("  {number:>3}. {}\n", self.words(step));
-        }
-        match &counterexample.run {
-            Ok(run) => {
-                if let Ok(link) = link::encode(&run.recording()) {
-                    text += &format!("{link}\n");
-                }
-                if let Some(file) = &run.file {
-                    text += &file.to_json();
-                }
-            }
-            Err(sentence) => text += &format!("  there is no run of these steps: {sentence}\n"),
-        }
-        text
+        text + &counterexample_text(counterexample, &self.steps(counterexample))
+    }
+
+    fn steps(&self, counterexample: &Counterexample) -> Vec<String> {
+        counterexample.trace.iter().map(|step| self.words(step)).collect()
     }
 
     /// Returns the report for programs: a JSON object.
     pub fn json(&self) -> String {
         let Progress { generated, unique: distinct, depth, ended, .. } = self.progress;
-        let counterexample = self.counterexample.as_ref().map(|counterexample| {
-            let run = counterexample.run.as_ref();
-            let file = run.ok().and_then(|run| run.file.as_ref());
-            CounterexampleReport {
-                steps: counterexample.trace.iter().map(|step| self.words(step)).collect(),
-                link: run.ok().and_then(|run| link::encode(&run.recording()).ok()),
-                scenario: file.map(Scenario::to_value),
-                no_run: run.err(),
-            }
-        });
+        let counterexample =
+            self.counterexample.as_ref().map(|found| CounterexampleReport::new(found, self.steps(found)));
         let report = AnswerReport {
             protocol: self.scenario.protocol.id,
             variant: self.scenario.variant,

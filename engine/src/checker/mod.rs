@@ -13,6 +13,8 @@
 //! - [`valence`]: the decisions that can still be reached; [`lookahead`]: the same, and the effect of each next step;
 //! - [`adversary`]: the scheduler that keeps a run undecided; [`decision_rounds`]: the rounds until Ben-Or's protocol
 //!   decides.
+//!
+//! [`walks`] take the same steps at random, where there are too many states for a search.
 
 pub mod adversary;
 pub mod answer;
@@ -37,6 +39,7 @@ mod threads;
 pub mod two_phase;
 pub mod valence;
 mod visited;
+pub mod walks;
 
 pub use model::{Model, ModelProperty, Path, PropertyKind, Steps};
 pub use replay::replay;

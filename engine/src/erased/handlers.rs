@@ -112,6 +112,14 @@ pub trait ErasedProtocol: Send + Sync {
     fn log_entry(&self, state: u32, position: u64) -> Option<LogEntry>;
     /// See [`Message::fields`].
     fn message_fields(&self, message: u32, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)>;
+    /// Returns the variables of a state with their values as text. See [`Inspect::variables`].
+    fn state_fields(&self, _state: u32, _value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
+    /// Returns the contents of a disk as text, by key.
+    fn disk_fields(&self, _disk: u32, _value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
     /// Returns the number of states, disks and messages.
     fn sizes(&self) -> [usize; 3];
     /// Takes over the states, the disks and the messages in `slots` of a running cluster. `canonicalize` is as in
@@ -274,6 +282,14 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
 
     fn message_fields(&self, message: u32, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
         self.messages.get(message).fields(value)
+    }
+
+    fn state_fields(&self, state: u32, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
+        self.states.get(state).variables(value).into_iter().map(|variable| (variable.name, variable.value)).collect()
+    }
+
+    fn disk_fields(&self, disk: u32, _value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
+        vec![("disk", format!("{:?}", self.disks.get(disk)))]
     }
 
     fn sizes(&self) -> [usize; 3] {

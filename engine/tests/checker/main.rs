@@ -14,3 +14,4 @@ mod lookahead;
 mod models;
 mod paxos_tla;
 mod valence;
+mod walks;

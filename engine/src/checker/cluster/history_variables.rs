@@ -104,6 +104,11 @@ impl HistoryVariables {
         self.order.len()
     }
 
+    /// Returns the committed log, if a judged property reads it.
+    pub(crate) fn committed(&self) -> &[Entry] {
+        &self.committed
+    }
+
     /// Returns the same history with other names for the nodes.
     pub fn renamed(&self, names: &NodePermutation) -> HistoryVariables {
         let mut history = self.clone();

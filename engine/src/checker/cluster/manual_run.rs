@@ -9,7 +9,7 @@ use crate::simulation::{self, Options, World};
 use std::sync::Arc;
 
 /// The duration of a write in µs, where a crash must come before it is done. Even, and in whole milliseconds.
-const WRITE_US: u64 = 2_000;
+pub(crate) const WRITE_US: u64 = 2_000;
 
 /// A run that takes the steps of a counterexample and ends with the last one.
 #[derive(Clone, Debug)]
@@ -91,12 +91,12 @@ pub(super) fn seeded(
     finish(run)
 }
 
-pub(super) fn untimed(verb: Verb) -> Step {
+pub(crate) fn untimed(verb: Verb) -> Step {
     Step { at_us: None, verb, optional: false }
 }
 
 /// Returns the scenario with an empty script, in which nothing happens without an intervention.
-fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
+pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
     let write = if slow_disk { WRITE_US } else { 0 };
     Scenario {
         network: Network::asynchronous(0, Scheduler::Manual),
@@ -197,7 +197,7 @@ pub(super) fn finish(mut run: Scenario) -> Result<CounterexampleRun, String> {
 }
 
 /// Returns the last event of `world` that violates a property, or its last event, and the properties that it violates.
-pub(super) fn violated(world: &World) -> (u32, Vec<Property>) {
+pub(crate) fn violated(world: &World) -> (u32, Vec<Property>) {
     let event = world.events().saturating_sub(1);
     let mut violated: Vec<(u32, Property)> = Vec::new();
     for property in world.properties(None) {

@@ -1,9 +1,12 @@
 //! One step of one node: its handler with every answer to its choices, the messages that it sends to itself, and every
 //! point at which a crash may cut it short.
 
+use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_events::HistoryEvent;
 use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input, NumberedEffect};
-use crate::properties::rules::leader_append_only;
+use crate::properties::Name;
+use crate::properties::history::Entry;
+use crate::properties::rules::{leader_append_only, leader_completeness, one_value_per_ballot};
 use crate::protocol::*;
 
 /// One node.
@@ -87,6 +90,25 @@ pub struct RecordedFacts {
     pub broadcasts: bool,
 }
 
+impl RecordedFacts {
+    /// Returns the facts that the judged properties need.
+    pub(crate) fn of(checked: &CheckedProperties) -> RecordedFacts {
+        let ballots = checked.judges(Name::P2c) || checked.judges_any(one_value_per_ballot::NAMES);
+        RecordedFacts {
+            requests: checked.problem == Problem::Broadcast,
+            commits: checked.judges_any(leader_completeness::NAMES)
+                || checked.judges_any(PRIMARY_ORDER)
+                || checked.judges(Name::PrefixConsistency),
+            leader_logs: checked.judges_any(leader_completeness::NAMES),
+            proposals: ballots,
+            acceptances: ballots || checked.chosen,
+            promises: checked.judges(Name::PromisesNeverDecrease),
+            deletions: checked.judges(Name::LeaderAppendOnly),
+            broadcasts: checked.judges_any(PRIMARY_ORDER),
+        }
+    }
+}
+
 /// Answers choices from a list, and enumerates all lists.
 #[derive(Default)]
 struct ChoiceEnumerator {
@@ -161,12 +183,12 @@ fn collect(
     let mut answers = ChoiceEnumerator::default();
     let mut most = 0;
     loop {
-        let mut step = StepExecution::new(member, request);
+        let mut step = StepExecution::new(member, request, &[]);
         step.run(handlers, &mut answers);
         most = most.max(step.cuts);
         *handled_own_message |= step.handled_own_message;
         if request.cut.is_none() || step.cut.is_some() {
-            let result = step.result(&answers);
+            let result = step.result(answers.given.clone());
             let same = |other: &StepResult| {
                 (&other.member, &other.sent, &other.history_events)
                     == (&result.member, &result.sent, &result.history_events)
@@ -182,14 +204,36 @@ fn collect(
     }
 }
 
-/// A step that is being executed.
-struct StepExecution {
+/// Returns the one result of `request` in which `chooser` answers the choices; it does not list the answers. `compacted` is
+/// a log with the entries that a snapshot may have replaced at the node. Returns `None` if the node keeps sending messages
+/// to itself, as a quorum of one does in a protocol that goes from round to round.
+pub(crate) fn once(
+    handlers: &mut dyn ErasedProtocol,
+    member: &Member,
     request: StepRequest,
+    chooser: &mut dyn Chooser,
+    compacted: &[Entry],
+) -> Option<StepResult> {
+    let mut step = StepExecution { most_own: MOST_OWN_MESSAGES, ..StepExecution::new(member, request, compacted) };
+    step.run(handlers, chooser);
+    step.own.is_empty().then(|| step.result(Vec::new()))
+}
+
+/// The highest number of its own messages that a node handles in [`once`].
+const MOST_OWN_MESSAGES: u32 = 1024;
+
+/// A step that is being executed.
+struct StepExecution<'a> {
+    request: StepRequest,
+    /// See [`once`].
+    compacted: &'a [Entry],
     member: Member,
     sent: Vec<(NodeId, u32)>,
     history_events: Vec<HistoryEvent>,
     /// The messages to itself that it has not handled yet.
     own: std::collections::VecDeque<u32>,
+    /// How many more of them it may handle.
+    most_own: u32,
     handled_own_message: bool,
     /// Whether it has had an effect that remains after a crash.
     visible: bool,
@@ -200,14 +244,16 @@ struct StepExecution {
     cut: Option<u32>,
 }
 
-impl StepExecution {
-    fn new(member: &Member, request: StepRequest) -> Self {
+impl<'a> StepExecution<'a> {
+    fn new(member: &Member, request: StepRequest, compacted: &'a [Entry]) -> Self {
         StepExecution {
             request,
+            compacted,
             member: member.clone(),
             sent: Vec::new(),
             history_events: Vec::new(),
             own: Default::default(),
+            most_own: u32::MAX,
             handled_own_message: false,
             visible: false,
             writes: 0,
@@ -216,7 +262,7 @@ impl StepExecution {
         }
     }
 
-    fn run(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut ChoiceEnumerator) {
+    fn run(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser) {
         if let (Input::Request(command), true) = (self.request.input, self.request.recorded.requests) {
             self.history_events.push(HistoryEvent::Requested { command });
         }
@@ -225,7 +271,7 @@ impl StepExecution {
         }
         self.handle(handlers, answers, self.request.input);
         while self.cut.is_none()
-            && let Some(message) = self.own.pop_front()
+            && let Some(message) = self.next_own()
         {
             self.handled_own_message = true;
             self.handle(handlers, answers, Input::Message { from: self.member.node, message });
@@ -235,13 +281,18 @@ impl StepExecution {
         }
     }
 
-    fn result(self, answers: &ChoiceEnumerator) -> StepResult {
+    fn next_own(&mut self) -> Option<u32> {
+        self.most_own = self.most_own.checked_sub(1)?;
+        self.own.pop_front()
+    }
+
+    fn result(self, answers: Vec<(u32, u32)>) -> StepResult {
         let StepExecution { member, sent, history_events, cut, .. } = self;
-        StepResult { member, sent, history_events, answers: answers.given.clone(), cut }
+        StepResult { member, sent, history_events, answers, cut }
     }
 
     /// Runs one handler and carries out its effects, up to the crash.
-    fn handle(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut ChoiceEnumerator, input: Input) {
+    fn handle(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser, input: Input) {
         let node = self.member.node;
         if let Input::Start = input {
             self.history_events.push(HistoryEvent::Restarted);
@@ -312,7 +363,7 @@ impl StepExecution {
         here
     }
 
-    fn crash(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut ChoiceEnumerator) {
+    fn crash(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser) {
         self.own.clear();
         self.member.state = None;
         self.member.timers.clear();
@@ -321,7 +372,7 @@ impl StepExecution {
             self.visible = false;
             self.request.cut = None;
             self.handle(handlers, answers, Input::Start);
-            while let Some(message) = self.own.pop_front() {
+            while let Some(message) = self.next_own() {
                 self.handle(handlers, answers, Input::Message { from: self.member.node, message });
             }
         }
@@ -341,8 +392,12 @@ impl StepExecution {
     fn observe(&mut self, handlers: &dyn ErasedProtocol, state: u32, leads: Option<u64>, fact: Fact) {
         let recorded = self.request.recorded;
         let log = |needed: bool, last: u64| {
-            let rows = (1..=if needed { last } else { 0 }).map_while(|position| handlers.log_entry(state, position));
-            rows.map(|row| (row.epoch, row.command)).collect()
+            let entry = |position| match handlers.log_entry(state, position) {
+                Some(row) => Some((row.epoch, row.command)),
+                None if position < handlers.summary(state).first => self.compacted.get(position as usize - 1).copied(),
+                None => None,
+            };
+            (1..=if needed { last } else { 0 }).map_while(entry).collect()
         };
         let event = match fact {
             Fact::Leads { epoch } => {

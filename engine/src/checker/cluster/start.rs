@@ -9,6 +9,7 @@ use super::node_step::{ArmedTimer, Member};
 use super::pending::{PendingMessage, pending};
 use super::state::{self, State};
 use super::transition_cache::{Envelope, NodeEvent, TransitionCache};
+use crate::erased::handlers::ErasedProtocol;
 use crate::properties::history::Entry;
 use crate::properties::rules::leader_completeness;
 use crate::properties::{HistorySnapshot, Name};
@@ -298,12 +299,7 @@ pub(crate) fn prepare(
         }
         at.push((info.problem != Problem::Replication || question.bounds.clients_stay).then_some(node));
     }
-    let judged = Name::ALL.iter().filter(|name| judges(info, **name));
-    let judged = judged.filter(|name| question.only.is_empty() || question.only.contains(name));
-    let judged: Vec<Name> = judged.copied().collect();
-    if judged.is_empty() && !handlers.can_fail() {
-        return Err(format!("{} promises nothing that the search can judge", info.title));
-    }
+    let judged = judged(info, &question.only, &*handlers)?;
     let mut reductions = question.reductions;
     reductions.timer_order &= scenario.network.model != Model::Asynchronous;
     let chosen = reductions.learners && handlers.learning_is_passive();
@@ -316,6 +312,17 @@ pub(crate) fn prepare(
         (cache.lockstep, cache.channels) = (true, Channels::Bag);
     }
     Ok(cache)
+}
+
+/// Returns the promises that a search judges: those among `only`, or all if it is empty. An error says that there is
+/// nothing to judge.
+pub(crate) fn judged(info: &ProtocolInfo, only: &[Name], handlers: &dyn ErasedProtocol) -> Result<Vec<Name>, String> {
+    let wanted = |name: &Name| judges(info, *name) && (only.is_empty() || only.contains(name));
+    let judged: Vec<Name> = Name::ALL.iter().copied().filter(wanted).collect();
+    if judged.is_empty() && !handlers.can_fail() {
+        return Err(format!("{} promises nothing that the search can judge", info.title));
+    }
+    Ok(judged)
 }
 
 /// Returns whether the protocol promises `name` and a search can judge it.

@@ -2,7 +2,7 @@
 //! handler is a function of node and input, so it runs once for each pair, however many states the pair occurs in.
 
 use super::bounds::{Channels, ClusterBounds, EnabledReductions, UNCOUNTED};
-use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
+use super::checked_properties::CheckedProperties;
 pub use super::event::{Envelope, NodeEvent, Transition};
 use super::history_events::HistoryEvent;
 use super::history_variables::HistoryVariables;
@@ -14,7 +14,7 @@ use crate::erased::table::{Index, Table};
 use crate::fingerprint::{self, Fingerprinter};
 use crate::properties::Name;
 use crate::properties::history::Entry;
-use crate::properties::rules::{leader_completeness, log_matching, one_value_per_ballot};
+use crate::properties::rules::log_matching;
 use crate::protocol::*;
 use std::hash::Hasher;
 
@@ -80,19 +80,7 @@ impl TransitionCache {
         fresh: bool,
     ) -> Self {
         let info = handlers.info();
-        let ballots = checked.judges(Name::P2c) || checked.judges_any(one_value_per_ballot::NAMES);
-        let facts = RecordedFacts {
-            requests: checked.problem == Problem::Broadcast,
-            commits: checked.judges_any(leader_completeness::NAMES)
-                || checked.judges_any(PRIMARY_ORDER)
-                || checked.judges(Name::PrefixConsistency),
-            leader_logs: checked.judges_any(leader_completeness::NAMES),
-            proposals: ballots,
-            acceptances: ballots || checked.chosen,
-            promises: checked.judges(Name::PromisesNeverDecrease),
-            deletions: checked.judges(Name::LeaderAppendOnly),
-            broadcasts: checked.judges_any(PRIMARY_ORDER),
-        };
+        let facts = RecordedFacts::of(&checked);
         let channels = match (info.fifo_channels, reductions.set) {
             (true, _) => Channels::Queues,
             (false, true) => Channels::Set,

@@ -1,0 +1,60 @@
+//! The odds of one walk. No single mix of faults finds every mistake, so each walk draws its own, and many leave a kind of
+//! fault out altogether (swarm testing; Groce and others 2012).
+
+use crate::simulation::Random;
+
+/// How often things happen, in thousandths.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Odds {
+    /// Of each step: a timer fires although a message could arrive.
+    pub timeout: u32,
+    /// Of each step: a client sends a request.
+    pub request: u32,
+    /// Of each step: a node restarts.
+    pub restart: u32,
+    /// Of each step: a crash cuts the handlers short, if they write after another effect.
+    pub cut: u32,
+    /// Of each step: a new partition begins.
+    pub partition: u32,
+    /// Of each step: a held message arrives.
+    pub release: u32,
+    /// Of each message: it is held.
+    pub hold: u32,
+    /// Of each message of the kind [`Odds::slow_kind`]: it is held.
+    pub hold_slow_kind: u32,
+    /// A kind of message, modulo the number of kinds.
+    pub slow_kind: u32,
+    /// Of each node, in consensus: a client asks it before anything else happens.
+    pub opening: u32,
+    /// Of each arrival: a copy stays in flight.
+    pub duplicate: u32,
+    /// Of each arrival: it is any message in flight, not the oldest.
+    pub reorder: u32,
+    /// Of each election, new entry of a leader and commit: a partition or a restart hits that node next.
+    pub strike: u32,
+    /// By kind of timer: its weight when a timer is drawn.
+    pub timers: [u32; 8],
+}
+
+impl Odds {
+    pub fn draw(random: &mut Random) -> Odds {
+        let slow_kind = random.below(1 << 16) as u32;
+        let mut one_of = |odds: &[u32]| odds[random.below(odds.len() as u64) as usize];
+        Odds {
+            timeout: one_of(&[0, 10, 30, 100]),
+            request: one_of(&[10, 30, 60, 120]),
+            restart: one_of(&[0, 0, 5, 15, 50]),
+            cut: one_of(&[0, 0, 30, 150]),
+            partition: one_of(&[0, 10, 25, 60]),
+            release: one_of(&[10, 30, 100]),
+            hold: one_of(&[0, 30, 100, 300]),
+            hold_slow_kind: one_of(&[0, 0, 600, 900]),
+            slow_kind,
+            opening: one_of(&[0, 600, 1000]),
+            duplicate: one_of(&[0, 0, 50, 200]),
+            reorder: one_of(&[0, 300, 1000, 1000]),
+            strike: one_of(&[0, 100, 300, 600]),
+            timers: [(); 8].map(|()| one_of(&[1, 4, 16])),
+        }
+    }
+}

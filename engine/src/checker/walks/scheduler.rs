@@ -1,0 +1,237 @@
+//! Draws the steps of one walk.
+
+use super::odds::Odds;
+use super::plan::Setting;
+use super::step::{Action, Step};
+use super::walker::Walker;
+use crate::protocol::{NodeId, NodeSet, NodeSummary, Problem};
+use crate::simulation::Random;
+
+/// The highest number of requests in a walk of a log or a broadcast.
+const REQUESTS: u32 = 64;
+
+/// The network and the clients of a walk. Messages are known by their places in [`Walker::sent`].
+pub(super) struct Scheduler {
+    random: Random,
+    odds: Odds,
+    /// The nodes that clients ask first.
+    opening: Vec<NodeId>,
+    slow_kind: u8,
+    nodes: usize,
+    /// Whether links keep the order of messages. They then lose and repeat nothing.
+    in_order: bool,
+    restarts: bool,
+    disks_to_lose: u8,
+    requests_left: u32,
+    /// The number of special values, and whether the protocol takes no others.
+    special_values: (usize, bool),
+    /// By sender: the nodes that its messages do not reach at present.
+    blocked: Vec<NodeSet>,
+    /// The number of messages that it has seen.
+    known: usize,
+    /// The messages in flight, the oldest first.
+    in_flight: Vec<usize>,
+    /// The messages that arrive much later, or never.
+    held: Vec<usize>,
+    /// The node of the last step, as it was before that step.
+    last: Option<(NodeId, NodeSummary)>,
+}
+
+impl Scheduler {
+    pub fn new(setting: &Setting, nodes: u8, mut random: Random) -> Scheduler {
+        let (info, nodes) = (setting.scenario.protocol, usize::from(nodes));
+        let odds = Odds::draw(&mut random);
+        let opens = |_: &NodeId| info.problem == Problem::Consensus && random.chance(odds.opening * 1000);
+        Scheduler {
+            opening: NodeId::all(nodes).filter(opens).collect(),
+            slow_kind: (odds.slow_kind as usize % info.message_kinds().len().max(1)) as u8,
+            odds,
+            random,
+            nodes,
+            in_order: info.fifo_channels,
+            restarts: setting.restarts(),
+            disks_to_lose: setting.plan.lost_disks,
+            requests_left: if info.problem == Problem::Consensus { 3 * nodes as u32 } else { REQUESTS },
+            special_values: (setting.special_values.len(), !info.values.is_empty()),
+            blocked: vec![NodeSet::default(); nodes],
+            known: 0,
+            in_flight: Vec::new(),
+            held: Vec::new(),
+            last: None,
+        }
+    }
+
+    /// Returns the next step, or `None` if only restarts are left.
+    pub fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
+        self.collect(walker);
+        let opening = self.opening.pop().map(|node| (node, self.ask()));
+        let (node, action) = opening
+            .or_else(|| self.strike(walker))
+            .or_else(|| self.disturb(walker))
+            .or_else(|| self.proceed(walker))?;
+        let may_be_cut = self.restarts && !matches!(action, Action::Restart { .. });
+        let cut = (may_be_cut && self.happens(self.odds.cut)).then(|| self.below(2) as u32);
+        self.last = Some((node, walker.summary(node)));
+        Some(Step { label, node, action, cut })
+    }
+
+    /// Takes over the messages of the last step.
+    fn collect(&mut self, walker: &Walker) {
+        for place in self.known..walker.sent().len() {
+            let slow = walker.sent()[place].name.kind == self.slow_kind && self.happens(self.odds.hold_slow_kind);
+            if !self.in_order && (slow || self.happens(self.odds.hold)) {
+                self.held.push(place);
+            } else {
+                self.in_flight.push(place);
+            }
+        }
+        self.known = walker.sent().len();
+    }
+
+    /// Perhaps hits a node that has just won an election, added an entry as the leader, or committed one. Most mistakes
+    /// show only if the others do not hear of that.
+    fn strike(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        let (node, before) = self.last.clone()?;
+        let after = walker.summary(node);
+        let advanced = !before.leads || after.last > before.last || after.committed > before.committed;
+        if !(after.leads && advanced && self.happens(self.odds.strike)) {
+            return None;
+        }
+        if self.restarts && self.odds.restart > 0 && self.below(4) == 0 {
+            return Some(self.restart(node));
+        }
+        let mut minority: NodeSet = [node].into_iter().collect();
+        for _ in 0..self.below(self.nodes.div_ceil(2)) {
+            minority.insert(self.any_node());
+        }
+        self.split(minority);
+        None
+    }
+
+    /// Perhaps changes the partition, and perhaps returns another step than the arrival of a message in flight.
+    fn disturb(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        if self.happens(self.odds.partition) {
+            self.partition();
+        }
+        if self.restarts && self.happens(self.odds.restart) {
+            let last = self.last.as_ref().map(|(node, _)| *node);
+            let node = last.filter(|_| self.below(2) == 0).unwrap_or_else(|| self.any_node());
+            return Some(self.restart(node));
+        }
+        let request = self.happens(self.odds.request).then(|| self.request(walker)).flatten();
+        request
+            .or_else(|| self.happens(self.odds.release).then(|| self.release(walker)).flatten())
+            .or_else(|| self.happens(self.odds.timeout).then(|| self.fire(walker)).flatten())
+    }
+
+    /// Returns the arrival of a message, or else anything that lets the walk go on.
+    fn proceed(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        self.deliver(walker).or_else(|| self.fire(walker)).or_else(|| self.request(walker)).or_else(|| {
+            self.blocked.fill(NodeSet::default());
+            self.deliver(walker).or_else(|| self.release(walker))
+        })
+    }
+
+    fn partition(&mut self) {
+        match self.below(4) {
+            0 => self.blocked.fill(NodeSet::default()),
+            1 => self.blocked = (0..self.nodes).map(|_| self.some_nodes(3)).collect(),
+            _ => {
+                let side = self.some_nodes(2);
+                self.split(side);
+            }
+        }
+    }
+
+    /// Blocks the links between `side` and the other nodes, and no others.
+    fn split(&mut self, side: NodeSet) {
+        let across = |from| NodeId::all(self.nodes).filter(move |to| side.contains(*to) != side.contains(from));
+        self.blocked = NodeId::all(self.nodes).map(|from| across(from).collect()).collect();
+    }
+
+    fn restart(&mut self, node: NodeId) -> (NodeId, Action) {
+        let disk_lost = self.disks_to_lose > 0 && self.below(3) == 0;
+        self.disks_to_lose -= u8::from(disk_lost);
+        (node, Action::Restart { disk_lost })
+    }
+
+    /// Returns a request, most often to a node that believes that it leads.
+    fn request(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        self.requests_left = self.requests_left.checked_sub(1)?;
+        let leaders: Vec<NodeId> = NodeId::all(self.nodes).filter(|node| walker.summary(*node).leads).collect();
+        let node = match leaders.len() {
+            count @ 1.. if self.below(4) > 0 => leaders[self.below(count)],
+            _ => self.any_node(),
+        };
+        Some((node, self.ask()))
+    }
+
+    fn ask(&mut self) -> Action {
+        let (count, only) = self.special_values;
+        Action::Ask((only || count > 0 && self.below(2) == 0).then(|| self.below(count)))
+    }
+
+    fn fire(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        let armed = walker.members().iter().flat_map(|member| member.timers.iter().map(|it| (member.node, it.timer)));
+        let weights = self.odds.timers;
+        let weight = |timer: u8| weights[usize::from(timer)] as usize;
+        let total: usize = armed.clone().map(|(_, timer)| weight(timer)).sum();
+        let mut left = (total > 0).then(|| self.below(total))?;
+        for (node, timer) in armed {
+            match left.checked_sub(weight(timer)) {
+                Some(rest) => left = rest,
+                None => return Some((node, Action::Fire(timer))),
+            }
+        }
+        None
+    }
+
+    fn deliver(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        let link = |place: usize| (walker.sent()[place].envelope.from, walker.sent()[place].envelope.to);
+        let blocked = &self.blocked;
+        let is_open = |place: usize| !blocked[link(place).0.index()].contains(link(place).1);
+        if !self.in_order {
+            self.held.extend(self.in_flight.extract_if(.., |place| !is_open(*place)));
+        }
+        let open: Vec<usize> = self.in_flight.iter().copied().filter(|place| is_open(*place)).collect();
+        let oldest = *open.first()?;
+        let mut place = if self.happens(self.odds.reorder) { open[self.below(open.len())] } else { oldest };
+        if self.in_order {
+            place = open.into_iter().find(|earlier| link(*earlier) == link(place))?;
+        }
+        self.in_flight.retain(|other| *other != place);
+        Some(self.arrive(walker, place))
+    }
+
+    /// Returns the arrival of a held message, whatever the partition.
+    fn release(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        let at = (!self.held.is_empty()).then(|| self.below(self.held.len()))?;
+        let place = self.held.swap_remove(at);
+        Some(self.arrive(walker, place))
+    }
+
+    fn arrive(&mut self, walker: &Walker, place: usize) -> (NodeId, Action) {
+        if !self.in_order && self.happens(self.odds.duplicate) {
+            if self.below(2) == 0 { &mut self.in_flight } else { &mut self.held }.push(place);
+        }
+        let sent = walker.sent()[place];
+        (sent.envelope.to, Action::Deliver(sent.name))
+    }
+
+    fn happens(&mut self, thousandths: u32) -> bool {
+        self.random.chance(thousandths * 1000)
+    }
+
+    fn below(&mut self, bound: usize) -> usize {
+        self.random.below(bound as u64) as usize
+    }
+
+    fn any_node(&mut self) -> NodeId {
+        NodeId(self.below(self.nodes) as u8)
+    }
+
+    /// Returns a set that has each node with a chance of one in `one_in`.
+    fn some_nodes(&mut self, one_in: usize) -> NodeSet {
+        NodeId::all(self.nodes).filter(|_| self.below(one_in) == 0).collect()
+    }
+}
