@@ -3,7 +3,9 @@
 use crate::actions::{Actions, use_actions};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::library;
-use consensus_presentation::algorithm::{Access, Algorithm as Model, Block, Change, Line, Reason, Step, words};
+use consensus_presentation::algorithm::{
+    Access, Algorithm as Model, Block, Change, Line, Reason, Section, Step, preamble, words,
+};
 use consensus_presentation::details::Details;
 use consensus_presentation::player::{LineFound, Player};
 use consensus_presentation::timeline;
@@ -42,6 +44,7 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
         }
     });
     let Some(model) = model.as_ref() else { return html! { <p>{ words::NO_PSEUDOCODE }</p> } };
+    let sections = actions.playback.read(|session, _| preamble(session.scenario()));
     let listing = Listing { actions: &actions, model, node: *node, note: &note };
     let said = note.as_ref().filter(|(_, at)| at == hash).map(|(sentence, _)| sentence.clone());
     html! {
@@ -55,6 +58,12 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
             </section>
             <section class="code" ref={code} tabindex="0" aria-label={words::PSEUDOCODE}>
                 <p class="soft">{ if model.access == Access::Concealed { words::CONCEALED } else { words::HOW } }</p>
+                if !sections.is_empty() {
+                    <details class="preamble">
+                        <summary>{ words::PREAMBLE }</summary>
+                        { for sections.iter().map(declarations) }
+                    </details>
+                }
                 { for model.blocks.iter().map(|block| listing.block(block)) }
                 if !model.details.is_empty() {
                     <details>
@@ -109,6 +118,19 @@ fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool
                 { for NodeId::all(nodes).map(option) }
             </select>
         </div>
+    }
+}
+
+fn declarations(section: &Section) -> Html {
+    html! {
+        <>
+            <h3>{ section.heading }</h3>
+            <dl>
+                for declaration in &section.declarations {
+                    <div><dt>{ declaration.text }</dt>{ " " }<dd>{ declaration.meaning }</dd></div>
+                }
+            </dl>
+        </>
     }
 }
 
@@ -193,10 +215,13 @@ impl Listing<'_> {
     }
 
     fn line(&self, line: &Line) -> Html {
+        let row = |(text, indented): (&'static str, bool)| {
+            html! { <span class={classes!(indented.then_some("indented"))}>{ text }{ " " }</span> }
+        };
         let content = html! {
             <>
                 <span class="number">{ line.number }</span>
-                <span class="text">{ line.text }</span>
+                <span class="text">{ for line.rows().map(row) }</span>
                 if line.lit {
                     <span class="hidden">{ ", " }{ words::TAKEN }</span>
                 }
@@ -205,8 +230,7 @@ impl Listing<'_> {
                 }
             </>
         };
-        let class =
-            classes!(line.lit.then_some("lit"), line.struck.then_some("struck"), line.indented.then_some("indented"));
+        let class = classes!(line.lit.then_some("lit"), line.struck.then_some("struck"));
         html! {
             <li key={line.id} {class} data-line={line.id}>
                 if self.model.access == Access::Concealed {

@@ -21,10 +21,10 @@ async function openAlgorithm(options = {}) {
 test("a click on a line runs to it, lights it, and shows the values and what changed", async () => {
   const page = await openAlgorithm();
   const start = await moment(page);
-  await runTo(page, "otherwise raise commitIndex to N");
+  await runTo(page, "otherwise commitIndex ← N");
   await says(step(page), /committed up to index \d+, an entry of term \d+/);
   await says(step(page), /commitIndex\s*\d+ →.*\d+/s);
-  await says(line(page, "otherwise raise commitIndex to N"), /taken in this step/);
+  await says(line(page, "otherwise commitIndex ← N"), /taken in this step/);
   assert((await moment(page)).event > start.event);
   const index = await page.locator(".stage .lane .cell").last().getAttribute("data-index");
   await page.locator(".stage .index").getByText(index, { exact: true }).waitFor();
@@ -54,6 +54,19 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
     assertQuiet(page);
   });
 }
+
+test("the state and the messages unfold from the keyboard, and fit a phone", async () => {
+  const page = await openAlgorithm({ viewport: { width: 390, height: 844 } });
+  const code = page.getByRole("region", { name: "Pseudocode" });
+  const term = code.getByRole("term").filter({ hasText: "currentTerm = 0" });
+  assert.equal(await term.isVisible(), false);
+  await code.getByText("Assumptions, state and messages").press("Enter");
+  await term.waitFor();
+  await says(code, /AppendEntries\(term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit\)/);
+  assert(await code.evaluate((element) => element.scrollWidth <= element.clientWidth));
+  await assertAccessible(page);
+  assertQuiet(page);
+});
 
 test("a challenge that asks for the missing rule shows the correct algorithm, unlit", async () => {
   const page = await openAlgorithm({ address: "?challenge=paxos-second-value" });

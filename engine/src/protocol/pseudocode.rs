@@ -3,7 +3,12 @@
 //!
 //! [`Pseudocode`] consists of [`Block`]s, one for each kind of event, and a block of [`Line`]s. A line has one [`Rule`] for
 //! each way in which a node can take it. A handler names the rule that it applies, with the values that decided
-//! ([`Context::report`](super::Context::report)). The macro [`pseudocode!`](crate::pseudocode) declares all of this.
+//! ([`Context::report`](super::Context::report)). [`Declaration`]s precede the blocks: the assumptions, the state and the
+//! messages. The macro [`pseudocode!`](crate::pseudocode) declares all of this.
+
+mod declarations;
+
+pub use declarations::{Declaration, Declared};
 
 use super::{Command, NodeId, NodeSet, SettingValue, Setup, Value};
 use std::ops::Deref;
@@ -15,14 +20,16 @@ pub struct Pseudocode {
     pub source: &'static str,
     /// The layers on which the protocol builds. Their blocks come first.
     pub uses: &'static [&'static Pseudocode],
-    /// The protocol's own blocks, in the order in which they are read.
+    /// The protocol's own blocks, in the order in which they are read. The first ones hold its
+    /// [declarations](Pseudocode::declarations).
     pub blocks: &'static [Block],
 }
 
 impl Pseudocode {
-    /// Returns the blocks of all layers, the lowest first.
+    /// Returns the blocks of all layers, the lowest first, without those that hold declarations.
     pub fn all_blocks(&'static self) -> Vec<&'static Block> {
-        self.uses.iter().flat_map(|layer| layer.all_blocks()).chain(self.blocks).collect()
+        let own = self.blocks.iter().filter(|block| Declared::by(block).is_none());
+        self.uses.iter().flat_map(|layer| layer.all_blocks()).chain(own).collect()
     }
 
     /// Returns the lines of all layers, each with its block.
@@ -52,7 +59,7 @@ pub struct Block {
 /// The part of an algorithm to which a block belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// What a textbook prints. The core fits about one screen.
+    /// What a textbook prints.
     Core,
     /// An extension, which exists while the setting of this name is true or above 0.
     Extension(&'static str),
@@ -63,7 +70,7 @@ pub enum Part {
 /// One line of pseudocode.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Line {
-    /// The text. Two leading spaces indent it by one level.
+    /// The text. Two leading spaces indent it by one level. A line break separates statements that a node takes together.
     pub text: &'static str,
     /// The setting on which the line depends, if there is one.
     pub switch: Option<Switch>,
@@ -292,12 +299,18 @@ pub(super) fn record<const N: usize>(applied: &mut Vec<AppliedRule>, rule: Typed
 ///     source: "A. Author, The Paper, 2014",
 ///     uses: [links::pseudocode::PSEUDOCODE];             // optional: the layers below
 ///
+///     [Durable] {                                        // optional: declarations of one kind, see `Declared`
+///         "currentTerm = 0": "the latest term that I have seen";
+///     }
 ///     Core, "On Vote from c", "§5.2" {                   // a `Part`, the heading, the section
 ///         "if term < currentTerm: refuse"                // a line, and below it its rules
 ///             STALE: "refused: term {0} is older than mine, {1}";
 ///             ANY_TERM in "any-term": "skipped: …";      // how a broken variant departs from the line
 ///         "append a no-op" [With("no_op")]               // a line that depends on a `Switch`
 ///             NO_OP: "the no-op gets index {0}";
+///         "votedFor ← c;"                                // one line in two rows
+///         "grant the vote"
+///             GRANT: "{0} has my vote";
 ///     }
 /// }
 /// ```
@@ -307,8 +320,11 @@ macro_rules! pseudocode {
     (@optional $value:expr) => { Some($value) };
     (
         source: $source:literal $(, uses: [$($layer:expr),+])?;
+        $([$kind:ident] {
+            $($declared:literal $([$condition:ident($option:literal)])?: $meaning:literal;)+
+        })*
         $($part:ident $(($setting:literal))?, $heading:literal, $section:literal {
-            $($text:literal $([$switch:ident($flag:literal)])?
+            $($text:literal $($row:literal)* $([$switch:ident($flag:literal)])?
                 $($name:ident $(in $variant:literal)?: $sentence:literal;)+
             )+
         })+
@@ -329,11 +345,20 @@ macro_rules! pseudocode {
             source: $source,
             uses: &[$($($layer),+)?],
             blocks: &[$(Block {
+                part: Part::Detail,
+                heading: Declared::$kind.heading(),
+                section: "",
+                lines: &[$(Line {
+                    text: $declared,
+                    switch: $crate::pseudocode!(@optional $(Switch::$condition($option))?),
+                    rules: &[&Rule { name: $declared, sentence: $meaning, variant: None }],
+                }),+],
+            },)* $(Block {
                 part: Part::$part $(($setting))?,
                 heading: $heading,
                 section: $section,
                 lines: &[$(Line {
-                    text: $text,
+                    text: concat!($text $(, "\n", $row)*),
                     switch: $crate::pseudocode!(@optional $(Switch::$switch($flag))?),
                     rules: &[$($name.0),+],
                 }),+],

@@ -132,6 +132,9 @@ impl<M: Clone> Links<M> {
             ctx.send(peer, message.clone());
         }
         let owed = if config.retransmit { to } else { NodeSet::default() };
+        if !owed.is_empty() {
+            ctx.report(rule::AWAIT_ACK, (self.next(), owed));
+        }
         if self.hold(owed, message) && self.armed != 1 {
             self.arm(config, 1, ctx);
         }

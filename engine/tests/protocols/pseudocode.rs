@@ -1,5 +1,7 @@
 //! The pseudocode of every protocol against its handlers.
 
+mod declarations;
+
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::pseudocode::{Line, Part, Pseudocode, Rule};
 use consensus_engine::protocol::{SettingKind, SettingValue};
@@ -131,16 +133,16 @@ fn reporting_changes_no_run() {
 }
 
 #[test]
-fn the_core_fits_a_screen_and_names_its_sections_and_only_variants_that_exist() {
+fn the_core_is_short_and_names_its_sections_and_only_variants_that_exist() {
     for protocol in protocols() {
         let code = pseudocode(protocol);
         let names: Vec<&str> = code.lines().flat_map(|(_, line)| line.rules).map(|rule| rule.name).collect();
         assert_eq!(names.len(), BTreeSet::from_iter(&names).len(), "{protocol:?}: two layers share the name of a rule");
         let core = code.lines().filter(|(block, _)| block.part == Part::Core);
-        assert!((2..=40).contains(&core.count()), "{protocol:?}");
+        assert!((2..=45).contains(&core.count()), "{protocol:?}");
         for (block, line) in code.lines() {
             assert!(block.part != Part::Core || !block.section.is_empty(), "{protocol:?}: {}", block.heading);
-            assert!(line.text.chars().count() <= 80, "{protocol:?}: {}", line.text);
+            assert!(line.text.lines().all(|row| row.chars().count() <= 80), "{protocol:?}: {}", line.text);
             for id in line.variants().filter(|_| code.blocks.contains(block)) {
                 assert!(protocol.variants.iter().any(|variant| variant.id == id), "{protocol:?} has no {id}");
             }

@@ -1,9 +1,11 @@
 //! The algorithm beside the run: its pseudocode, and the lines that a node took in the last event.
 
 mod changes;
+mod preamble;
 pub mod words;
 
 pub use changes::Change;
+pub use preamble::{Section, preamble};
 
 use crate::details::names::name_commands;
 use consensus_engine::protocol::pseudocode::{self, Part};
@@ -68,6 +70,13 @@ pub struct Line {
     pub struck: bool,
     /// The other variants that leave it out, and have a run that goes wrong.
     pub variants: Vec<&'static Variant>,
+}
+
+impl Line {
+    /// Returns the rows of the text, each with whether it is indented.
+    pub fn rows(&self) -> impl Iterator<Item = (&'static str, bool)> {
+        self.text.lines().map(|row| (row.trim_start(), self.indented || row.starts_with(' ')))
+    }
 }
 
 /// What a node did in one event.

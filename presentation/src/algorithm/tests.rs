@@ -72,6 +72,19 @@ fn an_extension_appears_when_it_is_switched_on() {
 }
 
 #[test]
+fn the_state_and_the_messages_of_an_extension_appear_with_it() {
+    let heading_of = |scenario: &Scenario, name: &str| {
+        let has = |section: &Section| section.declarations.iter().any(|it| it.name() == name);
+        preamble(scenario).into_iter().find(has).map(|section| section.heading)
+    };
+    let mut scenario = setup::opening();
+    assert_eq!(heading_of(&scenario, "votedFor"), Some("State on the disk"));
+    assert_eq!(heading_of(&scenario, "InstallSnapshot"), None);
+    setup::set(&mut scenario, "snapshot_every", SettingValue::Integer(10));
+    assert_eq!(heading_of(&scenario, "InstallSnapshot"), Some("Messages and their fields"));
+}
+
+#[test]
 fn every_variant_can_be_struck_out_and_its_run_departs_from_that_line() {
     for protocol in registry::ALL.iter().filter(|protocol| protocol.pseudocode().is_some()) {
         for variant in protocol.variants {

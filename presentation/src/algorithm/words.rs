@@ -12,6 +12,7 @@ pub const HOW: &str = "Click a line to run to the next time that it applies.";
 pub const CONCEALED: &str =
     "This is the correct algorithm. No line lights up, because that would show the missing rule.";
 pub const EXTENSION: &str = "extension";
+pub const PREAMBLE: &str = "Assumptions, state and messages";
 pub const DETAILS: &str = "Restarts, retries and other details";
 pub const SOURCE: &str = "In our own words, after ";
 pub const PREVIOUS: &str = "Previous step";

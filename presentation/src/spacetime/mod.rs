@@ -160,7 +160,7 @@ mod tests {
             assert_eq!((found.have, found.nodes, found.late), (3, 5, 2), "{found:?}");
             assert_eq!(detail.quorum.unwrap().0.len(), 3);
             assert!(found.took > 10_000 && found.took < 100_000 && found.to >= found.from + found.took, "{found:?}");
-            assert_eq!(found.rule, Some("otherwise raise commitIndex to N"));
+            assert_eq!(found.rule, Some("otherwise commitIndex ← N"));
             seen += 1;
         }
         assert_eq!(seen, 6);

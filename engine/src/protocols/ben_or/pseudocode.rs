@@ -3,48 +3,85 @@
 crate::pseudocode! {
     source: "Ben-Or, Another advantage of free choice, 1983, in the notation of Aguilera and Toueg, 2012";
 
-    Core, "Round k begins; in round 1, x is my input", "step 1" {
+    [Assumption] {
+        "Nodes": "There are n, of which at most f are down at a time. A node may restart. “All” includes me.";
+        "Links": "may lose, duplicate, delay and reorder messages. The receiver knows the sender.";
+        "Disk":
+            "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
+             for that write.";
+    }
+    [Durable] {
+        "k = 0": "my round; 0 until I have a value";
+        "x = none": "my value in that round, 0 or 1";
+        "proposal = none": "what I have proposed in that round: 0, 1 or ?";
+        "decided = none": "the decision";
+    }
+    [Volatile] {
+        "reported 0 = {}": "the nodes that have reported 0 in round k";
+        "reported 1 = {}": "those that have reported 1";
+        "proposed 0 = {}": "the nodes that have proposed 0 in round k";
+        "proposed 1 = {}": "those that have proposed 1";
+        "proposed ? = {}": "those that have proposed neither";
+        "known = {}": "the nodes that know the decision";
+    }
+    [Message] {
+        "Report(k, x)": "the sender's value in round k";
+        "Proposal(k, v)": "v is the value that more than half of all nodes reported in round k, or ?";
+        "Decided(v, known)": "v is decided, and the nodes in known know it";
+    }
+
+    Core, "To begin round r with the value v; round 1 begins with my input", "step 1" {
+        "k ← r; x ← v; proposal ← none;"
+        "reported 0, reported 1, proposed 0, proposed 1, proposed ? ← {};"
         "send Report(k, x) to all"
             REPORT: "in round {0} I report {1}";
     }
-    Core, "On Report(k, v)", "step 2" {
-        "wait for the reports of n − f nodes in this round"
+    Core, "On Report(k, v) of my round, before my decision", "step 2" {
+        "add the sender to reported 0 or to reported 1, as v says;"
+        "go on only if proposal is none, and n − f nodes have reported,"
             COUNT_REPORT: "in round {0}, {1} reported 0 and {2} reported 1; I wait for {3} reports";
             ALREADY_PROPOSED: "I have already sent my proposal of round {0}";
         "  where f < n/2, so that these nodes are a majority"
             MAJORITY_AWAITED: "{0} of {1} nodes are a majority";
             HALF_MAY_FAIL in "half-may-fail": "skipped: I go on with only {0} of {1} nodes";
-        "if more than half of all n nodes reported one v: send Proposal(k, v)"
+        "if more than half of all n nodes reported one v: proposal ← v;"
+        "  send Proposal(k, v) to all"
             PROPOSE: "I propose {0}: {1} of all {2} nodes reported it";
             PROPOSE_MINORITY in "majority-of-received":
                 "skipped: I propose {0}, although only {1} of all {2} nodes reported it";
-        "otherwise send Proposal(k, ?)"
+        "otherwise proposal ← ?; send Proposal(k, ?) to all"
             PROPOSE_NOTHING: "I have seen neither value from more than half of all {0} nodes";
     }
-    Core, "On Proposal(k, v or ?)", "step 3" {
-        "wait for the proposals of n − f nodes in this round"
+    Core, "On Proposal(k, v or ?) of my round, before my decision", "step 3" {
+        "add the sender to proposed 0, to proposed 1 or to proposed ?;"
+        "go on only if my proposal is set, and n − f nodes have proposed"
             COUNT_PROPOSAL: "{0} proposed 0, {1} proposed 1, and {2} proposed ?; I wait for {3} proposals";
         "do not decide with fewer than f + 1 proposals of one v"
             TOO_FEW_TO_DECIDE: "{0} has {1} of the {2} proposals that a decision needs";
             DECIDE_EARLY in "decide-on-one": "skipped: {0} has {1} of the {2} proposals that a decision needs";
-        "with that many: decide v"
+        "with that many: decided ← v; decide v; add myself to known;"
+        "  reported 0, reported 1, proposed 0, proposed 1, proposed ? ← {}"
             DECIDE: "I decide {0}, which {1} proposed";
-        "otherwise, if even one node proposed v: x ← v; go on with round k + 1"
+        "otherwise, if even one node proposed v: begin round k + 1 with v"
             ADOPT: "I adopt {0}: {1} proposed it, so another node may have decided it";
             NOT_ADOPTED in "adopt-late": "skipped: I do not adopt {0}, although {1} proposed it";
-        "otherwise x ← 0 or 1, by a coin of my own; go on with round k + 1" [Without("global_coin")]
+        "otherwise begin round k + 1 with 0 or 1, by a coin of my own" [Without("global_coin")]
             TOSS: "my coin shows {0}";
             TOSS_SHARED in "global-coin": "skipped: the coin that all nodes share shows {0}";
-        "otherwise x ← 0 or 1, by a coin that all share; go on with round k + 1" [With("global_coin")]
+        "otherwise begin round k + 1 with 0 or 1, by a coin that all share" [With("global_coin")]
             GLOBAL_COIN: "the coin that all nodes share shows {0}";
     }
     Core, "After the decision", "in the paper, the rounds go on" {
-        "tell the others, which would otherwise wait for me"
+        "send Decided(decided, known) to the others, which would otherwise wait for me:"
+        "  on the Retry timer to those not in known, and in answer to a Report"
             TELL: "as far as I know, the decision has reached {0}";
             ANSWER_DECIDED: "I tell {0} that I have decided {1}";
             FALL_SILENT in "fall-silent": "skipped: I keep the decision to myself";
-        "on Decided(v): decide v"
+        "on Decided(v, K), if I have not decided: decided ← v; decide v;"
+        "  reported 0, reported 1, proposed 0, proposed 1, proposed ? ← {}"
             LEARN: "I decide {0}, because {1} has decided it";
+        "on every Decided(v, K): add K, the sender and myself to known;"
+        "  answer it if K lacks me"
             NOTE_INFORMED: "the decision is known to {0}";
     }
 
@@ -52,15 +89,16 @@ crate::pseudocode! {
         "ignore a message of an earlier round, and a Proposal of a later one"
             OTHER_ROUND: "ignored: the message is of round {0}, and I am in round {1}";
             ALREADY_DECIDED: "ignored: I have already decided {0}";
-        "on a Report of a later round: join that round with its value"
+        "on a Report of a later round: begin that round with its value; then count it"
             JOIN: "I was in round {0}, and join round {1} with the value of {2}";
         "on the Retry timer: repeat my messages of this round"
             REPEAT: "I am still in round {0}";
     }
     Detail, "On start, and on further proposals of clients", "" {
-        "read k, x, my proposal and the decision from the disk"
+        "read the disk; if decided is set: decide it again; add myself to known;"
+        "otherwise, if k > 0: send my messages of round k to all again"
             START: "k is {0}, and the decision is {1}";
-        "take an input only before round 1, and only 0 or 1"
+        "take an input only while k = 0 and I have not decided, and only 0 or 1"
             LATE_INPUT: "ignored: I have already begun";
             NOT_BINARY: "refused: {0} is neither 0 nor 1";
     }

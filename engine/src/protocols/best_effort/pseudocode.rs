@@ -4,8 +4,12 @@ crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",
     uses: [crate::protocols::dissemination::pseudocode::PSEUDOCODE];
 
+    [Message] {
+        "Data(origin, number, m, link)": "m is message number of origin; link is its number on the sender's links";
+    }
+
     Core, "On every new message m, my own included", "Algorithm 3.1" {
-        "deliver m at once"
+        "deliver m at once; delivered ← delivered + 1"
             DELIVER: "I deliver {0}, whatever else is missing";
     }
 }

@@ -211,6 +211,7 @@ impl<R: DeliveryRule, const RELAYS: bool> Protocol for Broadcast<R, RELAYS> {
         }
         if config.links.retransmit {
             // After the write, because the sender stops repeating the message when it is acknowledged.
+            ctx.report(super::links::pseudocode::SEND_ACK, (from, link));
             ctx.send(from, Message::Ack { link });
         }
         if new {

@@ -4,20 +4,33 @@ crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",
     uses: [crate::protocols::links::pseudocode::PSEUDOCODE];
 
+    [Assumption] {
+        "Messages":
+            "The disk lists all that I have broadcast or received, in that order. The state on the disk follows from \
+             this list.";
+    }
+    [Durable] {
+        "lsn = 0": "the number of my last own message";
+        "seen = [0, …]": "for each origin, the numbers of its messages that I have had";
+        "delivered = 0": "how many messages I have delivered";
+    }
+
     Core, "On a request to broadcast m", "Algorithm 3.1" {
-        "give m my next number, and send it to all other nodes"
+        "unless the client repeats itself: lsn ← lsn + 1; add (me, lsn) to seen;"
+        "write m to the disk; send Data(me, lsn, m) to all other nodes"
             BROADCAST: "{0} is my message {1}";
             REPEATED_REQUEST: "ignored: I have already broadcast {0}";
     }
-    Core, "On m from another node", "§2.4, Algorithm 3.3" {
-        "if I have had m before: ignore it"
+    Core, "On a message (origin, number, m) from another node", "§2.4, Algorithm 3.3" {
+        "if seen has (origin, number): ignore it"
             DUPLICATE: "ignored: I already have {0}, message {1} of {2}";
-        "otherwise remember it"
+        "otherwise it is new: add (origin, number) to seen; write it to the disk"
             RECEIVE: "{0}, message {1} of {2}, is new to me";
     }
 
     Detail, "On start", "" {
-        "read the messages from the disk, and handle them again in their order"
+        "read the messages from the disk, and handle them again in their order;"
+        "if the links repeat: add those that I sent to unacked, under their old numbers"
             START: "messages on my disk: {0}";
     }
 }
@@ -29,7 +42,7 @@ pub mod relay {
         uses: [super::PSEUDOCODE];
 
         Core, "On a new message m of another node", "Algorithm 3.3" {
-            "relay m to all other nodes: its sender may have crashed half-way"
+            "send it to all other nodes as Relay: its origin may have crashed half-way"
                 RELAY: "I pass {0} on";
                 NO_RELAY in "no-relay": "skipped: I keep {0} to myself";
         }

@@ -3,21 +3,45 @@
 crate::pseudocode! {
     source: "Lynch, Distributed Algorithms, 1996";
 
-    Core, "On a client's proposal", "§6.2.1" {
-        "keep it as my input; it enters W when round 1 begins"
+    [Assumption] {
+        "Nodes": "start at the same moment, and have perfect clocks. At most f of them crash, and none returns.";
+        "Links":
+            "deliver every message of a running node within the round in which it was sent. Safety depends on this.";
+    }
+    [Durable] {
+        "begun = 0":
+            "the rounds that I have begun, with the wait before round 1. After a restart it only tells me that I ran \
+             before.";
+    }
+    [Volatile] {
+        "proposal = none": "my input";
+        "instance = 0": "how often the f + 1 rounds have ended without a value";
+        "round = 0": "1 to f + 1; 0 before the first";
+        "W = {}": "the values that I know";
+        "heard = {}": "the nodes whose set has arrived in this round";
+        "decided = none": "the decision";
+    }
+    [Message] {
+        "Flood(instance, round, W)": "the sender's W at the beginning of that round";
+    }
+
+    Core, "On a client's proposal v", "§6.2.1" {
+        "if I have neither a proposal nor a decision: proposal ← v"
             INPUT: "my input is {0}";
             SECOND_INPUT: "ignored: I already have an input, or have decided";
     }
     Core, "When a round begins", "§6.2.1" {
-        "send W to all other nodes"
+        "round ← round + 1; begun ← begun + 1; heard ← {}; start the round's timer;"
+        "in round 1: add proposal to W, if I have one;"
+        "if W is not empty: send Flood(instance, round, W) to all other nodes,"
             FLOOD: "in round {0} I send {1}";
             NOTHING_TO_SEND: "in round {0} I have no value to send";
         "  including the values that I have only heard of"
             PASS_ON: "W is {0}, and my own input is {1}";
             OWN_ONLY in "own-only": "skipped: W is {0}, but I send only my own input, {1}";
     }
-    Core, "On the set of another node", "§6.2.1" {
-        "add its values to W"
+    Core, "On a Flood of my instance, before my decision", "§6.2.1" {
+        "add its values to W; add the sender to heard,"
             MERGE: "with the set of {0}, W is {1}";
         "  unless its round is over, which the synchronous model rules out"
             LATE: "ignored: the set of round {0} from {1} comes after that round has ended";
@@ -29,17 +53,18 @@ crate::pseudocode! {
         "go on until f + 1 rounds are over: one of them has no crash"
             ROUND_OVER: "round {0} of {1} is over";
             ROUND_TOO_FEW in "one-round-less": "skipped: I stop after round {0}, with no round to spare";
-        "then decide the least value of W, in an order that all nodes share"
+        "then decided ← the least value of W, in an order that all share; decide it"
             DECIDE: "I decide {0}, because W is {1}";
     }
 
     Detail, "Around the rounds", "" {
-        "on start: wait one round for proposals"
+        "on start, if begun = 0: begun ← 1; wait one round for proposals"
             START: "round 1 begins in {0} ms";
-        "if W is still empty after the last round: begin again with round 1"
+        "if W is still empty after the last round: instance ← instance + 1; round ← 0;"
+        "  begin a round; ignore the sets of other instances"
             BEGIN_AGAIN: "I know no value, so I cannot decide";
             OTHER_ROUNDS: "ignored: the set belongs to rounds in which I take no part";
-        "after a crash: take no further part"
+        "on start, if begun > 0: I have crashed, and take no further part"
             STOPPED: "I have crashed once, and the model lets no node return";
     }
 }

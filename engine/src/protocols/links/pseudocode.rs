@@ -3,12 +3,32 @@
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011";
 
+    [Assumption] {
+        "Network" [With("retransmit")]:
+            "may lose, duplicate, delay and reorder messages. The links repeat a message until it is acknowledged.";
+        "Network" [Without("retransmit")]: "may duplicate, delay and reorder messages. A lost message stays lost.";
+        "Disk": "survives a crash. All that follows a write in a step waits for that write.";
+    }
+    [Volatile] {
+        "unacked = –" [With("retransmit")]: "for each node, my messages that it has not acknowledged";
+    }
+    [Message] {
+        "Ack(link)" [With("retransmit")]: "the sender has the message with this number on its disk";
+    }
+
     Extension("retransmit"), "Reliable links over a lossy network", "Cachin et al., §2.4" {
-        "on the timer: repeat the messages that have waited too long for an Ack"
+        "on the timer: repeat the messages in unacked that have waited too long"
             REPEAT: "I send again to {0}";
             NOT_DUE: "no message has waited long enough";
-        "on Ack: stop repeating that message to its sender"
+        "on Ack(link): remove that message from unacked, for its sender"
             ACKNOWLEDGED: "{0} has my message {1}";
             ACKNOWLEDGED_BEFORE: "nothing new: I was no longer repeating message {1} to {0}";
+    }
+
+    Detail, "Sending and receiving over the links", "Cachin et al., §2.4" {
+        "to send: number my messages from 1; add this one to unacked, for each receiver" [With("retransmit")]
+            AWAIT_ACK: "my message {0} needs an Ack from {1}";
+        "answer every message with Ack(its number), even a copy, once it is on the disk" [With("retransmit")]
+            SEND_ACK: "I acknowledge message {1} of {0}";
     }
 }

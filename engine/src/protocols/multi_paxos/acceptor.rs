@@ -136,6 +136,7 @@ impl MultiPaxos {
         }
         self.heard_leader(config, from, ctx);
         self.learn_up_to(config, ballot, chosen, ctx);
+        ctx.report(rule::ANSWER_HEARTBEAT, self.chosen);
         ctx.send(from, MultiPaxosMessage::Alive { ballot, chosen: self.chosen, lacks: self.chosen < chosen });
     }
 }

@@ -72,6 +72,9 @@ impl MultiPaxos {
         if !matches!(self.phase, Phase::Preparing { ballot: own, .. } if own == ballot) {
             return ctx.report(rule::STALE_PROMISE, ballot);
         }
+        if news.chosen > self.chosen {
+            ctx.report(rule::LEARN_FROM_PROMISE, (from, news.chosen));
+        }
         self.learn(config, &news, ctx);
         let Phase::Preparing { promises, reports, .. } = &mut self.phase else { return };
         promises.insert(from);

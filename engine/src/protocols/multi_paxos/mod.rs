@@ -223,7 +223,8 @@ impl Protocol for MultiPaxos {
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: MultiPaxosMessage, ctx: &mut Context<Self>) {
-        self.seen = self.seen.max(message.ballot());
+        let seen = self.seen;
+        self.seen = seen.max(message.ballot());
         match message {
             MultiPaxosMessage::Prepare { ballot, first } => self.on_prepare(config, from, ballot, first, ctx),
             MultiPaxosMessage::Promise { ballot, chosen, snapshot, accepted } => {
@@ -242,6 +243,9 @@ impl Protocol for MultiPaxos {
             MultiPaxosMessage::Decision { ballot, chosen, snapshot, decided } => {
                 self.on_decision(config, from, ballot, replica::News { chosen, snapshot, entries: decided }, ctx);
             }
+        }
+        if self.seen > seen {
+            ctx.report(rule::SEE_BALLOT, self.seen);
         }
     }
 

@@ -3,108 +3,180 @@
 crate::pseudocode! {
     source: "Lamport, Paxos Made Simple, 2001; van Renesse and Altinbuken, Paxos Made Moderately Complex (PMMC), 2015";
 
-    Core, "Phase 1a, once for all slots: when I hear no leader", "§3" {
-        "b ← a ballot of mine above all that I have seen; promise it myself"
+    [Assumption] {
+        "Nodes":
+            "There are n, numbered from 0, and each is proposer, acceptor and replica. They may crash and restart. A \
+             majority is more than n/2.";
+        "Links": "may lose, duplicate, delay and reorder messages. The receiver knows the sender.";
+        "Disk":
+            "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
+             for that write.";
+        "Ballots": "Node i owns the numbers n + i, 2n + i, 3n + i, and so on. “none” is lower than every ballot.";
+        "Slots": "are numbered from 1. An entry is a slot with a ballot and a command.";
+    }
+    [Durable] {
+        "maxBal = none": "the highest ballot that I have promised, for all slots";
+        "accepted = []": "for each slot, the ballot and the command that I accepted last; a slot can be empty";
+        "snapshot" [With("snapshot_every")]: "replaces the first slots";
+        "disk": "“lost” if this disk replaces a lost one";
+    }
+    [Volatile] {
+        "role = replica": "replica, proposer (in phase 1) or leader; learner after the loss of the disk";
+        "slot_out = 1":
+            "the next slot to execute; all earlier ones are chosen. Every write to the disk takes a copy of it \
+             along.";
+        "leader = none": "the leader that I heard last";
+        "seen = none": "the highest ballot that I have seen";
+        "ballot": "proposer and leader: my own ballot";
+        "promises": "proposer: the nodes that have promised it";
+        "reports": "proposer: for each slot, the reported entry with the highest ballot";
+        "slot_in": "leader: the next free slot";
+        "acceptors": "leader: for each open slot, the nodes that have accepted it in my ballot";
+    }
+    [Message] {
+        "Prepare(bal, first)": "asks for a promise, and for the entries from slot first on";
+        "Promise(bal, chosen, accepted, snapshot)":
+            "promises bal, with those entries. In every message, chosen is the sender's slot_out − 1. A snapshot is \
+             included only if it replaces slots that the receiver needs.";
+        "Accept(bal, slot, val, chosen)": "proposes the command val for a slot";
+        "Accepted(bal, slot)": "the sender has accepted that proposal";
+        "Nack(bal, maxBal)": "refuses bal, and names the sender's promise";
+        "Heartbeat(bal, chosen)": "the leader of bal is alive";
+        "Alive(bal, chosen, lacks)":
+            "answers a Heartbeat; lacks says that the sender has executed less than the leader";
+        "Decision(bal, chosen, decided, snapshot)": "decided holds the entries of chosen slots that the receiver lacks";
+    }
+
+    Core, "Phase 1a, once for all slots: on a replica's election timeout", "§3" {
+        "b ← a ballot of mine above seen and maxBal; maxBal ← b, on the disk;"
+        "role ← proposer; ballot, seen ← b; leader ← none;"
+        "promises ← {me}; reports ← []"
             NEW_BALLOT: "I choose ballot {0}; the highest that I had seen was {1}";
             NO_BALLOT_LEFT: "there is no higher ballot";
-        "send Prepare(b, first slot that I do not know to be chosen) to all"
+        "send Prepare(b, slot_out) to all others; repeat it at each timeout"
             PREPARE: "I ask for promises for ballot {0}, for all slots from {1} on";
             REPEAT_PREPARE: "only {0} promised ballot {1} so far: I ask the others again";
     }
     Core, "Acceptor, phase 1b: on Prepare(b, first)", "§2.2, §2.5, §3" {
-        "if b < maxBal: answer Nack"
+        "if b < maxBal: answer Nack(b, maxBal); stop"
             REFUSE_PREPARE: "refused: ballot {0} is lower than my promise, {1}";
-        "otherwise maxBal ← b: one promise for all slots"
+        "if b > maxBal: give up any ballot of mine; leader ← none;"
+        "  maxBal ← b: one promise for all slots"
             PROMISE: "promised: ballot {0} is not lower than my previous promise, {1}";
         "write maxBal to the disk before I send"
             WRITE_PROMISE: "promise {0} goes to the disk first";
             VOLATILE_PROMISE in "volatile-promise": "skipped: a crash will erase promise {0}";
-        "answer Promise with what I accepted from that slot on,"
+        "answer Promise(b, slot_out − 1, my entries from slot first on),"
             REPORT_ACCEPTED: "the report begins at slot {0}; my log ends at slot {1}";
         "  including the slots that I know to be chosen"
             REPORT_CHOSEN: "I report slots {0} to {1} as chosen";
             OMIT_CHOSEN in "promise-omits-chosen": "skipped: I say nothing about the chosen slots {0} to {1}";
     }
-    Core, "On Promise(b)", "§3" {
-        "if b is my ballot: count the promise; with a majority, become leader"
-            COUNT_PROMISE: "{0} promised ballot {1}; a majority is {2}";
-            LEAD: "I lead ballot {0}";
+    Core, "On Promise(b, chosen, entries)", "§3" {
+        "if role ≠ proposer or b ≠ ballot: stop"
             STALE_PROMISE: "not counted: I am no longer collecting promises for ballot {0}";
-        "  in each open slot, propose the reported command of the highest ballot"
+        "while slot_out ≤ chosen and entries has one for slot_out:"
+        "  accepted[slot_out] ← it, unless I have that command there; execute the slot"
+            LEARN_FROM_PROMISE: "{0} knows the slots up to {1} to be chosen";
+        "add the sender to promises;"
+        "for each entry of a slot s ≥ slot_out: reports[s] ← it, if its ballot is higher"
+            COUNT_PROMISE: "{0} promised ballot {1}; a majority is {2}";
+        "if promises is a majority: merge my own entries into reports in the same way;"
+        "  role ← leader; leader ← me; slot_in ← slot_out; acceptors ← [];"
+        "  send Heartbeat; go through the slots from slot_out to the last in reports:"
+            LEAD: "I lead ballot {0}";
+        "  if the slot has a report: propose its command, that of the highest ballot"
             PROPOSE_AGAIN: "slot {0} must get {1}, which was accepted in ballot {2}";
-        "  fill each gap below the last reported slot with a no-op"
+        "  otherwise fill the gap: propose a no-op"
             FILL_GAP: "no promise reports a command for slot {0}: it gets a no-op";
             LEAVE_GAP in "gap-not-filled": "skipped: slot {0} stays empty";
     }
-    Core, "Phase 2a: on a client's command", "§3" {
-        "if I do not lead: redirect the client"
+    Core, "Phase 2a: on a client's command c, and to propose c", "§3" {
+        "if role ≠ leader: redirect the client; stop"
             REDIRECT: "I do not lead; as far as I know, the leader is {0}";
-        "accept it myself in the next free slot s; send Accept(b, s, command)"
+        "a client's command waits while the window of open slots is full;"
+        "s ← slot_in; slot_in ← s + 1; accepted[s] ← (ballot, c), on the disk;"
+        "acceptors[s] ← {me}; send Accept(ballot, s, c, slot_out − 1) to all others"
             PROPOSE: "I propose {0} for slot {1} in ballot {2}";
             WINDOW_FULL: "{0} cannot have a slot yet: {1} slots are open";
     }
-    Core, "Acceptor, phase 2b: on Accept(b, s, command), or Heartbeat(b)", "§2.2, §2.5" {
-        "if b < maxBal: answer Nack"
+    Core, "Acceptor, phase 2b: on Accept(b, s, c, chosen), or Heartbeat(b, chosen)", "§2.2, §2.5" {
+        "if b < maxBal: answer Nack(b, maxBal); stop"
             REFUSE_LEADER: "refused: ballot {0} is lower than my promise, {1}";
-        "otherwise follow the sender; restart the election timer"
+        "follow the sender: role ← replica; leader ← it; restart the election timer"
             FOLLOW: "{0} is my leader";
-        "on Accept: maxBal ← b; store the command in slot s; answer Accepted"
+        "on Accept: maxBal ← b; accepted[s] ← (b, c); answer Accepted(b, s)"
             ACCEPT: "accepted {0} for slot {1}: ballot {2} is not lower than my promise, {3}";
-        "  write it to the disk before the answer leaves"
+        "  write both to the disk before the answer leaves"
             WRITE_ACCEPTED: "the answer waits until slot {0} is on the disk";
             ANSWER_EARLY in "accept-without-persist": "skipped: I answer before slot {0} is on the disk";
-        "of the slots that the leader calls chosen, learn those I accepted in b"
+        "while slot_out ≤ chosen and accepted[slot_out] has ballot b: execute the slot"
             LEARN: "the leader knows slots up to {0} to be chosen, and I have them from ballot {1} up to slot {2}";
     }
-    Core, "Leader: on Accepted(b, s)", "§2.3" {
-        "if b is my ballot: count the acceptor; a majority makes slot s chosen"
+    Core, "On Accepted(b, s)", "§2.3" {
+        "if role ≠ leader or b ≠ ballot: stop"
+            STALE_ANSWER: "ignored: I do not lead ballot {0}";
+        "if s ≥ slot_out: add the sender to acceptors[s]; a majority makes s chosen"
             COUNT_ACCEPTOR: "{0} accepted slot {1}; a majority is {2}";
             ALREADY_CHOSEN: "nothing new: slot {0} is already chosen";
-            STALE_ANSWER: "ignored: I do not lead ballot {0}";
     }
-    Core, "Replica: when slots are chosen", "§3; PMMC §2" {
-        "wait until all earlier slots are chosen, too"
+    Core, "Replica: to execute a chosen slot s", "§3; PMMC §2" {
+        "wait until all earlier slots are executed, so that s = slot_out"
             WAIT_FOR_GAP: "slot {0} is chosen, but it must wait for slot {1}";
             SKIP_GAP in "gap-skipped": "skipped: I execute slot {0} without waiting for slot {1}";
-        "execute the commands in the order of their slots"
+        "apply the command of accepted[s]; slot_out ← s + 1"
             EXECUTE: "I had executed up to slot {0}, and now execute up to slot {1}";
         "  but pass over a command that an earlier slot has executed"
             PASS_OVER_REPEAT: "slot {0} repeats {1} of slot {2}: it has no effect";
             EXECUTE_AGAIN in "executes-twice": "skipped: slot {0} repeats {1} of slot {2}, and I execute it again";
     }
-    Core, "On Nack, or when I promise a higher ballot", "§2.2, §2.4" {
-        "give up my ballot, and wait longer before I try again"
-            GIVE_UP: "I give up ballot {0}, because I have seen ballot {1}";
+    Core, "On Nack(b, b′), and to give up my ballot", "§2.2, §2.4" {
+        "ignore a Nack unless b is my ballot and b′ > b"
             STALE_NACK: "ignored: ballot {0} is no longer my ballot";
+        "role ← replica; leader ← none; wait longer before I try again"
+            GIVE_UP: "I give up ballot {0}, because I have seen ballot {1}";
     }
 
     Extension("snapshot_every"), "Snapshots", "" {
-        "after enough executed slots: replace them by a snapshot"
+        "after enough executed slots: snapshot ← my state; delete them from accepted"
             COMPACT: "a snapshot replaces my log up to slot {0}";
-        "on a snapshot that reaches beyond my executed slots: load it"
+        "on a snapshot that includes slot_out: snapshot ← it; load it;"
+        "delete its slots from accepted; slot_out ← the slot after them"
             INSTALL_SNAPSHOT: "the snapshot reaches slot {0}, and I had executed up to slot {1}";
     }
 
-    Detail, "Leader: heartbeats", "" {
-        "send Heartbeat to all, and repeat the Accepts that lack an answer"
+    Detail, "On every message", "" {
+        "seen ← its bal, or the maxBal of a Nack, if that is higher"
+            SEE_BALLOT: "the highest ballot that I have seen is now {0}";
+    }
+    Detail, "Heartbeats", "" {
+        "leader, on its timer: send Heartbeat(ballot, slot_out − 1) to all others;"
+        "repeat the Accepts that lack an answer"
             HEARTBEAT: "I still lead ballot {0}, and know the slots up to {1} to be chosen";
             NOT_THE_LEADER: "ignored: I no longer lead";
-        "on Alive: note the follower, and send the chosen slots that it lacks"
+        "after a Heartbeat(b, chosen): answer Alive(b, slot_out − 1, slot_out ≤ chosen)"
+            ANSWER_HEARTBEAT: "I have executed up to slot {0}";
+        "leader, on Alive(b, chosen, lacks) with b = ballot: note the follower;"
+        "if lacks: send Decision(b, slot_out − 1, my executed entries after chosen)"
             FOLLOWER_ALIVE: "{0} follows me";
             SEND_DECISION: "{0} has executed only up to slot {1}, and I up to slot {2}";
-        "if no majority has answered within a timeout: step down"
+        "leader, if no majority answers within a timeout: role ← replica; leader ← none"
             QUORUM_ANSWERS: "I go on leading: besides myself I have heard from {0}; a majority is {1}";
             QUORUM_SILENT: "I step down: besides myself I have heard from {0}; a majority is {1}";
     }
-    Detail, "On Decision(b, chosen slots)", "" {
-        "store and execute the slots; promise b if it is higher than maxBal"
+    Detail, "On Decision(b, chosen, entries)", "" {
+        "if b < maxBal and I lead: stop;"
+        "if b ≥ maxBal: follow the sender; maxBal ← b, so that no older Accept gets in;"
+        "while slot_out ≤ chosen and entries has one for slot_out:"
+        "  accepted[slot_out] ← it, unless I have that command there; execute the slot"
             TAKE_DECISION: "{0} knows the slots up to {1} to be chosen";
             STALE_DECISION: "ignored: ballot {0} is older than the one that I lead";
     }
     Detail, "On start", "§2.2, §2.5" {
-        "read maxBal and the accepted commands from the disk"
+        "read the disk; seen ← maxBal; role ← replica; start the election timer;"
+        "execute again all slots before the disk's copy of slot_out; slot_out ← that copy"
             START: "maxBal is {0}, and my log ends at slot {1}";
-        "if the disk was lost: never promise or accept again"
+        "if the disk was lost: never promise, accept or lead again"
             DISK_LOST: "no vote: I have lost my disk, and with it my promises";
             VOTE_WITHOUT_DISK in "wiped-votes": "skipped: I vote, although I have lost my promises";
     }

@@ -197,6 +197,7 @@ impl Protocol for Paxos {
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: PaxosMessage, ctx: &mut Context<Self>) {
+        let seen = self.seen;
         match message {
             PaxosMessage::Prepare { ballot } => self.on_prepare(config, from, ballot, ctx),
             PaxosMessage::Promise { ballot, accepted } => self.on_promise(config, from, ballot, accepted, ctx),
@@ -206,6 +207,9 @@ impl Protocol for Paxos {
             }
             PaxosMessage::Nack { ballot, promised } => self.on_nack(config, ballot, promised, ctx),
             PaxosMessage::Decided { chosen, known } => self.on_decided(config, from, chosen, known, ctx),
+        }
+        if self.seen > seen {
+            ctx.report(rule::SEE_BALLOT, self.seen);
         }
     }
 

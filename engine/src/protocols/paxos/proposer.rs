@@ -38,7 +38,10 @@ impl Paxos {
     pub(super) fn propose(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
         self.disk.proposal = Some(command);
         match self.phase {
-            Phase::Idle => self.begin_ballot(config, ctx),
+            Phase::Idle => {
+                ctx.report(rule::FIRST_VALUE, command);
+                self.begin_ballot(config, ctx);
+            }
             _ => {
                 ctx.report(rule::KEEP_VALUE, command);
                 self.write(Write::Proposer { tried: self.disk.tried, proposal: Some(command) }, ctx);

@@ -337,7 +337,11 @@ impl Raft {
             return;
         }
         self.log.replace_from(first, &entries);
+        let members = self.members;
         self.take_configuration(config);
+        if self.members != members {
+            ctx.report(rule::CHANGE_MEMBERS, self.members);
+        }
         // Only R7 writes the term after the entries.
         let late = config.broken == Some(Broken::EntriesBeforeTerm);
         let vote = if adopted && !late { self.vote_to_write(config, ctx) } else { None };

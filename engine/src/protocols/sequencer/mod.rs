@@ -128,6 +128,7 @@ impl Sequencer {
         if seqnum <= self.delivered || self.pending.contains(&seqnum) {
             return ctx.report(rule::DUPLICATE, seqnum);
         }
+        ctx.report(rule::STORE_ORDER, seqnum);
         if envelope.origin == self.me {
             self.open.remove(&envelope.number);
             self.links.acknowledged(&config.links, config.sequencer, envelope.number, ctx);
@@ -154,6 +155,7 @@ impl Sequencer {
 
     fn acknowledge(&self, config: &Config, to: NodeId, link: u64, ctx: &mut Context<'_, Self>) {
         if config.links.retransmit {
+            ctx.report(super::links::pseudocode::SEND_ACK, (to, link));
             ctx.send(to, Message::Ack { link });
         }
     }
@@ -242,6 +244,7 @@ impl Protocol for Sequencer {
             return ctx.report(rule::REPEATED_REQUEST, command);
         }
         self.lsn += 1;
+        ctx.report(rule::TAKE_REQUEST, (command, self.lsn));
         let envelope = Envelope { origin: self.me, number: self.lsn, stamp: (), command };
         if self.me == config.sequencer {
             return self.give_number(config, envelope, ctx);

@@ -4,36 +4,62 @@ crate::pseudocode! {
     source: "Défago, Schiper and Urbán, Total Order Broadcast and Multicast Algorithms: Taxonomy and Survey, 2004",
     uses: [crate::protocols::links::pseudocode::PSEUDOCODE];
 
-    Core, "Sender: on a request to broadcast m", "fixed sequencer, UB" {
-        "send Request(m) to the sequencer"
-            REQUEST: "I ask {0} to number {1}";
-            REPEATED_REQUEST: "ignored: I have already taken {0}";
+    [Assumption] {
+        "Sequencer": "is one fixed node. No other node replaces it while it is down.";
+        "Messages":
+            "The disk holds my own requests and every numbered message that I know. The state on the disk follows \
+             from them.";
     }
-    Core, "Sequencer: on Request(m), or on a message of my own", "fixed sequencer, UB" {
-        "if m has a number already: give it no second one"
+    [Durable] {
+        "seqnum = 1": "sequencer: the next number to give";
+        "lsn = 0": "the number of my last own message";
+        "unnumbered = {}": "my own messages whose Order has not come";
+        "delivered = 0": "the last seqnum that I have delivered";
+        "pending = {}": "the Orders that have arrived early";
+    }
+    [Message] {
+        "Request(origin, number, m)": "m is message number of origin; number is also its number on the link";
+        "Order(seqnum, origin, number, m)": "that message has place seqnum, which is also its number on the link";
+    }
+
+    Core, "Sender: on a request to broadcast m", "fixed sequencer, UB" {
+        "if the client repeats itself: stop; otherwise lsn ← lsn + 1"
+            TAKE_REQUEST: "{0} is my message {1}";
+            REPEATED_REQUEST: "ignored: I have already taken {0}";
+        "unless I am the sequencer: add lsn to unnumbered; write m to the disk;"
+        "  send Request(me, lsn, m) to the sequencer"
+            REQUEST: "I ask {0} to number {1}";
+    }
+    Core, "Sequencer: on Request(origin, number, m), or on a message of my own", "fixed sequencer, UB" {
+        "if (origin, number) has a seqnum already: give it no second one; stop"
             NUMBERED_BEFORE: "{0} from {1} has its number";
             NUMBER_AGAIN in "sequenced-twice": "skipped: {0} from {1} gets a second number";
-        "give m the next seqnum"
+        "s ← seqnum; seqnum ← seqnum + 1"
             NUMBER: "{0} gets seqnum {1}";
-        "write the number to the disk before I send it"
+        "write s and the message to the disk before I send them"
             WRITE_NUMBER: "seqnum {0} goes to the disk first";
             VOLATILE_NUMBER in "restart-numbers": "skipped: after a crash I will not remember seqnum {0}";
-        "send Order(seqnum, m) to all, and deliver m myself"
+        "send Order(s, origin, number, m) to all others; deliver m; delivered ← s"
             SEND_ORDER: "I announce and deliver {0} as number {1}";
     }
-    Core, "Every other node: on Order(seqnum, m)", "fixed sequencer, UB" {
-        "if I have had this number before: ignore it"
+    Core, "Every other node: on Order(s, origin, number, m)", "fixed sequencer, UB" {
+        "if s ≤ delivered, or pending has s: stop"
             DUPLICATE: "ignored: I already have number {0}";
-        "if an earlier number is missing: keep m pending"
+        "write it to the disk; if I am its origin: remove number from unnumbered;"
+        "  it then counts as the Ack of my Request, too"
+            STORE_ORDER: "number {0} is new to me";
+        "if s > delivered + 1: add it to pending"
             HOLD_BACK: "{0} must wait: it has number {1}, and the next one to deliver is {2}";
-        "otherwise deliver m,"
+        "otherwise deliver m; delivered ← s"
             DELIVER: "delivered: {0} has the next number, {1}";
-        "  and then the pending messages that follow it without a gap"
+        "  while pending has delivered + 1: remove it from pending;"
+        "  deliver it in the same way"
             DELIVER_PENDING: "{0}, number {1}, was waiting and is delivered now";
     }
 
     Detail, "On start", "" {
-        "read the numbered messages from the disk, and deliver them again"
+        "read the numbered messages from the disk, and deliver them again;"
+        "if the links repeat: add what I sent to unacked, unless I know that it arrived"
             START: "my disk has the sequence up to number {0}";
     }
 }

@@ -50,6 +50,7 @@ impl Vr {
         self.transfer = Some(transfer);
         let same = self.is_normal() && transfer.v == self.view;
         let n = if same { self.log.op_number() } else { self.commit };
+        ctx.report(rule::ASK_STATE, (transfer.asked, transfer.v, n));
         ctx.send(transfer.asked, VrMessage::GetState { v: transfer.v, n, i: self.me });
         ctx.set_timer(VrTimer::Resend, config.resend, config.resend);
     }

@@ -73,6 +73,7 @@ impl Zab {
     pub(super) fn on_commit(&mut self, zxid: Zxid, ctx: &mut Context<Self>) {
         let next = self.committed + 1;
         if self.history.get(next).is_some_and(|txn| txn.zxid == zxid) {
+            ctx.report(rule::COMMIT_NEXT, zxid);
             self.deliver_up_to(next, ctx);
         } else {
             ctx.report(rule::NOT_NEXT, zxid);

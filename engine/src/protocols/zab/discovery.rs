@@ -8,6 +8,7 @@ impl Zab {
     /// Handles CEPOCH(`epoch`), with which a follower opens its channel.
     pub(super) fn on_cepoch(&mut self, config: &Config, from: NodeId, epoch: Epoch, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
+        ctx.report(rule::OPEN_CHANNEL, (from, epoch));
         leadership.cepoch.insert(from);
         let chosen = leadership.epoch;
         self.seen_epoch = self.seen_epoch.max(epoch);
@@ -67,9 +68,11 @@ impl Zab {
         if fresh {
             ctx.report(rule::PROMISE, (epoch, self.accepted_epoch, self.current_epoch, self.history.last_zxid()));
             self.promise(epoch, leader, ctx);
+            ctx.report(rule::ANSWER_EPOCH, leader);
         } else if self.promised_to == Some(leader) {
             ctx.report(rule::PROMISED_BEFORE, epoch);
         } else {
+            ctx.report(rule::ANSWER_EPOCH, leader);
             ctx.report(if twice { rule::PROMISE_TWICE } else { rule::PROMISED_ELSEWHERE }, (epoch, self.promised_to));
         }
         let promise = self.promised_to == Some(leader) || twice;
@@ -87,6 +90,7 @@ impl Zab {
         ctx: &mut Context<Self>,
     ) {
         let State::Leading(leadership) = &mut self.state else { return };
+        ctx.report(rule::TAKE_ANSWER, from);
         leadership.peers[from.index()].answer = Some(answer);
         if promise {
             leadership.promised.insert(from);

@@ -4,121 +4,220 @@ crate::pseudocode! {
     source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems, 2011; f.p is the \
              last epoch that a node has promised, and f.a the last one whose history it has accepted";
 
-    Core, "Election, while LOOKING", "§V; simplified from ZooKeeper" {
-        "begin a round: vote for myself, and send my vote to all"
+    [Assumption] {
+        "Nodes":
+            "There are n, numbered from 0. They may crash and restart. A quorum is more than n/2, and can include \
+             the leader.";
+        "Links":
+            "may lose, duplicate, delay and reorder messages, and the receiver knows the sender. But safety needs \
+             more: all messages except Notification travel on channels.";
+        "Channels":
+            "A channel joins one attempt to follow with one attempt to lead. It hands over its messages once, in \
+             order and without a gap, or it closes. The last block of lines builds channels from the links.";
+        "Disk":
+            "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
+             for that write.";
+        "Transactions":
+            "are commands with a zxid ⟨epoch, counter⟩. Zxids are compared by epoch first. The last zxid of an empty \
+             history is ⟨0,0⟩. Positions count from 1.";
+    }
+    [Durable] {
+        "acceptedEpoch = 0": "f.p: the last epoch that I have promised, with the leader that has the promise";
+        "currentEpoch = 0": "f.a: the last epoch whose initial history I have accepted";
+        "history = []": "the transactions that I have accepted";
+    }
+    [Volatile] {
+        "state = LOOKING": "LOOKING, FOLLOWING or LEADING";
+        "committed = ⟨0,0⟩": "the last transaction that I have delivered";
+        "round = 0": "the round of the election";
+        "vote": "while LOOKING: the best node that I know in this round, with its currentEpoch and last zxid";
+        "phase": "follower and leader: Discovery, Synchronization or Broadcast. A leader in Broadcast is the primary.";
+        "leader": "follower: the node that I follow";
+        "CEPOCH of": "leader: the nodes that have sent CEPOCH";
+        "ACK-E of": "leader: the nodes that have promised my epoch e′ to me";
+        "NEWLEADER sent to": "leader: the followers that have been sent my history";
+        "ACK-LD of": "leader: the nodes that have accepted it";
+    }
+    [Message] {
+        "Notification(state, round, leader, currentEpoch, zxid, lost elections)":
+            "the sender's state and round, and its vote";
+        "CEPOCH(epoch, number)":
+            "the follower's acceptedEpoch. Every message on a channel has a number and the channel's name, which the \
+             lines leave out.";
+        "NEWEPOCH(epoch, number)": "the leader's new epoch e′";
+        "ACK-E(currentEpoch, history, promise, number)":
+            "promise says whether the follower has promised e′ to this leader";
+        "NEWLEADER(epoch, after, history, sync, number)":
+            "the leader's transactions after position after. sync only names the case: DIFF, TRUNC, or SNAP for a \
+             whole history.";
+        "ACK-LD(zxid, number)": "the follower has accepted the history, which ends at zxid";
+        "COMMIT-LD(zxid, number)": "all up to zxid is committed";
+        "PROPOSE(zxid, transaction, number)": "the next transaction";
+        "ACK(zxid, number)": "the follower has the history up to zxid";
+        "COMMIT(zxid, number)": "this transaction is committed";
+        "PING(number)": "the leader is alive";
+        "PONG(number)": "the follower is alive";
+    }
+
+    Core, "Election, while LOOKING; safety does not depend on who wins", "§V; simplified from ZooKeeper" {
+        "to begin LOOKING: close my channels; state ← LOOKING; round ← round + 1;"
+        "on a vote of a later round: round ← that round, and forget the votes so far;"
+        "in both cases: vote ← myself; send my vote to all"
             LOOK: "in round {0} I vote for myself, with f.a = {1} and last zxid {2}";
-        "adopt a better vote: fewer lost elections, then higher f.a, zxid, id"
+        "on a better vote of my round: vote ← it; send it to all;"
+        "better means fewer lost elections, then higher currentEpoch, zxid, id"
             BETTER_VOTE: "I now vote for {0} (f.a = {1}, last zxid {2}) instead of {3}";
+        "on a worse vote, or one of an earlier round: answer with mine"
             KEEP_VOTE: "{0} votes for {1}; I vote for {2}";
             OLD_ROUND: "the vote is of round {0}, and I am in round {1}: I tell the sender my vote";
-        "when a quorum agrees and no better vote comes: lead or follow"
+        "when a quorum shares my vote, its node included, and no better vote comes:"
+        "  if it is for me: state ← LEADING; phase ← Discovery; CEPOCH of ← {me};"
+        "  ACK-E of, NEWLEADER sent to, ACK-LD of ← {}; I have no e′ and no answers yet;"
+        "  if it is for another node: follow that node"
             AWAIT_BETTER_VOTE: "{0} of {1} votes are for {2}: I wait a moment for a better one";
             ELECTED: "{0} of {1} votes are for {2}, which ends the election";
+        "on a Notification from a LEADING node: follow it"
             LEADER_EXISTS: "{0} already leads, so I follow it";
     }
     Core, "Phase 1, Discovery", "steps f.1.1 to ℓ.1.2" {
-        "follower: send CEPOCH(f.p) to the prospective leader"
+        "to follow a node: state ← FOLLOWING; leader ← it; phase ← Discovery;"
+        "  send CEPOCH(acceptedEpoch) on a new channel, and repeat it until an answer"
             SEND_CEPOCH: "I tell {0} that f.p = {1}";
-        "leader, with CEPOCH from a quorum: send NEWEPOCH(e′), above them all"
-            COUNT_CEPOCH: "I have CEPOCH from {0}; a quorum is {1}";
-            NEW_EPOCH: "the latest promise that I know is {0}, so e′ = {1}";
+        "leader, on CEPOCH(e) on a new channel from f: add f to CEPOCH of;"
+        "  remove f from ACK-E of, from NEWLEADER sent to and from ACK-LD of"
+            OPEN_CHANNEL: "{0} joins with f.p = {1}";
+        "  if e′ is chosen: send f NEWEPOCH(e′), but if e > e′: begin LOOKING"
             LATE_FOLLOWER: "{0} joins later, and gets the same epoch, {1}";
             LATER_PROMISE: "{0} has promised epoch {1}, later than my {2}: I start again";
-        "follower, if f.p < e′: f.p ← e′; answer ACK-E(f.a, history)"
+        "  otherwise, once CEPOCH of is a quorum:"
+        "  e′ ← 1 + the highest of acceptedEpoch and all e that I have received;"
+        "  acceptedEpoch ← e′, promised to myself; add myself to ACK-E of;"
+        "  send NEWEPOCH(e′) to the others in CEPOCH of"
+            COUNT_CEPOCH: "I have CEPOCH from {0}; a quorum is {1}";
+            NEW_EPOCH: "the latest promise that I know is {0}, so e′ = {1}";
+        "follower, on NEWEPOCH(e′): if e′ < acceptedEpoch: begin LOOKING; stop;"
+        "  if e′ > acceptedEpoch: acceptedEpoch ← e′, promised to this leader"
             PROMISE: "promised: epoch {0} is later than f.p = {1}; I report f.a = {2} and last zxid {3}";
-            PROMISED_BEFORE: "I have promised epoch {0} to this leader before, and answer again";
             OLD_EPOCH: "refused: epoch {0} is older than f.p = {1}";
-        "  never promise one epoch to two leaders"
+        "  phase ← Synchronization; answer ACK-E(currentEpoch, history, promise)"
+            ANSWER_EPOCH: "I answer the NEWEPOCH of {0}";
+            PROMISED_BEFORE: "I have promised epoch {0} to this leader before, and answer again";
+        "  promise is false if another node has my promise of e′: never promise it twice"
             PROMISED_ELSEWHERE: "I answer without a promise: I have promised epoch {0} to {1}";
             PROMISE_TWICE in "promise-twice": "skipped: I promise epoch {0} again, although {1} has that promise";
-        "leader: wait for the promises of a quorum"
+        "leader, on ACK-E from f: keep the answer; if promise: add f to ACK-E of"
+            TAKE_ANSWER: "I have the history of {0}";
+        "  in Discovery: wait until ACK-E of is a quorum"
             COUNT_PROMISES: "{0} promised epoch {1}; a quorum is {2}";
-        "  prefer the histories with the highest f.a"
+        "  of their histories and mine, prefer those with the highest currentEpoch"
             LATEST_EPOCH: "the highest f.a in the quorum is {0}";
             EPOCH_IGNORED in "history-by-zxid": "skipped: I take a history with f.a = {0}, although there is one with {1}";
-        "  of those, take the one with the highest zxid as the initial history"
+        "  of those, choose the one with the highest last zxid;"
+        "  history ← it; currentEpoch ← e′, in the same write;"
+        "  phase ← Synchronization; add myself to ACK-LD of"
             CHOOSE_HISTORY: "I take the history of {0}, which ends at zxid {1}";
     }
     Core, "Phase 2, Synchronization", "steps ℓ.2.1 to f.2.2, ℓ.3.3, ℓ.3.4" {
-        "leader: send NEWLEADER(e′) with all that the follower lacks of my history"
+        "leader, after Discovery, once for each ACK-E of a follower f, promise or not:"
+        "  p ← the length of the prefix that its history shares with mine;"
+        "  send NEWLEADER(e′, p, all my history after p); add f to NEWLEADER sent to"
             SEND_HISTORY: "{0} shares my history up to position {1}; mine ends at position {2}";
             HOLE_IN_DIFF in "hole-in-diff": "skipped: {0} gets only {1} of the {2} transactions that it lacks";
-        "follower: go on only if f.p = e′; otherwise return to LOOKING"
+        "follower, on NEWLEADER(e′, p, h):"
+        "  if e′ ≠ acceptedEpoch, or my history ends before p: begin LOOKING; stop"
             PROMISED_EPOCH: "epoch {0} is the one that I have promised";
             OTHER_EPOCH: "refused: the history of epoch {0} does not fit my state, with f.p = {1}";
-        "drop my transactions that the leader lacks"
+        "  delete all after position p from history"
             DROP_TAIL: "I drop my history after position {0}; it ended at position {1}";
             KEEP_TAIL in "keep-tail": "skipped: I keep my history after position {0}; it ends at position {1}";
-        "take the leader's history; f.a ← e′"
+        "  append h to history; currentEpoch ← e′"
             ACCEPT_HISTORY: "f.a is now {0}, and my history ends at zxid {1}";
-        "  write both to the disk in one step"
+        "  write history and currentEpoch to the disk in one step"
             WRITE_TOGETHER: "epoch {0} and its history go to the disk in one write";
             WRITE_EPOCH_FIRST in "epoch-before-history": "skipped: epoch {0} reaches the disk before its history";
-        "  answer ACK-LD only after that write"
+        "  answer ACK-LD(my last zxid) only after that write"
             ACK_AFTER_WRITE: "the answer waits until the history up to zxid {0} is on the disk";
             ACK_EARLY in "ack-ld-before-fsync": "skipped: I answer before the history up to zxid {0} is on the disk";
-        "leader: wait for ACK-LD from a quorum"
+        "leader in Synchronization, on ACK-LD from f: add f to ACK-LD of;"
+        "  wait until that is a quorum"
             COUNT_SYNCED: "my history is at {0}; a quorum is {1}";
             SKIP_QUORUM in "broadcast-unsynced": "skipped: I go on, although my history is only at {0}; a quorum is {1}";
-        "  then send COMMIT-LD, deliver the history, and be the primary"
+        "  then phase ← Broadcast; send them COMMIT-LD(my last zxid); deliver history"
             ESTABLISH: "I am the primary of epoch {0}, and commit up to zxid {1}";
-        "  to a follower that joins later: COMMIT-LD for all that is committed"
+        "primary, on ACK-LD(z) from f: handle it as ACK(z) first; add f to ACK-LD of;"
+        "  send f COMMIT-LD(committed), for all that is committed by now"
             COMMIT_FOR_JOINER: "{0} learns that all up to zxid {1} is committed";
             COMMIT_ECHO in "commit-ld-echoes": "skipped: I name only zxid {0}, although all up to {1} is committed";
-        "follower, on COMMIT-LD(z): deliver my history up to z"
+        "follower, on COMMIT-LD(z): phase ← Broadcast; deliver history up to z"
             COMMIT_HISTORY: "all up to zxid {0} is committed";
     }
     Core, "Phase 3, Broadcast", "steps ℓ.3.1 to f.3.3" {
         "on a client's command, if I am not the primary: redirect the client"
             REDIRECT: "I follow {0}: the client should ask there";
             NO_PRIMARY: "I know no primary: the client should try another node";
-        "primary: give it the next zxid; append it; send PROPOSE"
+        "primary: z ← ⟨e′, the next counter, from 1 in each epoch⟩;"
+        "  append (z, command) to history; write it to the disk; send PROPOSE(z, command)"
             PROPOSE: "{0} gets zxid {1}";
-        "  also to the followers that have not yet answered NEWLEADER"
+        "  to all in NEWLEADER sent to, even if their ACK-LD has not come yet"
             PROPOSE_TO_JOINERS: "still joining, and included: {0}";
             OMIT_JOINERS in "propose-to-synced": "skipped: still joining, and left out: {0}";
-        "follower, on PROPOSE: append it; write it to the disk; answer ACK"
+        "follower, on PROPOSE: append it to history; write it to the disk; answer ACK(z)"
             ACCEPT: "{0} with zxid {1} takes position {2}";
-        "primary: when a quorum has acknowledged a zxid, send COMMIT"
+        "primary, on ACK(z) from f: note that f has my history up to z"
             COUNT_ACK: "{0} has my history up to zxid {1}";
+        "  for each next zxid z that a quorum, with me, has acknowledged in e′:"
+        "  send COMMIT(z) to the followers in ACK-LD of; deliver z"
             COMMIT: "committed: a quorum has my history up to zxid {0}";
-        "deliver the committed transactions in the order of their zxids"
-            DELIVER: "I had delivered up to position {0}, and now deliver up to position {1}";
+        "follower, on COMMIT(z): deliver z only if it is the next after committed"
             NOT_NEXT: "not delivered: zxid {0} is not my next transaction";
+            COMMIT_NEXT: "zxid {0} is committed";
+        "to deliver: apply the transactions after committed, in order;"
+        "  committed ← the last of them"
+            DELIVER: "I had delivered up to position {0}, and now deliver up to position {1}";
     }
 
     Detail, "On start", "" {
-        "read f.p, f.a and the history from the disk; begin LOOKING"
+        "read acceptedEpoch, currentEpoch and history from the disk;"
+        "count this start on the disk, for the names of channels; begin LOOKING"
             START: "f.p = {0}, f.a = {1}, and my history ends at zxid {2}";
     }
     Detail, "Keeping an election going", "" {
-        "repeat my vote until the election ends"
+        "repeat my vote until the election ends; after 8 repeats, if it is for me,"
+        "  count a lost election, and otherwise begin LOOKING again"
             REPEAT_VOTE: "I still vote for {0} in round {1}";
             GIVE_UP_VOTE: "the election of {0} takes too long";
-        "as a leader: answer a LOOKING node that I lead"
+        "as a leader: answer the vote of a LOOKING node with a Notification that I lead"
             ANNOUNCE: "I tell {0} that I lead";
-        "ignore other votes once my election is over"
+        "ignore other votes once my election is over, and the timers of a former state"
             ELECTION_OVER: "ignored: I am no longer LOOKING";
+            OLD_TIMER: "ignored: I am LOOKING again";
     }
     Detail, "Noticing failures", "§V" {
-        "leader: send PING at every tick; follower: answer PONG"
+        "leader: send PING on every channel at every tick; follower: answer PONG"
             PING: "I ping {0}";
             ANSWER_PING: "my leader {0} is alive";
             PONG: "my follower {0} is alive";
-        "follower: if the leader is silent or LOOKING, return to LOOKING"
+        "follower: if the leader is silent, or LOOKING after it answered: begin LOOKING"
             LEADER_SILENT: "I have not heard from my leader in time";
             LEADER_LOOKING: "my leader {0} is LOOKING again";
-        "leader: if I lose my quorum or never get one, return to LOOKING"
+        "leader: if I lose my quorum or do not reach Broadcast in time: begin LOOKING"
             QUORUM_ANSWERS: "I go on leading: I have heard from {0}, myself included; a quorum is {1}";
             QUORUM_SILENT: "I step down: I have heard only from {0}, myself included; a quorum is {1}";
             NEVER_ESTABLISHED: "I did not finish Discovery and Synchronization in time";
     }
     Detail, "Channels between leader and followers", "§II" {
-        "ignore a message of another channel, a copy, or an outdated timer"
+        "name each attempt to follow or lead by (my count of starts, a rising counter);"
+        "a message carries the names of both ends; CEPOCH has only the follower's;"
+        "CEPOCH opens a channel if its name is above the last that I had from that node;"
+        "the follower learns the leader's name from the leader's message number 0;"
+        "ignore every other message that does not belong to an open channel of mine"
             OTHER_CHANNEL: "ignored: the message belongs to no open channel of mine";
+        "number the messages in each direction from 0; a repeated CEPOCH keeps its 0;"
+        "ignore a number that I have had"
             COPY: "ignored: I have had this message before";
-            OLD_TIMER: "ignored: I am LOOKING again";
-        "if a message is missing: close the channel"
+        "if a number is skipped: close the channel; a follower must begin LOOKING;"
+        "  a leader must forget the ACKs of that follower f; remove f from CEPOCH of;"
+        "  remove f from ACK-E of, from NEWLEADER sent to and from ACK-LD of"
             BROKEN_CHANNEL: "a message from {0} before number {1} is missing";
     }
 }
