@@ -137,6 +137,10 @@ fn by_way_of_goals(
     progress.unique += stages.unique - stages.reached.len() as u64;
     progress.generated += stages.generated;
     progress.depth += steps;
+    if progress.ended == Some(StopReason::Exhausted) {
+        // A stage that has reached a bound passes on only some of the states that meet its goal.
+        progress.ended = stages.ended.or(progress.ended);
+    }
     if let Some((_, steps)) = &stages.broken {
         (progress.depth, progress.ended) = (steps.len() as u32 + 1, Some(StopReason::Found));
     }

@@ -169,6 +169,9 @@ impl Answer {
             return violation(counterexample.property);
         }
         match self.progress.ended {
+            Some(StopReason::Exhausted) if !self.question.bounds.goals.is_empty() => {
+                "no violation by way of the goals; runs that take another way were not seen".to_owned()
+            }
             Some(StopReason::Exhausted) => "no violation; every state within the bounds was seen".to_owned(),
             Some(StopReason::Found) | None => "no violation so far".to_owned(),
             Some(ended) => format!("inconclusive: {} was reached; no violation so far", ended.bound()),

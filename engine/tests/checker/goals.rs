@@ -7,6 +7,10 @@ use consensus_engine::properties::Name;
 use consensus_engine::scenario::Scenario;
 
 fn ask(variant: &str, goals: &[&str]) -> Result<Answer, String> {
+    ask_within(variant, goals, Bounds::NONE)
+}
+
+fn ask_within(variant: &str, goals: &[&str], bounds: Bounds) -> Result<Answer, String> {
     let text = r#"{"version": 1, "title": "", "protocol": "raft", "variant": "VARIANT", "nodes": 3, "seed": 1,
         "settings": {"pre_vote": false, "check_quorum": false, "no_op": false},
         "network": {"model": "asynchronous", "scheduler": "manual"},
@@ -17,7 +21,7 @@ fn ask(variant: &str, goals: &[&str]) -> Result<Answer, String> {
     question.bounds.timeouts_of[1] = Some(0);
     question.bounds.epochs = Some(2);
     question.bounds.goals = goals.iter().map(|goal| Goal::parse(goal, 3).expect("a goal")).collect();
-    answer::ask(&scenario, &question, Order::Breadth, Bounds::NONE, 1)
+    answer::ask(&scenario, &question, Order::Breadth, bounds, 1)
 }
 
 #[test]
@@ -43,4 +47,15 @@ fn a_violation_before_a_goal_is_found() {
 fn an_unreachable_goal_is_reported() {
     let error = ask("correct", &["leads=1", "committed=2"]).expect_err("nothing is there");
     assert_eq!(error, "within the bounds no state was found in which committed=2");
+}
+
+#[test]
+fn a_stage_that_reaches_a_bound_makes_the_search_inconclusive() {
+    let goals = ["committed=1,epoch=2"];
+    let whole = ask("correct", &goals).expect("an answer");
+    assert_eq!(whole.verdict(), "no violation by way of the goals; runs that take another way were not seen");
+    let within = |kibibytes: u64| ask_within("correct", &goals, Bounds { bytes: kibibytes << 10, ..Bounds::NONE }).ok();
+    let cut_short: Vec<Answer> =
+        (1..100).filter_map(|step| within(8 * step)).filter(|it| it.progress.unique < whole.progress.unique).collect();
+    assert!(!cut_short.is_empty() && cut_short.iter().all(Answer::inconclusive));
 }
