@@ -1,16 +1,18 @@
 //! `headless check`.
 
+mod walks;
+
 use crate::arguments::number;
 use crate::exit::{Error, Exit, Result};
 use crate::input::Source;
 use crate::output::{notice, print};
 use crate::progress::Progress;
 use consensus_engine::checker::cluster::bounds::UNCOUNTED;
-use consensus_engine::checker::cluster::{self, EnabledReductions, Goal, Origin, Question, start};
+use consensus_engine::checker::cluster::{self, Counterexample, EnabledReductions, Goal, Origin, Question, start};
 use consensus_engine::checker::{self, Bounds, Order, answer, request};
 use consensus_engine::properties::{Name, Property, Status};
 use consensus_engine::protocol::{MAX_NODES, NodeId, NodeSet};
-use consensus_engine::scenario::{Disk, Network, Recording, Scenario, Stop};
+use consensus_engine::scenario::{Disk, Model, Network, Recording, Scenario, Stop};
 use consensus_engine::session::Session;
 use indicatif::{HumanBytes, HumanCount};
 
@@ -86,6 +88,9 @@ pub struct Arguments {
     dfs: bool,
 
     #[command(flatten)]
+    walks: walks::Arguments,
+
+    #[command(flatten)]
     without: Without,
 }
 
@@ -152,6 +157,9 @@ fn nodes(list: &str) -> std::result::Result<NodeSet, &'static str> {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     let scenario = recording.scenario.clone();
+    if let Some(count) = arguments.walks.walks {
+        return walks::run(&arguments, &scenario, count);
+    }
     let question = question(&arguments, &scenario)?;
     refuse_contradictions(&question, &scenario)?;
     let session = match arguments.at {
@@ -173,7 +181,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     };
     let threads = arguments.threads.unwrap_or_else(super::threads);
     let progress = Progress::spinner("searching");
-    let watch = |search: checker::Progress| progress.describe(|| describe(search, bounds));
+    let can_walk = scenario.network.model != Model::Synchronous;
+    let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
+    let watch = |search: checker::Progress| progress.describe(|| describe(search, bounds) + hint);
     let answer = answer::ask_watched(origin, &question, order, bounds, threads, &watch);
     drop(progress);
     let answer = match answer {
@@ -184,17 +194,22 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         answer => answer?,
     };
     print(if arguments.json { answer.json() } else { answer.text() })?;
-    let found = answer
-        .counterexample
-        .as_ref()
-        .and_then(|found| Some((found.run.as_ref().ok()?.file.as_ref()?, found.property)));
-    if let (Some(path), Some((file, property))) = (arguments.out, found) {
-        std::fs::write(&path, at_leisure(file, property)?.to_json()).map_err(|error| format!("{path}: {error}"))?;
+    if can_walk && answer.inconclusive() && !arguments.json {
+        print(format!("  {:<11}{}\n", "hint", walks::HINT))?;
     }
-    Ok(if arguments.require_complete && answer.inconclusive() {
+    conclude(&arguments, answer.counterexample.as_ref(), answer.inconclusive())
+}
+
+/// Writes the counterexample for `--out`, and returns the exit code.
+fn conclude(arguments: &Arguments, counterexample: Option<&Counterexample>, inconclusive: bool) -> Result<Exit> {
+    let found = counterexample.and_then(|found| Some((found.run.as_ref().ok()?.file.as_ref()?, found.property)));
+    if let (Some(path), Some((file, property))) = (&arguments.out, found) {
+        std::fs::write(path, at_leisure(file, property)?.to_json()).map_err(|error| format!("{path}: {error}"))?;
+    }
+    Ok(if arguments.require_complete && inconclusive {
         Exit::Inconclusive
     } else {
-        Exit::verdict(answer.violated())
+        Exit::verdict(counterexample.is_some())
     })
 }
 
@@ -267,7 +282,12 @@ fn refuse_contradictions(question: &Question, scenario: &Scenario) -> Result<()>
     if lost_disks > crashes {
         return Err(Error(format!("--lost-disks: only a crash loses a disk, and --crashes is {crashes}")));
     }
-    let unjudged = question.only.iter().find(|name| !start::judges(scenario.protocol, **name));
+    refuse_unjudged(&question.only, scenario)
+}
+
+/// Refuses a property that would not be judged.
+fn refuse_unjudged(only: &[Name], scenario: &Scenario) -> Result<()> {
+    let unjudged = only.iter().find(|name| !start::judges(scenario.protocol, **name));
     match unjudged {
         Some(name) => {
             Err(Error(format!("--property: the search cannot judge {} of {}", name.text(), scenario.protocol.title)))

@@ -65,6 +65,48 @@ fn a_counterexample_is_written_so_that_it_can_be_watched() {
 }
 
 #[test]
+fn walks_print_a_counterexample_whose_link_and_file_violate_the_property() {
+    let out = file("walked.json", "");
+    let (code, output, _) = outcome(&["check", "raft-vote-ignores-log", "--walks", "100", "--json", "--out", &out]);
+    let answer: Value = serde_json::from_str(&output).expect("JSON");
+    assert_eq!((code, &answer["violated"]), (3, &json!("Leader Completeness")), "{answer}");
+    assert!(answer["walks"]["shortened_from"].as_u64() > Some(answer["steps"].as_array().unwrap().len() as u64));
+    for run in [answer["link"].as_str().expect("a link"), &out] {
+        assert_eq!(outcome(&["run", run]).0, 3, "{run}");
+    }
+    let (code, output, _) = outcome(&["check", "paxos-decide-on-one", "--walks", "100", "--local-rules"]);
+    assert!(code == 3 && output.contains("the rule “Decisions are chosen” is broken"), "{output}");
+}
+
+#[test]
+fn walks_without_a_violation_are_inconclusive() {
+    let path = repository("engine/tests/testdata/check/paxos.json");
+    let walks = ["check", &path, "--walks", "10", "--seed", "7", "--walk-steps", "50", "--walk-nodes", "7"];
+    let output = good(&walks);
+    assert!(output.starts_with("paxos, correct: no violation in 10 random walks of up to 50 steps on 7 nodes\n"));
+    assert!(output.contains("from seed 7"), "{output}");
+    assert_eq!(outcome(&[&walks[..], &["--require-complete"]].concat()).0, 5);
+    assert!(good(&["check", &path, "--max-states", "3"]).contains("use --walks"));
+    assert!(!good(&["check", &path, "--timeouts", "0"]).contains("--walks"));
+}
+
+#[test]
+fn walks_refuse_options_that_they_would_ignore() {
+    for (arguments, part) in [
+        (&["paxos-own-value", "--walks", "1", "--crashes", "1"][..], "--crashes"),
+        (&["paxos-own-value", "--walks", "1", "--no-symmetry"], "--no-symmetry"),
+        (&["paxos-own-value", "--seed", "1"], "--walks"),
+        (&["paxos-own-value", "--walks", "1", "--walk-nodes", "5-3"], "expected 1 to 25 nodes"),
+        (&["paxos-own-value", "--walks", "1", "--property", "FIFO order"], "cannot judge FIFO order"),
+        (&["fifo-no-gap-check", "--walks", "1", "--lost-disks", "1"], "without --restarts"),
+        (&["floodset-own-only", "--walks", "1"], "the synchronous model"),
+    ] {
+        let error = bad(&[&["check"], arguments].concat());
+        assert!(error.contains(part), "{error}");
+    }
+}
+
+#[test]
 fn a_search_that_reaches_a_bound_is_inconclusive() {
     let path = repository("engine/tests/testdata/check/paxos.json");
     let check = |more: &[&str]| outcome(&[&["check", &path, "--timeouts", "0"], more].concat());

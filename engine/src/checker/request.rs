@@ -8,8 +8,11 @@
 //!
 //! Every field is optional. `timeouts` may be one number for all timers; `"Heartbeat@0"` is the timer of node 0. An
 //! unknown field or a value out of range is an error, one sentence.
+//!
+//! A question with the field `walks` asks for random walks: `{ "walks": 4000, "seed": 1, "steps": 400 }`.
 
 use super::cluster::{self, EnabledReductions, Question};
+use super::walks::Plan;
 use super::{Bounds, Order};
 use crate::properties::Name;
 use crate::protocol::{NodeId, NodeSet};
@@ -94,6 +97,26 @@ impl CheckRequest {
     }
 }
 
+/// Reads a question that asks for random walks. Returns `None` if it has no field `walks`.
+pub fn walks(text: &str) -> Result<Option<Plan>, String> {
+    let question = json::parse(text.as_bytes())?;
+    let Some(fields) = question.as_object().filter(|fields| fields.contains_key("walks")) else { return Ok(None) };
+    let mut plan = Plan::default();
+    for (name, value) in fields {
+        let number = |min, max| {
+            let wrong = || format!("{name}: expected a number from {min} to {max}, not {}", found(value));
+            unsigned(value, min, max).ok_or_else(wrong)
+        };
+        match name.as_str() {
+            "walks" => plan.walks = number(1, u64::MAX)?,
+            "seed" => plan.seed = number(0, u64::MAX)?,
+            "steps" => plan.steps = number(1, Plan::MOST_STEPS.into())? as u32,
+            _ => return Err(format!("{name}: random walks take only walks, seed and steps")),
+        }
+    }
+    Ok(Some(plan))
+}
+
 fn texts(value: &Value) -> Result<impl Iterator<Item = &str>, String> {
     match value {
         Value::Array(all) if all.iter().all(Value::is_string) => Ok(all.iter().filter_map(Value::as_str)),
@@ -171,6 +194,16 @@ mod tests {
         let plain = asked("{}").expect("nothing is asked for");
         assert_eq!((plain.order, plain.bounds.bytes), (Order::Breadth, MEGABYTES << 20));
         assert_eq!(asked(r#"{ "timeouts": 3 }"#).expect("a question").question.bounds.timeouts, 3);
+    }
+
+    #[test]
+    fn a_question_asks_for_walks_by_their_number() {
+        let read = |text| walks(text).map(|plan| plan.map(|plan| (plan.walks, plan.seed, plan.steps)));
+        assert_eq!(read(r#"{ "walks": 5, "seed": 6, "steps": 7 }"#), Ok(Some((5, 6, 7))));
+        assert_eq!(read(r#"{ "crashes": 1 }"#), Ok(None));
+        let refused = "crashes: random walks take only walks, seed and steps";
+        assert_eq!(read(r#"{ "walks": 5, "crashes": 1 }"#), Err(refused.to_owned()));
+        assert!(read(r#"{ "walks": 0 }"#).is_err_and(|error| error.starts_with("walks: expected a number from 1")));
     }
 
     #[test]

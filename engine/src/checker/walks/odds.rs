@@ -30,7 +30,7 @@ pub(super) struct Odds {
     pub duplicate: u32,
     /// Of each arrival: it is any message in flight, not the oldest.
     pub reorder: u32,
-    /// Of each election, new entry of a leader and commit: a partition or a restart hits that node next.
+    /// Of each election, new entry of a leader and first delivery at a position: a partition or a restart follows.
     pub strike: u32,
     /// By kind of timer: its weight when a timer is drawn.
     pub timers: [u32; 8],
@@ -43,17 +43,17 @@ impl Odds {
         Odds {
             timeout: one_of(&[0, 10, 30, 100]),
             request: one_of(&[10, 30, 60, 120]),
-            restart: one_of(&[0, 0, 5, 15, 50]),
-            cut: one_of(&[0, 0, 30, 150]),
+            restart: one_of(&[0, 5, 15, 40, 90]),
+            cut: one_of(&[0, 0, 100, 400]),
             partition: one_of(&[0, 10, 25, 60]),
             release: one_of(&[10, 30, 100]),
             hold: one_of(&[0, 30, 100, 300]),
             hold_slow_kind: one_of(&[0, 0, 600, 900]),
             slow_kind,
             opening: one_of(&[0, 600, 1000]),
-            duplicate: one_of(&[0, 0, 50, 200]),
+            duplicate: one_of(&[0, 0, 100, 300]),
             reorder: one_of(&[0, 300, 1000, 1000]),
-            strike: one_of(&[0, 100, 300, 600]),
+            strike: one_of(&[0, 300, 600, 900]),
             timers: [(); 8].map(|()| one_of(&[1, 4, 16])),
         }
     }

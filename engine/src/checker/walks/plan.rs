@@ -50,6 +50,9 @@ impl Default for Plan {
 }
 
 impl Plan {
+    /// The highest number of steps of a walk that users can ask for. Shortening takes time by its square.
+    pub const MOST_STEPS: u32 = 5000;
+
     /// Adds a local rule. Each walk is judged by a clone of its own.
     pub fn add_rule(&mut self, rule: impl LocalRule + Clone + 'static) {
         self.rules.push(Rc::new(move || Box::new(rule.clone())));

@@ -10,16 +10,29 @@ use crate::simulation::Random;
 /// The highest number of requests in a walk of a log or a broadcast.
 const REQUESTS: u32 = 64;
 
+/// The last step, and how things stood before it.
+#[derive(Clone)]
+struct Before {
+    node: NodeId,
+    /// The sender of its message, if one has arrived.
+    sender: Option<NodeId>,
+    summary: NodeSummary,
+    /// See [`Walker::positions`].
+    positions: usize,
+}
+
 /// The network and the clients of a walk. Messages are known by their places in [`Walker::sent`].
 pub(super) struct Scheduler {
     random: Random,
     odds: Odds,
-    /// The nodes that clients ask first.
-    opening: Vec<NodeId>,
+    /// The nodes that clients ask before anything else happens.
+    to_ask: Vec<NodeId>,
     slow_kind: u8,
     nodes: usize,
     /// Whether links keep the order of messages. They then lose and repeat nothing.
     in_order: bool,
+    /// Whether the nodes decide on one value.
+    one_value: bool,
     restarts: bool,
     disks_to_lose: u8,
     requests_left: u32,
@@ -33,25 +46,26 @@ pub(super) struct Scheduler {
     in_flight: Vec<usize>,
     /// The messages that arrive much later, or never.
     held: Vec<usize>,
-    /// The node of the last step, as it was before that step.
-    last: Option<(NodeId, NodeSummary)>,
+    last: Option<Before>,
 }
 
 impl Scheduler {
     pub fn new(setting: &Setting, nodes: u8, mut random: Random) -> Scheduler {
         let (info, nodes) = (setting.scenario.protocol, usize::from(nodes));
         let odds = Odds::draw(&mut random);
-        let opens = |_: &NodeId| info.problem == Problem::Consensus && random.chance(odds.opening * 1000);
+        let one_value = info.problem == Problem::Consensus;
+        let opens = |_: &NodeId| one_value && random.chance(odds.opening * 1000);
         Scheduler {
-            opening: NodeId::all(nodes).filter(opens).collect(),
+            to_ask: NodeId::all(nodes).filter(opens).collect(),
             slow_kind: (odds.slow_kind as usize % info.message_kinds().len().max(1)) as u8,
             odds,
             random,
             nodes,
             in_order: info.fifo_channels,
+            one_value,
             restarts: setting.restarts(),
             disks_to_lose: setting.plan.lost_disks,
-            requests_left: if info.problem == Problem::Consensus { 3 * nodes as u32 } else { REQUESTS },
+            requests_left: if one_value { 4 * nodes as u32 } else { REQUESTS },
             special_values: (setting.special_values.len(), !info.values.is_empty()),
             blocked: vec![NodeSet::default(); nodes],
             known: 0,
@@ -64,14 +78,15 @@ impl Scheduler {
     /// Returns the next step, or `None` if only restarts are left.
     pub fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
         self.collect(walker);
-        let opening = self.opening.pop().map(|node| (node, self.ask()));
-        let (node, action) = opening
+        let request = self.to_ask.pop().and_then(|node| self.ask(node));
+        let (node, action) = request
             .or_else(|| self.strike(walker))
             .or_else(|| self.disturb(walker))
             .or_else(|| self.proceed(walker))?;
         let may_be_cut = self.restarts && !matches!(action, Action::Restart { .. });
         let cut = (may_be_cut && self.happens(self.odds.cut)).then(|| self.below(2) as u32);
-        self.last = Some((node, walker.summary(node)));
+        let sender = if let Action::Deliver(name) = action { Some(name.from) } else { None };
+        self.last = Some(Before { node, sender, summary: walker.summary(node), positions: walker.positions() });
         Some(Step { label, node, action, cut })
     }
 
@@ -88,16 +103,18 @@ impl Scheduler {
         self.known = walker.sent().len();
     }
 
-    /// Perhaps hits a node that has just won an election, added an entry as the leader, or committed one. Most mistakes
-    /// show only if the others do not hear of that.
+    /// Perhaps hits a node that has just won an election, added an entry as the leader, or been the first to deliver one:
+    /// cuts it off, restarts it, or restarts the node whose answer it has counted. Most mistakes show only if the other
+    /// nodes do not hear of such a step.
     fn strike(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        let (node, before) = self.last.clone()?;
+        let Before { node, sender, summary: before, positions } = self.last.clone()?;
         let after = walker.summary(node);
-        let advanced = !before.leads || after.last > before.last || after.committed > before.committed;
-        if !(after.leads && advanced && self.happens(self.odds.strike)) {
+        let advanced = after.leads && (!before.leads || after.last > before.last) || walker.positions() > positions;
+        if !(advanced && self.happens(self.odds.strike)) {
             return None;
         }
-        if self.restarts && self.odds.restart > 0 && self.below(4) == 0 {
+        let restarts = self.restarts && self.odds.restart > 0;
+        if restarts && self.below(4) == 0 {
             return Some(self.restart(node));
         }
         let mut minority: NodeSet = [node].into_iter().collect();
@@ -105,7 +122,8 @@ impl Scheduler {
             minority.insert(self.any_node());
         }
         self.split(minority);
-        None
+        let sender = sender.filter(|_| restarts && self.below(3) == 0)?;
+        Some(self.restart(sender))
     }
 
     /// Perhaps changes the partition, and perhaps returns another step than the arrival of a message in flight.
@@ -114,7 +132,7 @@ impl Scheduler {
             self.partition();
         }
         if self.restarts && self.happens(self.odds.restart) {
-            let last = self.last.as_ref().map(|(node, _)| *node);
+            let last = self.last.as_ref().map(|last| last.node);
             let node = last.filter(|_| self.below(2) == 0).unwrap_or_else(|| self.any_node());
             return Some(self.restart(node));
         }
@@ -152,23 +170,27 @@ impl Scheduler {
     fn restart(&mut self, node: NodeId) -> (NodeId, Action) {
         let disk_lost = self.disks_to_lose > 0 && self.below(3) == 0;
         self.disks_to_lose -= u8::from(disk_lost);
+        if self.one_value && self.below(2) == 0 {
+            // A proposer that has restarted does nothing until it is asked again.
+            self.to_ask.push(node);
+        }
         (node, Action::Restart { disk_lost })
     }
 
     /// Returns a request, most often to a node that believes that it leads.
     fn request(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        self.requests_left = self.requests_left.checked_sub(1)?;
         let leaders: Vec<NodeId> = NodeId::all(self.nodes).filter(|node| walker.summary(*node).leads).collect();
         let node = match leaders.len() {
             count @ 1.. if self.below(4) > 0 => leaders[self.below(count)],
             _ => self.any_node(),
         };
-        Some((node, self.ask()))
+        self.ask(node)
     }
 
-    fn ask(&mut self) -> Action {
+    fn ask(&mut self, node: NodeId) -> Option<(NodeId, Action)> {
+        self.requests_left = self.requests_left.checked_sub(1)?;
         let (count, only) = self.special_values;
-        Action::Ask((only || count > 0 && self.below(2) == 0).then(|| self.below(count)))
+        Some((node, Action::Ask((only || count > 0 && self.below(2) == 0).then(|| self.below(count)))))
     }
 
     fn fire(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {

@@ -130,6 +130,11 @@ impl Walker {
         self.members[node.index()].state.map_or_else(NodeSummary::default, |state| self.handlers.summary(state))
     }
 
+    /// Returns the number of positions at which some node has delivered or decided.
+    pub fn positions(&self) -> usize {
+        self.history.places()
+    }
+
     /// Returns the values that clients have asked for.
     pub fn proposals(&self) -> Vec<String> {
         self.checked.commands.iter().map(|command| self.values.show(command.value)).collect()
