@@ -2,6 +2,7 @@
 //!
 //! * [`project`]: where things are, and how a command is run;
 //! * [`tools`]: what the tasks need, whether it is there, how it is installed;
+//! * [`lints`]: the format and the lints of the Rust code;
 //! * [`page`]: building the page;
 //! * [`download`]: packing the page for people without Rust;
 //! * [`packages`]: packaging the crates, and installing the command line;
@@ -10,6 +11,7 @@
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
 
 mod download;
+mod lints;
 mod packages;
 mod page;
 mod project;

@@ -7,8 +7,17 @@ use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
 /// The sources of the page, for `--watch`.
-const SOURCES: &[&str] =
-    &["src", "engine/src", "presentation/src", "www", "xtask/site", "index.html", "Trunk.toml", "Cargo.toml"];
+const SOURCES: &[&str] = &[
+    "src",
+    "engine/src",
+    "presentation/src",
+    "workbench/src",
+    "www",
+    "xtask/site",
+    "index.html",
+    "Trunk.toml",
+    "Cargo.toml",
+];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Optimise {

@@ -43,10 +43,16 @@ pub fn search_path() -> OsString {
 
 /// The endings of programs on Windows. There npm installs `x.cmd` beside a shell script `x`, which Windows cannot start.
 const WINDOWS_ENDINGS: &[&str] = &[".exe", ".cmd", ".bat"];
+const ENDINGS: &[&str] = if cfg!(windows) { WINDOWS_ENDINGS } else { &[""] };
 
 /// The first program of this name on the search path.
 pub fn find(program: &str) -> Option<PathBuf> {
-    find_in(&search_path(), program, if cfg!(windows) { WINDOWS_ENDINGS } else { &[""] })
+    find_in(&search_path(), program, ENDINGS)
+}
+
+/// Returns the first program of this name that is not one of our own tools.
+pub fn find_in_system(program: &str) -> Option<PathBuf> {
+    find_in(&env::var_os("PATH")?, program, ENDINGS)
 }
 
 fn find_in(search_path: &OsStr, program: &str, endings: &[&str]) -> Option<PathBuf> {

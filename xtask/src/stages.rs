@@ -3,6 +3,7 @@
 //! Rust code is built as in `dev` (with all assertions: the tests) or in `page`. The stages in [`SLOW`] run only when they are
 //! named.
 
+use crate::lints;
 use crate::packages;
 use crate::page::{self, Optimise};
 use crate::project::{self, Result, cargo, command, run};
@@ -22,27 +23,21 @@ struct Stage {
 }
 
 const STAGES: &[Stage] = &[
-    Stage { name: "format", beside: false, needs: &[Tool::RustComponents], run: formatted },
+    Stage { name: "format", beside: false, needs: &[Tool::RustComponents], run: lints::format },
     Stage { name: "javascript", beside: false, needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
     Stage {
         name: "clippy",
         beside: false,
         needs: &[Tool::RustComponents],
-        run: || {
-            let what = ["clippy", "--workspace", "--all-targets", "--locked"];
-            run(cargo(&what).args(["--", "-D", "warnings"]))
-        },
+        run: || lints::clippy(&["--workspace", "--all-targets"]),
     },
     Stage {
         name: "clippy-wasm",
         beside: false,
         needs: &[Tool::RustComponents, Tool::WasmTarget],
-        run: || {
-            let what = ["clippy", PAGE_PACKAGE, WASM, "--lib", "--bins", "--tests"];
-            run(cargo(&what).args(["--locked", "--", "-D", "warnings"]))
-        },
+        run: || lints::clippy(&[PAGE_PACKAGE, WASM, "--lib", "--bins", "--tests"]),
     },
-    Stage { name: "doc", beside: false, needs: &[], run: documentation },
+    Stage { name: "doc", beside: false, needs: &[], run: lints::documentation },
     Stage { name: "native", beside: false, needs: &[], run: || run(&mut cargo(NATIVE)) },
     // Its last step, linking, keeps one core busy for a minute.
     Stage { name: "page", beside: true, needs: Tool::FOR_PAGE, run: || page::build(Optimise::Yes) },
@@ -125,12 +120,6 @@ fn seconds(time: Duration) -> String {
     format!("{:.1} s", time.as_secs_f64())
 }
 
-/// The workspace, and the package that stays outside it to keep its dependencies out of ours.
-fn formatted() -> Result<()> {
-    run(&mut cargo(&["fmt", "--all", "--check"]))?;
-    run(cargo(&["fmt", "--check"]).current_dir(project::root().join("benches/peers")))
-}
-
 /// ESLint on all JavaScript, and `tsc` on all of it but the tests. Both leave out the older files that they list.
 fn javascript() -> Result<()> {
     run(command("node").args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))?;
@@ -143,11 +132,6 @@ fn javascript() -> Result<()> {
 fn workbench() -> Result<()> {
     let tests = ["exercises", "command", "guide", "interpreter"].map(|name| format!("tests/workbench/{name}.test.mjs"));
     run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
-}
-
-/// The documentation of the libraries builds, and its links lead somewhere.
-fn documentation() -> Result<()> {
-    run(cargo(&["doc", "--workspace", "--lib", "--no-deps", "--locked"]).env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// The native tests with random cases that no earlier run has drawn, and with a million inputs for each reader of files.
@@ -165,7 +149,9 @@ fn fresh_seeds() -> Result<()> {
 
 /// The licences and advisories of all dependencies.
 fn deny() -> Result<()> {
-    run(&mut cargo(&["deny", "check"]))
+    // The advisories come last: their database is fetched, and the other checks also work without it.
+    run(&mut cargo(&["deny", "--workspace", "--locked", "check", "licenses", "bans", "sources"]))?;
+    run(&mut cargo(&["deny", "--workspace", "--locked", "check", "advisories"]))
 }
 
 /// Components and engine in a real browser.

@@ -3,9 +3,12 @@
 //! Everything goes into the tools folder of the project, except what only the system can hold:
 //! rustup's parts and Debian's packages. The npm packages of a lock file go beside that file.
 
-use crate::project::{self, Result, cargo, command, describe, find, output, run};
+mod apt;
+mod crates;
+mod node;
+
+use crate::project::{self, Result, command, describe, find, output, run};
 use std::fs;
-use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -16,11 +19,9 @@ const BINARYEN: &str = "132";
 /// The last that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
 const GECKODRIVER: &str = "0.37.1";
-const CARGO_DENY: &str = "0.20.2";
+/// The newest that conda-forge has compiled.
+const CARGO_DENY: &str = "0.19.0";
 const MDBOOK: &str = "0.5.2";
-/// The oldest that the end-to-end tools run on, and what is installed where it is older.
-const NODE_MAJOR: u32 = 20;
-const NODE: &str = "22.23.3";
 
 /// One thing that a task needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,7 +76,7 @@ impl Tool {
         match self {
             Tool::RustComponents => "rustfmt and clippy".into(),
             Tool::WasmTarget => "the Rust target wasm32-unknown-unknown".into(),
-            Tool::Node => format!("Node.js {NODE_MAJOR} or newer with npm"),
+            Tool::Node => format!("Node.js {}.{} or newer with npm", node::OLDEST.0, node::OLDEST.1),
             Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen()),
             Tool::Trunk => format!("trunk {TRUNK}"),
             Tool::WasmOpt => format!("wasm-opt {BINARYEN}"),
@@ -98,20 +99,22 @@ impl Tool {
             Tool::RustComponents => "rustup component add rustfmt clippy".into(),
             Tool::WasmTarget => "rustup target add wasm32-unknown-unknown".into(),
             Tool::Node if find("apt-get").is_none() => "from https://nodejs.org".into(),
-            Tool::Node => system_source(&["nodejs", "npm"]),
-            Tool::WasmBindgen => describe(&cargo_install("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS)),
-            Tool::Trunk => describe(&cargo_install("trunk", TRUNK, TRUNK_OPTIONS)),
+            Tool::Node => apt::source(node::PACKAGES),
+            Tool::WasmBindgen => {
+                describe(&crates::from_source("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS))
+            }
+            Tool::Trunk => describe(&crates::from_source("trunk", TRUNK, TRUNK_OPTIONS)),
             Tool::WasmOpt => describe(&npm_install(&format!("binaryen@{BINARYEN}"))),
-            Tool::WasmPack => describe(&cargo_install("wasm-pack", WASM_PACK, &["--locked"])),
-            Tool::Browser => system_source(&["chromium", "chromium-driver"]),
+            Tool::WasmPack => describe(&crates::from_source("wasm-pack", WASM_PACK, &["--locked"])),
+            Tool::Browser => apt::source(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => "npm ci --prefix tests/e2e".into(),
             Tool::NpmPackages => "npm ci".into(),
-            Tool::CargoDeny => describe(&cargo_install("cargo-deny", CARGO_DENY, &["--locked"])),
+            Tool::CargoDeny => describe(&crates::from_source("cargo-deny", CARGO_DENY, &["--locked"])),
             Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
-            Tool::Firefox => system_source(FIREFOX),
-            Tool::Geckodriver => describe(&cargo_install("geckodriver", GECKODRIVER, &["--locked"])),
-            Tool::WebKit => system_source(WEBKIT),
-            Tool::Mdbook => describe(&cargo_install("mdbook", MDBOOK, MDBOOK_OPTIONS)),
+            Tool::Firefox => apt::source(FIREFOX),
+            Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER, &["--locked"])),
+            Tool::WebKit => apt::source(WEBKIT),
+            Tool::Mdbook => describe(&crates::from_source("mdbook", MDBOOK, MDBOOK_OPTIONS)),
         }
     }
 
@@ -121,7 +124,7 @@ impl Tool {
                 prints("cargo-fmt", "rustfmt").is_some() && prints("cargo-clippy", "clippy").is_some()
             }
             Tool::WasmTarget => has_wasm_target(),
-            Tool::Node => node_is_recent() && find("npm").is_some(),
+            Tool::Node => node::works(),
             Tool::WasmBindgen => {
                 has_version("wasm-bindgen", &wasm_bindgen()) && find("wasm-bindgen-test-runner").is_some()
             }
@@ -144,20 +147,20 @@ impl Tool {
         match self {
             Tool::RustComponents => run(command("rustup").args(["component", "add", "rustfmt", "clippy"])),
             Tool::WasmTarget => run(command("rustup").args(["target", "add", "wasm32-unknown-unknown"])),
-            Tool::Node => install_node(),
-            Tool::WasmBindgen => install_crate("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS),
-            Tool::Trunk => install_crate("trunk", TRUNK, TRUNK_OPTIONS),
+            Tool::Node => node::install(),
+            Tool::WasmBindgen => install_wasm_bindgen(),
+            Tool::Trunk => crates::install("trunk", TRUNK, TRUNK_OPTIONS),
             Tool::WasmOpt => run(&mut npm_install(&format!("binaryen@{BINARYEN}"))),
-            Tool::WasmPack => install_crate("wasm-pack", WASM_PACK, &["--locked"]),
-            Tool::Browser => apt_install(&["chromium", "chromium-driver"]),
+            Tool::WasmPack => crates::install("wasm-pack", WASM_PACK, &["--locked"]),
+            Tool::Browser => apt::install(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => install_end_to_end(),
             Tool::NpmPackages => install_locked_packages(&project::root()),
-            Tool::CargoDeny => install_crate("cargo-deny", CARGO_DENY, &["--locked"]),
+            Tool::CargoDeny => crates::install("cargo-deny", CARGO_DENY, &["--locked"]),
             Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
-            Tool::Firefox => apt_install(FIREFOX),
-            Tool::Geckodriver => install_crate("geckodriver", GECKODRIVER, &["--locked"]),
-            Tool::WebKit => apt_install(WEBKIT),
-            Tool::Mdbook => install_crate("mdbook", MDBOOK, MDBOOK_OPTIONS),
+            Tool::Firefox => apt::install(FIREFOX),
+            Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER, &["--locked"]),
+            Tool::WebKit => apt::install(WEBKIT),
+            Tool::Mdbook => crates::install("mdbook", MDBOOK, MDBOOK_OPTIONS),
         }
     }
 }
@@ -174,19 +177,23 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
     for tool in &missing {
         println!("  {:<42} {}", tool.label(), tool.source());
     }
-    // Compiling one keeps the processor busy, downloading the others the network. Both need Rust's own parts first.
-    let (rust, others): (Vec<Tool>, Vec<Tool>) =
-        missing.into_iter().partition(|tool| matches!(tool, Tool::RustComponents | Tool::WasmTarget));
+    // Compiling one keeps the processor busy, downloading the others the network. Both need Rust's own parts first, and
+    // the compiler's output would bury sudo's question for the password.
+    let (first, others): (Vec<Tool>, Vec<Tool>) = missing.into_iter().partition(|tool| match tool {
+        Tool::RustComponents | Tool::WasmTarget => true,
+        Tool::Node | Tool::Browser | Tool::EndToEnd | Tool::Firefox | Tool::WebKit => !apt::is_root(),
+        _ => false,
+    });
     let (compiled_here, downloaded): (Vec<Tool>, Vec<Tool>) =
         others.into_iter().partition(|tool| *tool == Tool::WasmBindgen);
-    install_all(&rust)?;
+    install_all(&first)?;
     std::thread::scope(|scope| {
         let compiling = scope.spawn(|| install_all(&compiled_here));
         let downloading = install_all(&downloaded);
         compiling.join().expect("the installation does not panic").and(downloading)
     })?;
     // What compilers left behind weighs a gigabyte and a half, and is of no more use.
-    let _ = fs::remove_dir_all(compiled());
+    let _ = fs::remove_dir_all(crates::compiled());
     println!();
     Ok(())
 }
@@ -202,7 +209,7 @@ fn install_all(tools: &[Tool]) -> Result<()> {
         if outcome.is_err() || !tool.is_there() {
             let reason = outcome.err().unwrap_or("it is still not on the search path".into());
             return Err(format!(
-                "{} could not be installed ({reason}); install it by hand: {}",
+                "{} could not be installed ({reason}); install it by hand, and run this task again: {}",
                 tool.label(),
                 tool.source()
             ));
@@ -229,10 +236,6 @@ fn major(program: &str) -> Option<u32> {
     let printed = prints(program, "")?;
     let digits = printed.split(|letter: char| !letter.is_ascii_digit()).find(|part| !part.is_empty())?;
     digits.parse().ok()
-}
-
-fn node_is_recent() -> bool {
-    major("node").is_some_and(|major| major >= NODE_MAJOR)
 }
 
 /// Rust's own installation or Debian's packages: what counts is that the library is there.
@@ -270,70 +273,19 @@ pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
 const FIREFOX: &[&str] = &["firefox-esr"];
 const WEBKIT: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
 
-/// Returns where packages of the system come from.
-fn system_source(packages: &[&str]) -> String {
-    match find("apt-get") {
-        Some(_) => format!("apt-get install {}", packages.join(" ")),
-        None => format!("your system's packages for {}", packages.join(", ")),
-    }
-}
-
 /// It talks to browsers on this machine only: no encryption, which takes longest to build.
-const WASM_BINDGEN_OPTIONS: &[&str] = &["--no-default-features"];
+const WASM_BINDGEN_OPTIONS: &[&str] = &["--locked", "--no-default-features"];
 /// It builds the example book, and neither serves nor watches it.
 const MDBOOK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "search"];
 const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "rustls"];
 
-fn cargo_install(package: &str, version: &str, options: &[&str]) -> Command {
-    let mut install = cargo(&["install", package, "--version", version]);
-    install
-        .args(options)
-        .arg("--root")
-        .arg(project::tools())
-        // Tools work a few seconds a day: building them fast is worth more than fast tools.
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
-        .env("CARGO_PROFILE_RELEASE_LTO", "off")
-        .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-        .env("CARGO_TARGET_DIR", compiled());
-    install
-}
-
-/// Where tools are compiled; gone when all are installed.
-fn compiled() -> PathBuf {
-    project::tools().join("build")
-}
-
-/// A compiled program where `cargo binstall` or `micromamba` is there and finds one; else from source.
-fn install_crate(package: &str, version: &str, options: &[&str]) -> Result<()> {
-    if find("cargo-binstall").is_some() {
-        let wanted = format!("{package}@{version}");
-        let mut binstall = cargo(&["binstall", "--no-confirm", "--root"]);
-        if run(binstall.arg(project::tools()).arg(wanted)).is_ok() {
-            return Ok(());
-        }
-    }
-    if find("micromamba").is_some() && install_from_conda_forge(package, version).is_ok() {
-        return Ok(());
-    }
-    run(&mut cargo_install(package, version, options))
-}
-
-fn install_from_conda_forge(package: &str, version: &str) -> Result<()> {
-    let unpacked = compiled().join("conda").join(package);
-    let mut create = command("micromamba");
-    create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-    run(create.arg(&unpacked).arg(format!("{package}={version}")))?;
-    let folder = project::tools().join("bin");
-    fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-    let program = format!("{package}{}", std::env::consts::EXE_SUFFIX);
-    let copy = folder.join(&program);
-    fs::copy(unpacked.join("bin").join(program), &copy).map_err(|error| error.to_string())?;
-    // Away from its environment, it may miss a library.
-    if prints(package, version).is_none() {
-        let _ = fs::remove_file(copy);
-        return Err(format!("{package} from conda-forge does not run here"));
-    }
-    Ok(())
+/// Prefers the locked dependencies, because the newest ones may need a newer Rust. A mirror may lack a locked one.
+fn install_wasm_bindgen() -> Result<()> {
+    crates::install("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS).or_else(|sentence| {
+        println!("{sentence}. Trying it without its lock file …");
+        let unlocked: Vec<&str> = WASM_BINDGEN_OPTIONS.iter().copied().filter(|option| *option != "--locked").collect();
+        run(&mut crates::from_source("wasm-bindgen-cli", &wasm_bindgen(), &unlocked))
+    })
 }
 
 fn npm_install(package: &str) -> Command {
@@ -342,26 +294,8 @@ fn npm_install(package: &str) -> Command {
     npm
 }
 
-/// The system's Node, and on Linux, where that is too old, a newer one beside it.
-fn install_node() -> Result<()> {
-    if find("node").is_none() || find("npm").is_none() {
-        apt_install(&["nodejs", "npm"])?;
-    }
-    if !node_is_recent() {
-        if !cfg!(target_os = "linux") {
-            return Err("the installed one is too old".into());
-        }
-        let architecture = match std::env::consts::ARCH {
-            "aarch64" => "arm64",
-            _ => "x64",
-        };
-        run(&mut npm_install(&format!("node-linux-{architecture}@{NODE}")))?;
-    }
-    Ok(())
-}
-
 fn install_end_to_end() -> Result<()> {
-    if find(HEADLESS_SHELL).is_none() && apt_install(&[HEADLESS_SHELL]).is_err() {
+    if find(HEADLESS_SHELL).is_none() && apt::install(&[HEADLESS_SHELL]).is_err() {
         println!("The tests will use Chromium with all its windows, which takes longer.");
     }
     install_locked_packages(&project::end_to_end())
@@ -380,31 +314,4 @@ fn install_locked_packages(folder: &Path) -> Result<()> {
 fn has_locked_packages(folder: &Path) -> bool {
     let wanted = fs::read(folder.join("package-lock.json")).ok();
     fs::read(folder.join(INSTALLED_LOCK)).is_ok_and(|installed| wanted == Some(installed))
-}
-
-fn apt_install(packages: &[&str]) -> Result<()> {
-    // On a fresh machine the lists are empty; where they are old, an update that fails (an
-    // unreachable third-party source) need not hinder the installation.
-    let _ = run(apt()?.arg("update"));
-    run(apt()?.args(["install", "--yes", "--no-install-recommends"]).args(packages))
-}
-
-/// `apt-get`, by sudo unless we are root; it asks for a password only where someone can answer.
-fn apt() -> Result<Command> {
-    let root = output(command("id").arg("-u")).as_deref() == Some("0");
-    if find("apt-get").is_none() {
-        return Err("there is no apt-get here".into());
-    }
-    if !root && find("sudo").is_none() {
-        return Err("this needs root, and there is no sudo here".into());
-    }
-    let mut apt = command(if root { "apt-get" } else { "sudo" });
-    if !root {
-        if !std::io::stdin().is_terminal() {
-            apt.arg("-n");
-        }
-        apt.args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]);
-    }
-    apt.env("DEBIAN_FRONTEND", "noninteractive").args(["-qq", "-o", "Dpkg::Use-Pty=0"]);
-    Ok(apt)
 }
