@@ -14,23 +14,21 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - uses: actions/cache@v4
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
             .tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs', 'xtask/src/tools/*') }}
           restore-keys: tools-${{ runner.os }}-
       - run: .ci/run
       - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v3
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
-  # Publishes the very page that the tests have passed.
+  # Publishes the very page that the tests have passed. In the repository's settings, the source of Pages must be GitHub Actions.
   deploy:
     if: github.ref == 'refs/heads/main'
     needs: test
@@ -44,4 +42,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -17,10 +17,8 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: |
@@ -37,27 +35,29 @@ jobs:
           else
             cargo xtask package --no-build
           fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: page
           path: target/download/
           if-no-files-found: error
   command-line:
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         include:
-          # The older system, so that the program runs with older C libraries.
-          - { name: linux-x86_64, runner: ubuntu-22.04 }
+          # A program that is built on the runner itself would need a newer C library than Debian 12 has.
+          - { name: linux-x86_64, runner: ubuntu-24.04, container: "rust:bookworm" }
           - { name: macos-arm64, runner: macos-15 }
           - { name: macos-x86_64, runner: macos-15-intel }
           - { name: windows-x86_64, runner: windows-2025 }
     env:
       NAME: headless-${{ matrix.name }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
       - run: cargo install --locked --path cli --features png --root installed
       - name: Check that it gives a golden hash
         run: |
@@ -67,9 +67,10 @@ jobs:
       - name: Pack it
         run: |
           mkdir "$NAME" download
-          cp installed/bin/* LICENSE-APACHE LICENSE-MIT "$NAME"
+          cp installed/bin/* "$NAME"
+          node xtask/site/licences/headless.mjs "$NAME" png
           if [ "$RUNNER_OS" = Windows ]; then 7z a "download/$NAME.zip" "$NAME"; else tar -czf "download/$NAME.tar.gz" "$NAME"; fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.name }}
           path: download/
@@ -82,7 +83,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           merge-multiple: true
       - env:

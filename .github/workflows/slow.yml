@@ -14,15 +14,13 @@ jobs:
       matrix:
         stage: [packages, other-browsers, fresh-seeds, ignored, deny]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - uses: actions/cache@v4
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
             .tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs', 'xtask/src/tools/*') }}
           restore-keys: tools-${{ runner.os }}-
       - run: .ci/run ${{ matrix.stage }}

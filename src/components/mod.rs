@@ -31,6 +31,7 @@ pub mod keys;
 mod known_values;
 pub mod lesson;
 pub mod lessons;
+mod licences;
 pub mod links;
 mod logs;
 pub mod lookahead;

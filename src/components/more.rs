@@ -2,6 +2,7 @@
 
 use super::dialog::Dialog;
 use super::download::Download;
+use super::licences::Licences;
 use crate::actions::Actions;
 use crate::state::{Action, LookaheadStatus, Overlay, Screen, State, Theme};
 use consensus_engine::protocol::Problem;
@@ -105,6 +106,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
             if !crate::single_file::on_disk() {
                 <Download />
             }
+            <Licences />
         </Dialog>
     }
 }

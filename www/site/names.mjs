@@ -10,6 +10,9 @@ export const SINGLE_FILE = "consensus-playground.html";
 /** The id of the build, and the checksum of each file. */
 export const FILE_LIST = "files.json";
 
+/** The licence notices of all that the site includes. */
+export const LICENCES = "licences.txt";
+
 export const SERVICE_WORKER = "service-worker.js";
 
 /** The name of the `meta` element by which the single file knows the site that its links lead to. */

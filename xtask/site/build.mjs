@@ -1,16 +1,16 @@
 // Completes the site around the program that Trunk has built: `node xtask/site/build.mjs [FOLDER]`.
-// Trunk runs it after each build. It needs no Rust, and can be run again on a site that is complete.
+// Trunk runs it after each build. It compiles no Rust, and can be run again on a site that is complete.
 import { transform } from "esbuild";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { checksum } from "../../www/site/checksum.mjs";
-import { BINDINGS, FILE_LIST, PROGRAM, SERVICE_WORKER, SINGLE_FILE } from "../../www/site/names.mjs";
+import { BINDINGS, FILE_LIST, LICENCES, PROGRAM, SERVICE_WORKER, SINGLE_FILE } from "../../www/site/names.mjs";
 import { bundle, bundledPackages, PLACEHOLDER, WWW } from "./bundles.mjs";
 import { CLASSIC_SCRIPTS, DERIVED, DERIVED_FROM, FOLDERS, FOR_OTHERS, ON_FIRST_USE } from "./contents.mjs";
 import { filesIn } from "./folder.mjs";
 import { hostedPage } from "./html.mjs";
-import { licences } from "./licences.mjs";
+import { licences } from "./licences/site.mjs";
 import { singleFile } from "./single-file.mjs";
 import { stampModule, stampProgram, stampStyles, unstampModule, unstampProgram } from "./stamps.mjs";
 
@@ -44,7 +44,7 @@ for (const name of ["boot.js", "worker.js", "playground.js"]) {
   entries.set(name, await bundle(name, {}, { CHECKSUMS: checksums([...data].filter(([name]) => !FOR_OTHERS.test(name))) }));
 }
 for (const name of sources.filter((name) => name.endsWith(".css"))) styles.set(name, await bundle(name));
-data.set("licences.txt", Buffer.from(licences([...bundledPackages, ...DERIVED_FROM])));
+data.set(LICENCES, Buffer.from(licences([...bundledPackages, ...DERIVED_FROM])));
 
 const digest = createHash("sha256").update(program);
 for (const [name, content] of [...data, ...modules, ...entries, ...styles]) digest.update(name).update(content);

@@ -8,7 +8,7 @@ export const WWW = fileURLToPath(new URL("../../www/", import.meta.url));
 /** Stands for the id of the build until all files are known from which the id is computed. */
 export const PLACEHOLDER = "__BUILD_ID__";
 
-/** @type {Set<string>} The npm packages in the bundles so far. */
+/** @type {Set<string>} The npm packages in the bundles so far, by their folders in `node_modules`. */
 export const bundledPackages = new Set();
 
 /** The oldest browsers that the page supports. */
@@ -37,11 +37,19 @@ export async function bundle(entry, options = {}, constants = {}) {
     write: false,
     metafile: true,
   });
+  notePackages(metafile);
+  return outputFiles[0].text;
+}
+
+/**
+ * Adds the packages of a bundle to `bundledPackages`.
+ * @param {import("esbuild").Metafile} metafile
+ */
+export function notePackages(metafile) {
   for (const input of Object.keys(metafile.inputs)) {
-    const name = input.match(/node_modules\/((@[^/]+\/)?[^/]+)/)?.[1];
+    const name = input.match(/node_modules\/((.*\/node_modules\/)?(@[^/]+\/)?[^/]+)/)?.[1];
     if (name) bundledPackages.add(name);
   }
-  return outputFiles[0].text;
 }
 
 /** @type {import("esbuild").Plugin} */

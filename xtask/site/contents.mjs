@@ -21,7 +21,7 @@ export const DERIVED = {
 export const DERIVED_FROM = ["quickjs-wasi"];
 
 /** The files that a visitor downloads only by using them. The service worker fetches the rest after the first start. */
-export const ON_FIRST_USE = /^(editor|interpreter|exercises|licences|consensus-playground\.html)/;
+export const ON_FIRST_USE = /^(editor|interpreter|exercises|consensus-playground\.html)/;
 
 /** The files for other pages and for editors. They are neither stored for offline use nor part of the single file. */
 export const FOR_OTHERS = /^(schemas\/|protocol\.d\.ts$|embed\.js$|playground\.js$)/;

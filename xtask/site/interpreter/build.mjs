@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { notePackages } from "../bundles.mjs";
 import { meter } from "./meter.mjs";
 
 /** @param {string} path A path in the repository. */
@@ -11,7 +12,7 @@ const at = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
 
 /** Returns the content of `interpreter.wasm`. */
 export async function interpreterWasm() {
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: [at("www/interpreter/guest/prelude.js")],
     bundle: true,
     minify: true,
@@ -21,7 +22,9 @@ export async function interpreterWasm() {
     banner: { js: '(() => { "use strict";' },
     footer: { js: "return prelude; })()" },
     write: false,
+    metafile: true,
   });
+  notePackages(metafile);
   return Buffer.concat([await meteredQuickJs(), customSection("prelude", outputFiles[0].contents)]);
 }
 

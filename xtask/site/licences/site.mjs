@@ -1,0 +1,14 @@
+// The notices of the site, which the single file and the npm package also carry.
+import { noticesText } from "./notices.mjs";
+import { crateNotices, npmNotices } from "./packages.mjs";
+import { quickJsNotices } from "./quickjs.mjs";
+import { standardLibraryNotices } from "./rust.mjs";
+
+/**
+ * Returns the content of the site's `licences.txt`.
+ * @param {Iterable<string>} packages The npm packages whose code is part of the site.
+ */
+export function licences(packages) {
+  const crates = crateNotices({ name: "consensus-playground", target: "wasm32-unknown-unknown" });
+  return noticesText([...quickJsNotices(), ...npmNotices(packages), ...crates, ...standardLibraryNotices()]);
+}
