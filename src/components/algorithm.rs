@@ -84,11 +84,18 @@ fn scroll_to_lit_lines(code: &Element) {
     if let Ok(Some(details)) = lit.closest("details") {
         let _ = details.set_attribute("open", "");
     }
-    let block = first(".block.main").unwrap_or(lit).get_bounding_client_rect();
     let frame = code.get_bounding_client_rect();
-    if block.top() < frame.top() || block.bottom() > frame.bottom() {
-        let margin = ((frame.height() - block.height()) / 2.0).max(0.0);
-        code.set_scroll_top(code.scroll_top() + (block.top() - frame.top() - margin) as i32);
+    let rectangle = |selector| first(selector).as_ref().unwrap_or(&lit).get_bounding_client_rect();
+    let (block, last) = (rectangle(".block.main"), rectangle(".block.main .lit:not(:has(~ .lit))"));
+    // Of a block that is too long, the last lit line matters most: it is what the node did in the end.
+    let (top, bottom) = if block.height() <= frame.height() {
+        (block.top(), block.bottom())
+    } else {
+        (rectangle(".block.main .lit").top().max(last.bottom() - frame.height()).min(last.top()), last.bottom())
+    };
+    if top < frame.top() || bottom > frame.bottom() {
+        let margin = ((frame.height() - (bottom - top)) / 2.0).max(0.0);
+        code.set_scroll_top(code.scroll_top() + (top - frame.top() - margin) as i32);
     }
 }
 

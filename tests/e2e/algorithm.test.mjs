@@ -55,6 +55,16 @@ for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 
   });
 }
 
+test("the last lit line of a long block is in sight on a phone", async () => {
+  const page = await openAlgorithm({ viewport: { width: 390, height: 844 } });
+  const commit = "otherwise commitIndex ← N";
+  await runTo(page, commit);
+  await says(line(page, commit), /taken in this step/);
+  const frame = await page.getByRole("region", { name: "Pseudocode" }).boundingBox();
+  const lit = await line(page, commit).boundingBox();
+  assert(lit.y >= frame.y - 1 && lit.y + lit.height <= frame.y + frame.height + 1, JSON.stringify({ frame, lit }));
+});
+
 test("the state and the messages unfold from the keyboard, and fit a phone", async () => {
   const page = await openAlgorithm({ viewport: { width: 390, height: 844 } });
   const code = page.getByRole("region", { name: "Pseudocode" });

@@ -107,7 +107,7 @@ crate::pseudocode! {
             PROMISE_TWICE in "promise-twice": "skipped: I promise epoch {0} again, although {1} has that promise";
         "leader, on ACK-E from f: keep the answer; if promise: add f to ACK-E of"
             TAKE_ANSWER: "I have the history of {0}";
-        "  in Discovery: wait until ACK-E of is a quorum"
+        "  go on only if phase = Discovery and ACK-E of is a quorum"
             COUNT_PROMISES: "{0} promised epoch {1}; a quorum is {2}";
         "  of their histories and mine, prefer those with the highest currentEpoch"
             LATEST_EPOCH: "the highest f.a in the quorum is {0}";
@@ -132,7 +132,7 @@ crate::pseudocode! {
             KEEP_TAIL in "keep-tail": "skipped: I keep my history after position {0}; it ends at position {1}";
         "  append h to history; currentEpoch ← e′"
             ACCEPT_HISTORY: "f.a is now {0}, and my history ends at zxid {1}";
-        "  write history and currentEpoch to the disk in one step"
+        "  the deletion, h and currentEpoch go to the disk in a single write"
             WRITE_TOGETHER: "epoch {0} and its history go to the disk in one write";
             WRITE_EPOCH_FIRST in "epoch-before-history": "skipped: epoch {0} reaches the disk before its history";
         "  answer ACK-LD(my last zxid) only after that write"
