@@ -6,10 +6,10 @@ use crate::input;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::Progress;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::{self, CLAIM, Mark, Status, Table};
+use consensus_engine::learning::class::{self, CLAIM, Mark, Role, Status, Table};
 use consensus_engine::scenario::link;
 use consensus_presentation::homework::{Assignment, Instances, Sheet, Student, instance};
-use consensus_presentation::marks::{report, words};
+use consensus_presentation::marks::{columns, report, words};
 
 /// Decide whether a run meets a challenge, or grade a whole class
 #[derive(clap::Args)]
@@ -38,6 +38,15 @@ pub struct Arguments {
     /// The challenge of a collection; by default the one that most links of the table answer
     #[arg(long, value_name = "ID")]
     challenge: Option<String>,
+    /// The column of the table with the students' IDs: its heading, or its number from 1
+    #[arg(long, value_name = "COLUMN", requires = "submissions")]
+    id_column: Option<String>,
+    /// The column with the names; repeat the option to join several
+    #[arg(long, value_name = "COLUMN", requires = "submissions")]
+    name_column: Vec<String>,
+    /// The column with the answers; repeat the option to mark the best link of several
+    #[arg(long, value_name = "COLUMN", requires = "submissions")]
+    answer_column: Vec<String>,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -58,8 +67,15 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             Ok(Exit::verdict(grade["met"] != true))
         }
         (None, Some(submissions), false) => {
-            let table = read_table(submissions)?;
+            let name = input::name(submissions);
+            let bytes = input::bytes(submissions, class::bounds::BYTES)?;
+            let mut table = read_table(&bytes, &arguments).map_err(|sentence| format!("{name}: {sentence}"))?;
             let assignment = choose(Some(&table))?;
+            columns::settle(&mut table, &assignment);
+            if let Some((role, question)) = columns::question(&table) {
+                return Err(format!("{name}: {question}; choose with --{}-column", role.word().to_lowercase()).into());
+            }
+            table.notices.iter().for_each(|sentence| notice(format_args!("{name}: {sentence}")));
             if file.assignments.len() > 1 {
                 notice(format_args!("the challenge {} is marked", assignment.id()));
             }
@@ -100,14 +116,12 @@ fn solution(assignment: Assignment, student: Option<Student>) -> Result<String> 
     Ok(link::encode(&solved?)?)
 }
 
-/// Reads a table, and prints its notices.
-fn read_table(path: &str) -> Result<Table> {
-    let name = input::name(path);
-    let table =
-        Table::read(&input::bytes(path, class::bounds::BYTES)?).map_err(|sentence| format!("{name}: {sentence}"))?;
-    for sentence in &table.notices {
-        notice(format!("{name}: {sentence}"));
-    }
+/// Reads a table with the columns that the arguments name.
+fn read_table(bytes: &[u8], arguments: &Arguments) -> std::result::Result<Table, String> {
+    let mut table = Table::read(bytes)?;
+    columns::choose(&mut table, Role::Id, arguments.id_column.as_slice())?;
+    columns::choose(&mut table, Role::Name, &arguments.name_column)?;
+    columns::choose(&mut table, Role::Answer, &arguments.answer_column)?;
     Ok(table)
 }
 

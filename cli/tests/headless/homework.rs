@@ -142,7 +142,7 @@ fn a_personal_link_counts_only_for_its_student() {
         solution(&path, "666")
     );
     let marks = marks(&path, "personal.csv", table);
-    assert_eq!(statuses(&marks), ["met", "not-met", "met", "other-id", "not-met", "met"]);
+    assert_eq!(statuses(&marks), ["met", "not-met", "other-id", "other-id", "not-met", "met"]);
     assert_eq!(reason(&marks[1]), "The link was made for the ID “0012345”, which belongs to “Ada, 12345”.");
     assert!(reason(&marks[3]).ends_with("For that ID it is right.") && marks[3]["met"] == false);
     assert_eq!(reason(&marks[4]), "The link was made without a student ID.");

@@ -1,19 +1,30 @@
 //! Marks a class: a table as spreadsheets, forms and learning platforms write it, with a link in each row.
 //!
-//! [`Table::read`] finds the students and what they handed in, [`likely_challenges`] finds the challenge, [`mark`] marks a
-//! row, and [`to_csv`] writes the marks. `docs/marking.md` gives the rules.
+//! [`Table::read`] finds the students and what they handed in, [`Table::choose`] corrects its columns,
+//! [`likely_challenges`] finds the challenge, [`mark`] marks a row, and [`to_csv`] writes the marks. `docs/marking.md`
+//! gives the rules.
 
+mod answer_column;
 mod broken_lines;
 mod cell;
+mod column;
 mod export;
 mod heading;
+mod id_column;
 mod marks;
+mod meaning;
+mod name_column;
 mod records;
+mod roles;
+mod row;
 mod table;
 
+pub use column::Role;
 pub use export::{MARK_COLUMNS, to_csv};
+pub use id_column::Fits;
 pub use marks::{Mark, Score, Status, likely_challenges, mark, mark_link, mark_row};
-pub use table::{Row, Table};
+pub use row::{Row, id_within};
+pub use table::Table;
 
 use super::challenge::Challenge;
 use super::grade::{Grade, grade_claim};
@@ -63,7 +74,7 @@ impl Submission {
 pub fn read(text: &str) -> (Vec<Submission>, bool) {
     let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
     let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
-    (table.rows.iter().map(submission).collect(), table.has_heading)
+    (table.rows.iter().map(submission).collect(), table.headed > 0)
 }
 
 /// Grades each submission. An error is one sentence.

@@ -87,8 +87,12 @@ fn the_heading_says_which_cells_name_a_student() {
 #[test]
 fn each_line_that_is_no_student_is_quoted() {
     let notices = Table::read(&case("title-rows.csv")).unwrap().notices;
-    assert_eq!(notices, ["line 2 is left out: “Homework 5”", "line 3 is taken for a heading: “Name, Link”"]);
-    assert_eq!(table("Ada,forgot it\nGrace,LINK").notices, ["the first line is taken for a heading: “Ada, forgot it”"]);
+    assert_eq!(notices[..2], ["line 2 is left out: “Homework 5”", "line 3 is taken for a heading: “Name, Link”"]);
+    assert_eq!(notices[2..], ["the columns taken are “Name” for the ID; “Name” for the name; “Link” for the answer"]);
+    assert_eq!(
+        table("Ada,forgot it\nGrace,LINK").notices[0],
+        "the first line is taken for a heading: “Ada, forgot it”"
+    );
     assert!(Table::read(&case("windows-1252.csv")).unwrap().notices[0].contains("Windows-1252"));
 }
 

@@ -1,9 +1,11 @@
 //! Marking a class: its table, the challenge or the practice set to mark it against, and the marks.
 
+pub mod columns;
 mod marker;
 mod marking;
 pub mod report;
 mod roster;
+mod spelling;
 pub mod words;
 
 pub use marker::JudgeClaim;

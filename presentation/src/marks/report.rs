@@ -2,10 +2,11 @@
 
 use super::marker::Marker;
 use super::marking::Marking;
+use super::spelling::agree;
 use super::{Class, words};
 use crate::homework::{Assignment, Source, Student};
 use consensus_engine::learning::claim::Claim;
-use consensus_engine::learning::class::{CLAIM, Mark, Row, Table};
+use consensus_engine::learning::class::{CLAIM, Mark, Role, Row, Table};
 use consensus_engine::learning::grade::{Grade, grade, grade_claim};
 use consensus_engine::scenario::{Recording, link};
 use serde_json::{Value, json};
@@ -43,7 +44,7 @@ pub fn grade_one(
             Mark::graded(Ok(grade(challenge, &Recording::from_file(text.as_bytes())?.0)))
         }
         _ => {
-            let is_own = |named: &Student| student.is_none_or(|student| student.key() == named.key());
+            let is_own = |named: &Student| student.is_none_or(|student| agree(student.id(), named.id()));
             Marker::new(assignment).mark(found.as_ref(), &is_own, &mut || examine(assignment, threads, &mut searched)).0
         }
     };
@@ -72,6 +73,7 @@ pub fn rows_json(table: &Table, marks: &[Mark]) -> Value {
     let row = |(row, mark): (&Row, &Mark)| {
         let mut object = grade_json(mark);
         object["name"] = json!(row.name);
+        object["id"] = json!(row.id);
         object["status"] = json!(mark.status);
         object["notes"] = json!(mark.notes);
         object["line"] = json!(row.line);
@@ -80,6 +82,12 @@ pub fn rows_json(table: &Table, marks: &[Mark]) -> Value {
         object
     };
     table.rows.iter().zip(marks).map(row).collect()
+}
+
+/// Returns the numbers of the columns that are taken for each role, from 1.
+pub fn columns_json(table: &Table) -> Value {
+    let numbers = |role| table.taken(role).iter().map(|column| column + 1).collect::<Vec<_>>();
+    json!({"id": numbers(Role::Id), "name": numbers(Role::Name), "answer": numbers(Role::Answer)})
 }
 
 /// Judges the claim that the assignment is impossible. If it is met, `searched` gets the bounds of the search.

@@ -1,7 +1,7 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
-use crate::english::joined;
-use consensus_engine::learning::class::{Mark, Score, Status};
+use crate::english::{joined, upper};
+use consensus_engine::learning::class::{Mark, Role, Score, Status, Table};
 
 pub const TITLE: &str = "Mark a class";
 pub const CHALLENGE: &str = "Challenge";
@@ -9,6 +9,9 @@ pub const NO_CHOICE: &str = "Choose a challenge";
 pub const CHOOSE: &str =
     "The links do not show which challenge this is. Choose it, or open its file first and then this table again.";
 pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Remarks"];
+pub const ROLES: &str = "The columns of your table";
+pub const NO_COLUMN: &str = "Choose a column";
+pub const CHOOSE_COLUMN: &str = "Choose the column above.";
 pub const MARKING: &str = "Marking …";
 pub const CHECKING: &str = "Checking the claim that the challenge is impossible …";
 pub const CANCEL: &str = "Cancel";
@@ -38,6 +41,19 @@ pub fn fits_too(titles: &[&str]) -> String {
 /// Says that the links fit other challenges better than the chosen one.
 pub fn fits_better(titles: &[&str]) -> String {
     format!("More of the links point to {}.", quoted(titles))
+}
+
+/// Says which columns could be meant for a role.
+pub fn which_column(table: &Table, role: Role) -> String {
+    match table.doubt(role) {
+        [only] => format!("the only links are in {}, which seems to be your own solution", table.label(*only)),
+        columns => format!("the {} could be in {}", role.word(), table.labels(columns, "or")),
+    }
+}
+
+/// Names the columns in a list from which the lecturer chooses.
+pub fn column_choice(table: &Table, columns: &[usize]) -> String {
+    upper(&table.labels(columns, "and").replace(['“', '”'], ""))
 }
 
 /// Says how far the marking has come.

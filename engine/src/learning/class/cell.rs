@@ -1,5 +1,6 @@
 //! Reads one cell of a table: its text without markup, and the answer in it.
 
+use super::row::{is_email_address, is_time};
 use super::{CLAIM, bounds};
 use crate::scenario::link::{self, Found};
 use crate::scenario::link_text::address_start;
@@ -23,12 +24,15 @@ pub enum Answer {
 }
 
 /// A cell.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The text on one line, without markup. A cell with a link keeps only the name beside the link.
+    /// The text on one line, without markup.
     pub text: String,
     /// The text beside the answer if it may be a name, and otherwise nothing. Without an answer, it is the whole text.
     pub label: String,
     pub answers: Vec<Answer>,
+    /// Whether the cell has words beside a link.
+    pub has_words: bool,
 }
 
 impl Cell {
@@ -45,7 +49,14 @@ impl Cell {
                 label =
                     source[first.span.end..].split_once(char::is_whitespace).map_or(label, |(_, after)| name(after));
             }
-            return Cell { text: label.clone(), label, answers: links.into_iter().map(Answer::Link).collect() };
+            // The text of an anchor can be empty.
+            let text = Some(plain(&without_tags)).filter(|text| !text.is_empty()).unwrap_or_else(|| first.fragment());
+            return Cell {
+                has_words: text.contains(' '),
+                text,
+                label,
+                answers: links.into_iter().map(Answer::Link).collect(),
+            };
         }
         let text = plain(&without_tags);
         let (label, answer) = if let Some(scheme_end) = text.find("://") {
@@ -60,7 +71,7 @@ impl Cell {
         } else {
             (text.clone(), None)
         };
-        Cell { text, label, answers: answer.into_iter().collect() }
+        Cell { text, label, answers: answer.into_iter().collect(), has_words: false }
     }
 
     /// Returns whether the cell has a link to a run.
@@ -68,9 +79,15 @@ impl Cell {
         matches!(self.answers.first(), Some(Answer::Link(_)))
     }
 
-    /// Returns whether the cell is an answer and has no other text.
-    pub fn is_only_an_answer(&self) -> bool {
-        !self.answers.is_empty() && self.label.is_empty()
+    /// Returns the run of the first link.
+    pub fn run(&self) -> Option<&str> {
+        if let Some(Answer::Link(link)) = self.answers.first() { Some(&link.run) } else { None }
+    }
+
+    /// Returns whether the cell is a number, a login with a digit, or an e-mail address.
+    pub fn looks_like_id(&self) -> bool {
+        let has_digit = |word: &str| word.contains(|letter: char| letter.is_ascii_digit());
+        is_email_address(&self.label) || self.label.split(' ').all(has_digit) && !is_time(&self.label)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::bounds;
 use super::cell::{Answer, carries_claim};
-use super::table::Row;
+use super::row::Row;
 use crate::learning::challenge::{Challenge, Solution};
 use crate::learning::grade::{Grade, belongs, grade};
 use crate::scenario::link::{self, Found};
@@ -108,6 +108,14 @@ pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<
 /// Marks a row as [`mark`] does, for any kind of homework. `judge` gets a link, or `None` for a claim without a link. It
 /// returns the mark, and whether the answer belongs to the homework.
 pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
+    let mut mark = mark_answers(row, judge);
+    if let Some(column) = row.stray.as_ref().filter(|_| mark.status != Status::Met) {
+        mark.notes.push(format!("the link in {column} is not marked"));
+    }
+    mark
+}
+
+fn mark_answers(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
     match &row.answers[..] {
         [] => return Mark::ungraded(Status::Missing, "there is no link to a run"),
         [Answer::Address(_)] => return Mark::ungraded(Status::Unreadable, "the address has no run in it"),
