@@ -132,6 +132,8 @@ fn only_the_students_own_link_is_the_answer() {
     }
     for (table, expected) in [
         ("Nimi,Oikea vastaus,Vastaus\nAda,RIGHT,WRONG", "not-met"),
+        ("Nimi,Vastaus,Ratkaisu\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,-,RIGHT\nMo,,", "met not-met missing missing"),
+        ("Name,Grade,Link\nAda,7.00,RIGHT\nOverall average,7.00,", "met"),
         ("Name,Response 1,Right answer 1\nAda,-,RIGHT\nBob,-,RIGHT", "missing missing"),
         ("Name,Question 1\nAda,RIGHT\nBob,RIGHT\nEve,RIGHT", "met met met"),
         ("Name,Response 1,Response 2\nAda,OTHER,RIGHT\nBob,OTHER,WRONG", "met not-met"),
@@ -166,7 +168,7 @@ fn a_heading_with_a_link_is_no_student() {
 fn a_form_names_its_rows_after_the_students() {
     for table in [
         "Id,Startzeit,E-Mail,Name,Wie heißt du?,Link\n4,05.10.26 9:14,anonym,,Ada,RIGHT\n7,05.10.26 9:15,anonym,,Bob,",
-        "ID,Email,Name,Your name,Link\n1,nimetön,,Ada,RIGHT\n2,nimetön,,Bob,",
+        "ID,Email,Name,Your name,Link\n1.0,nimetön,,Ada,RIGHT\n2.0,nimetön,,Bob,",
         "#,Name,Name of your tutor,Link\n2,Ada,Tom,RIGHT\n1,Bob,Tom,",
         "Ada,RIGHT,late\nBob,,ill",
     ] {

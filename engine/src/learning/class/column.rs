@@ -79,7 +79,7 @@ pub struct Column {
     pub has_ids: bool,
     /// Whether the cells number the responses to a form.
     pub is_counter: bool,
-    /// Whether several rows, and all of them, have the same link here.
+    /// Whether all rows that have any link have the same one here.
     pub has_one_link: bool,
 }
 
@@ -93,15 +93,23 @@ impl Column {
         labels.retain(|label| !label.is_empty() && !is_time(label));
         let different = labels.iter().collect::<IndexSet<_>>().len();
         // In any language, the same word in place of every address says that the form was anonymous.
-        if meaning == Meaning::Address && different == 1 && rows.len() > 1 && !labels[0].contains(['@', '.']) {
+        if meaning == Meaning::Address
+            && different == 1
+            && rows.len() > 1
+            && !labels[0].trim_end_matches('.').contains(['@', '.'])
+        {
             labels.clear();
         }
         let counts = |(row, label): (usize, &&str)| {
+            let label = label.trim_end_matches(".0");
             let is_small = label.len() <= COUNTER_DIGITS && !label.starts_with('0') && !heading.is_empty();
             label.parse::<usize>().is_ok_and(|number| is_small || number == row + 1)
         };
         let links = count(&Cell::has_link);
-        let first_run = cells.first().and_then(|cell| cell.run());
+        let first_run = cells.iter().find_map(|cell| cell.run());
+        let has_first_run = |row: &Row| {
+            row.source.get(place).and_then(Cell::run) == first_run || !row.source.iter().any(Cell::has_link)
+        };
         Column {
             place,
             heading: heading.to_owned(),
@@ -115,8 +123,8 @@ impl Column {
             labels: labels.len(),
             different,
             has_ids: count(&Cell::looks_like_id) * 2 > labels.len(),
-            is_counter: words.may_count() && different == rows.len() && labels.iter().enumerate().all(counts),
-            has_one_link: links > 1 && links == rows.len() && cells.iter().all(|cell| cell.run() == first_run),
+            is_counter: words.may_count() && different == labels.len() && labels.iter().enumerate().all(counts),
+            has_one_link: links > 1 && rows.iter().all(has_first_run),
         }
     }
 

@@ -33,6 +33,6 @@ pub fn spare(columns: &[Column]) -> Vec<usize> {
         let is_answer = column.meaning == Meaning::Answer && column.labels < column.links + column.texts;
         !column.is_counter && !is_answer && !matches!(column.meaning, Meaning::Aside | Meaning::Key)
     };
-    let names = places(filled().filter(tells));
-    if names.is_empty() { places(filled()) } else { names }
+    let choices = [places(filled().filter(tells)), places(filled().filter(|it| it.is_counter)), places(filled())];
+    choices.into_iter().find(|names| !names.is_empty()).unwrap_or_default()
 }

@@ -6,6 +6,10 @@ use super::row::{Row, SHOWN_CHARS, shorten};
 use super::{bounds, heading, records};
 use crate::input::{self, Encoding};
 
+/// How the first cell of a row names a summary of the others.
+const SUMMARIES: &[&str] =
+    &["total", "sum", "average", "overall average", "group average", "points possible", "summe", "gesamtdurchschnitt"];
+
 /// This many lines that are left out get a notice each.
 const QUOTED_LINES: usize = 10;
 
@@ -131,11 +135,13 @@ fn refuse_other_formats(text: &str) -> Result<(), String> {
     Err(format!("the file is {format}; save the submissions as CSV"))
 }
 
-/// Returns whether the row is a remark such as "# exported on Monday", a code fence, or the line of field names
+/// Returns whether the row is a remark such as "# exported on Monday", a code fence, a summary, or the line of field names
 /// below the heading of a Qualtrics export. A heading can begin with a column "#".
 fn is_comment(cells: &[Cell]) -> bool {
-    ["# ", "```", "{\"ImportId\""].iter().any(|start| cells[0].text.starts_with(start))
-        && cells.iter().all(|cell| cell.answers.is_empty())
+    let is_remark = ["# ", "```", "{\"ImportId\""].iter().any(|start| cells[0].text.starts_with(start));
+    let is_summary = SUMMARIES.iter().any(|word| cells[0].text.eq_ignore_ascii_case(word))
+        && !cells[1..].iter().any(|cell| cell.text.contains(char::is_alphabetic));
+    (is_remark || is_summary) && cells.iter().all(|cell| cell.answers.is_empty())
 }
 
 fn texts(cells: &[Cell]) -> impl Iterator<Item = &str> {
