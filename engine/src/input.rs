@@ -3,7 +3,9 @@
 //! Files arrive as editors, spreadsheets and shells save them: in UTF-8, UTF-16 or Windows-1252, with or without a byte
 //! order mark, and with the line ends of any system. The text that comes out has no such mark, and its lines end in `\n`.
 
+use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
+use std::io::Read;
 
 /// The encoding in which a file was read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,13 +19,15 @@ pub enum Encoding {
     Windows1252,
 }
 
+const GZIP: &[u8] = b"\x1F\x8B";
+
 /// The first bytes of files that people mistake for text, each with the sentence that refuses it.
 const NOT_TEXT: &[(&[u8], &str)] = &[
     (b"PK\x03\x04", "the file is a workbook, a document or a ZIP archive; save it as CSV or plain text, or unpack it"),
     (b"\xD0\xCF\x11\xE0", "the file is an Excel workbook or a Word document; save it as CSV or plain text"),
     (b"%PDF-", "the file is a PDF document; save it as CSV or plain text"),
     (b"{\\rtf", "the file is rich text (RTF); save it as plain text"),
-    (b"\x1F\x8B", "the file is compressed with gzip; unpack it first"),
+    (GZIP, "the file is compressed with gzip; unpack it first"),
 ];
 
 /// The characters of the bytes 0x80 to 0x9F in Windows-1252. Every other byte is its own code point. A library of
@@ -41,6 +45,21 @@ const END_OF_FILE: char = '\u{1a}';
 /// Refuses a file of more than `most` bytes. Call it before the file is read, where its size is known.
 pub fn check_size(bytes: u64, most: usize) -> Result<(), String> {
     if bytes > most as u64 { Err(format!("the file has {bytes} bytes; at most {most} are read")) } else { Ok(()) }
+}
+
+/// Unpacks a file that is compressed with gzip, up to `most` bytes, and returns any other as it is. An error is one
+/// sentence.
+pub fn unpacked(bytes: Vec<u8>, most: usize) -> Result<Vec<u8>, String> {
+    if !bytes.starts_with(GZIP) {
+        return Ok(bytes);
+    }
+    let mut content = Vec::new();
+    let read = MultiGzDecoder::new(&bytes[..]).take(most as u64 + 1).read_to_end(&mut content);
+    match read.map_err(|_| "the file is compressed with gzip, but damaged or incomplete")? {
+        size if size > most => Err(format!("the file has more than {most} bytes once it is unpacked")),
+        _ if content.get(257..262) == Some(b"ustar") => Err("the file is a tar archive; unpack it first".to_owned()),
+        _ => Ok(content),
+    }
 }
 
 /// Returns the text of a file. An error is one sentence that says what the file is instead.

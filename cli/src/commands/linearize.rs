@@ -5,7 +5,7 @@ use crate::exit::{Exit, Result};
 use crate::input;
 use crate::output::{notice, print, write};
 use crate::progress::Progress;
-use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, Judge};
+use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order};
 use indicatif::HumanCount;
 use serde_json::json;
 
@@ -15,9 +15,16 @@ const SLICE: u64 = 1_000_000;
 /// Decide whether a history is linearizable
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The history as JSON, EDN, columns or a log, or - for standard input
+    /// The history as JSON, EDN, columns or a log, also compressed with gzip, or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
+    /// The first value of every register, such as 0 or '""'; by default the registers start empty
+    #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
+    initial: Option<String>,
+    /// Take the order of the entries from the file, or from their times; by default from the file, unless the times rule
+    /// that out
+    #[arg(long, value_name = "file|time", value_parser = Order::from_word)]
+    order: Option<Order>,
     /// Give up after this many steps of the search
     #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), default_value_t = DEFAULT_STEPS)]
     max_steps: u64,
@@ -28,10 +35,9 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let name = input::name(&arguments.file);
-    let text = input::text(&arguments.file, linearizable::MAX_BYTES)?;
+    let bytes = input::bytes(&arguments.file, MAX_BYTES)?;
     let progress = Progress::spinner("reading the history");
-    let history = linearizable::parse(&text).map_err(|sentence| format!("{name}: {sentence}"))?;
-    drop(text);
+    let history = read(bytes, &arguments).map_err(|sentence| format!("{name}: {sentence}"))?;
     let mut judge = Judge::new(history, arguments.max_steps);
     while judge.run(SLICE) {
         progress.describe(|| describe(judge.progress()));
@@ -40,12 +46,28 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     // One JSON object in two parts, because the search for the conflict can take longer than the verdict.
     let (linearizable, operations) = (json!(judge.linearizable()), judge.history().len());
     write(|output| write!(output, r#"{{"linearizable":{linearizable},"operations":{operations},"#))?;
-    print(format_args!(r#""witness":{}}}"#, json!(judge.explain().witness)))?;
+    let witness = judge.explain().witness;
+    let notes = linearizable::notes(judge.history(), &witness);
+    let notes = if notes.is_empty() { String::new() } else { format!(r#","notes":{}"#, json!(notes)) };
+    print(format_args!(r#""witness":{}{notes}}}"#, json!(witness)))?;
+    if let Some(sentence) = judge.history().order_notice() {
+        notice(format_args!("{name}: {sentence}"));
+    }
     let Some(linearizable) = judge.linearizable() else {
         notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
         return Ok(if arguments.require_complete { Exit::Inconclusive } else { Exit::Error });
     };
     Ok(Exit::verdict(!linearizable))
+}
+
+fn read(bytes: Vec<u8>, arguments: &Arguments) -> std::result::Result<History, String> {
+    let mut options = Options::default();
+    options.order = arguments.order;
+    if let Some(initial) = &arguments.initial {
+        options.set_initial(initial);
+    }
+    let bytes = consensus_engine::input::unpacked(bytes, MAX_BYTES)?;
+    linearizable::parse_with(&consensus_engine::input::text(&bytes)?, &options)
 }
 
 /// Returns the line of progress.

@@ -49,3 +49,42 @@ fn an_inconclusive_search_has_its_own_code_on_request() {
     }
     good(&["linearize", &path, "--require-complete"]);
 }
+
+fn sample(name: &str) -> String {
+    repository(&format!("engine/tests/testdata/histories/{name}"))
+}
+
+#[test]
+fn registers_can_start_with_a_value() {
+    let path = sample("starts-at-zero.txt");
+    let (code, output, _) = outcome(&["linearize", &path]);
+    assert!(code == 3 && output.contains("registers are taken to start empty, and a first value of 0"), "{output}");
+    let verdict: Value = serde_json::from_str(&good(&["linearize", &path, "--initial", "0"])).unwrap();
+    assert_eq!(
+        (&verdict["witness"], &verdict["notes"]),
+        (&json!([0, 1]), &json!(["every register is taken to start with 0"]))
+    );
+    assert_eq!(["-1", "\"0\""].map(|value| outcome(&["linearize", &path, "--initial", value]).0), [3, 3]);
+    assert!(bad(&["linearize", &path, "--initial", "[0]"]).contains("the first value of the registers: a value is"));
+}
+
+#[test]
+fn a_notice_says_which_order_of_the_entries_counts() {
+    for (options, code, order) in [(&[][..], 0, "their times\n"), (&["--order", "file"], 3, "the file\n")] {
+        let (exit, _, notice) = outcome(&[&["linearize", &sample("by-client.jsonl")], options].concat());
+        assert!(
+            exit == code && notice.contains("not in the order of their times") && notice.ends_with(order),
+            "{notice}"
+        );
+    }
+}
+
+#[test]
+fn a_history_can_be_compressed() {
+    assert_eq!(good(&["linearize", &sample("keys.edn.gz")]), good(&["linearize", &sample("keys.edn")]));
+    let packed = std::fs::read(sample("keys.edn.gz")).unwrap();
+    assert!(good(&["linearize", &file("twice.gz", packed.repeat(2))]).contains(r#""operations":8"#));
+    assert!(bad(&["linearize", &file("cut.gz", &packed[..packed.len() - 9])]).ends_with("damaged or incomplete"));
+    let refusal = consensus_engine::input::unpacked(packed, 100).unwrap_err();
+    assert_eq!(refusal, "the file has more than 100 bytes once it is unpacked");
+}

@@ -8,9 +8,12 @@
 //! An operation that ended in `info`, or not at all, is *open*: it may take effect at any time after its invocation, or
 //! never. One that ended in `fail` never took effect.
 
+mod conventions;
 mod history;
 mod judge;
 mod memo;
+mod options;
+mod order;
 mod read;
 mod record;
 mod register;
@@ -20,9 +23,11 @@ mod stale;
 mod states;
 mod why;
 
+pub use conventions::notes;
 pub use history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, MAX_OPERATIONS, Notation};
 pub use judge::{Judge, Progress};
-pub use read::{entries, parse};
+pub use options::{Options, Order};
+pub use read::{entries, parse, parse_with};
 pub use record::{Effect, Record};
 
 use serde::Serialize;

@@ -1,37 +1,54 @@
 //! The history of another system, as the clients' view shows it. The engine reads and judges it.
 
 use super::{Answers, Clients, Conflict, NO_VALUE, ORDER, Operation, Outcome, Request, SHOWN, words};
-use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Record, Witness};
+use crate::english::upper;
+use consensus_engine::input;
+use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Options, Record, Witness};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 
-/// The largest file that the page reads, in bytes.
+/// The largest file that the page reads, in bytes. The bound also holds once a file is unpacked.
 pub const LARGEST: usize = 32 << 20;
 /// The endings of history files.
-pub const ENDINGS: &str = ".edn,.json,.jsonl,.ndjson,.log,.txt,.tsv";
+pub const ENDINGS: &str = ".edn,.json,.jsonl,.ndjson,.log,.txt,.tsv,.gz";
 /// A file with at most this many operations is shown in full.
 const FEW: usize = 12;
 /// The largest number of letters of a value.
 const LONG: usize = 24;
+
+/// Separates the text of a file from its options. No text file has this character.
+const OPTIONS: char = '\0';
 
 /// A history that is judged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JudgedHistory {
     /// The operations that are shown, and the verdict.
     pub clients: Clients,
-    /// Why it is not linearizable, with the lines and processes of the file.
+    /// Why it is not linearizable, with the lines and processes of the file. [`JudgedHistory::with_notes`] adds to it.
     pub why: Option<String>,
+}
+
+/// Returns the text of a file, which may be compressed. An error is one sentence.
+pub fn text(bytes: Vec<u8>) -> Result<String, String> {
+    Ok(input::text(&input::unpacked(bytes, LARGEST)?)?.into_owned())
+}
+
+/// Returns the text of a file with its options, as [`read`] takes it. A job for the checker has room for one text.
+pub fn with_options(text: &str, options: &Options) -> String {
+    format!("{text}{OPTIONS}{}", serde_json::json!(options))
 }
 
 /// Reads a history file and prepares the search for its verdict. An error is one sentence.
 pub fn read(text: &str) -> Result<Judge<History>, String> {
+    let split = text.rsplit_once(OPTIONS).and_then(|(text, options)| Some((text, serde_json::from_str(options).ok()?)));
+    let (text, options) = split.unwrap_or((text, Options::default()));
     if text.len() > LARGEST {
         return Err(words::too_large(LARGEST));
     }
     if text.trim().is_empty() {
         return Err(words::EMPTY.to_owned());
     }
-    let history = linearizable::parse(text).map_err(|cause| words::unreadable(&cause))?;
+    let history = linearizable::parse_with(text, &options).map_err(|cause| words::unreadable(&cause))?;
     Ok(Judge::new(history, linearizable::DEFAULT_STEPS))
 }
 
@@ -45,8 +62,22 @@ impl JudgedHistory {
 
     /// Explains the verdict of a search that has ended.
     pub fn of(judge: &Judge<History>) -> JudgedHistory {
+        JudgedHistory::explained(judge, judge.explain().witness)
+    }
+
+    /// Explains the verdict as [`JudgedHistory::of`] does, and adds the conventions on which it rests to `why`, whatever
+    /// the verdict is.
+    pub fn with_notes(judge: &Judge<History>) -> JudgedHistory {
+        let witness = judge.explain().witness;
+        let notes = linearizable::notes(judge.history(), &witness);
+        let judged = JudgedHistory::explained(judge, witness);
+        let sentences: Vec<String> = judged.why.into_iter().chain(notes.iter().map(|note| upper(note))).collect();
+        JudgedHistory { why: (!sentences.is_empty()).then(|| sentences.join(". ")), ..judged }
+    }
+
+    fn explained(judge: &Judge<History>, witness: Witness) -> JudgedHistory {
         let history = judge.history();
-        let conflict = conflict(judge);
+        let conflict = conflict_in(judge, witness);
         let (core, order) = conflict.as_ref().map_or((&[][..], &[][..]), |(it, order)| (&it.operations, order));
         // Of many operations, only those matter that explain the conflict. The last of `order` is the one that does not fit.
         let mut shown: Vec<u32> = match conflict {
@@ -77,7 +108,11 @@ impl JudgedHistory {
 
 /// Returns the conflict of a history that is not linearizable, and the end of the best attempt at an order.
 pub(super) fn conflict(judge: &Judge<History>) -> Option<(linearizable::Conflict, Vec<u32>)> {
-    let Witness::Conflict(conflict) = judge.explain().witness else { return None };
+    conflict_in(judge, judge.explain().witness)
+}
+
+fn conflict_in(judge: &Judge<History>, witness: Witness) -> Option<(linearizable::Conflict, Vec<u32>)> {
+    let Witness::Conflict(conflict) = witness else { return None };
     let mut order = judge.best_order(&conflict);
     order.drain(..order.len().saturating_sub(ORDER));
     Some((conflict, order))
@@ -170,7 +205,10 @@ mod tests {
         let conflict = "{:process 5 :type :invoke :f :read}\n{:process 5 :type :ok :f :read :value 12}\n";
         let (history, text) = judged(conflict);
         assert_eq!(history.clients.rows, ["5"]);
-        assert!(text.ends_with("not linearizable. Line 2: process 5 read 12, which nobody had written."), "{text}");
+        assert!(
+            text.contains("not linearizable. Line 2: process 5 read 12, which nobody had written; registers"),
+            "{text}"
+        );
         let (_, text) = judged(&(conflict.to_owned() + &OPEN_READ.repeat(12)));
         assert!(text.starts_with("A history of 13 operations from your file. One of them is shown."), "{text}");
     }
@@ -182,6 +220,16 @@ mod tests {
         let (_, text) = judged("7 :invoke :write 1\n7 :ok :write 1\n3 :invoke :read nil\n3 :ok :read nil");
         assert!(text.contains("Process 3 read nothing after process 7 had written 1."), "{text}");
         assert!(text.contains("Line 4: process 3 read nil, but process 7 wrote 1 (line 2) before"), "{text}");
+    }
+
+    #[test]
+    fn options_reach_the_search_and_its_verdict_names_them() {
+        let mut options = Options::default();
+        options.set_initial("0");
+        let mut judge = read(&with_options("1 :invoke :read nil\n1 :ok :read 0", &options)).unwrap();
+        judge.run(u64::MAX);
+        let (_, lead) = words::verdict_on_file(&JudgedHistory::with_notes(&judge));
+        assert!(lead.starts_with("The history is linearizable") && lead.ends_with(" to start with 0."), "{lead}");
     }
 
     #[test]

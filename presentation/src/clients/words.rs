@@ -33,7 +33,13 @@ pub const EXAMPLE: &str = r#"{"process": 0, "type": "invoke", "f": "write", "val
 {"process": 0, "type": "ok"}"#;
 pub const EXAMPLE_NOTE: &str = "Each operation has one line for its invocation and one for its response. “fail” means that \
     it had no effect, and “info” that its outcome is unknown. Register histories of Jepsen, Maelstrom, Knossos and Porcupine \
-    open as they are: as EDN, JSON, columns or logs.";
+    open as they are: as EDN, JSON, columns or logs, also compressed with gzip.";
+pub const INITIAL: &str = "First value of each register";
+pub const STARTS_EMPTY: &str = "empty";
+pub const ENTRY_ORDER: &str = "Order of the entries";
+/// The choices for that order, each behind its word for the reader of histories.
+pub const ENTRY_ORDERS: [(&str, &str); 3] = [("", "automatic"), ("file", "as in the file"), ("time", "by their times")];
+pub const JUDGE_AGAIN: &str = "Judge again";
 pub const EMPTY: &str = "The file is empty.";
 pub const READING: &str = "Reading the history …";
 pub const EXPLAINING: &str = "The history is not linearizable. Searching for the operations in conflict …";
@@ -116,6 +122,7 @@ pub fn verdict_on_file(JudgedHistory { clients, why }: &JudgedHistory) -> (Strin
     match why {
         _ if clients.all == 0 => ("The file has no operation of a client.".to_owned(), String::new()),
         None => (title, lead),
+        Some(notes) if !matches!(clients.answers, Answers::Impossible(_)) => (title, format!("{lead} {notes}.")),
         Some(why) if title == NOT_LINEARIZABLE => (title, format!("{}.", upper(why))),
         Some(why) => (title, format!("{NOT_LINEARIZABLE} {}.", upper(why))),
     }

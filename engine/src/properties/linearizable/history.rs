@@ -26,6 +26,11 @@ pub const MAX_LINES: usize = 4_000_000;
 /// The highest number of bytes in an entry.
 pub const MAX_LINE_BYTES: usize = 64 * 1024;
 
+/// The end of a sentence that refuses another data type.
+pub(super) const ONLY_REGISTERS: &str = "this data type is not supported, only registers are";
+
+const CAS_FORMS: &str = "a cas needs [old, new] as its value, or [key [old new]] with a key";
+
 /// What a line says about an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -151,8 +156,17 @@ pub struct History {
     pub(super) keys: Vec<Option<String>>,
     pub(super) values: Arc<Vec<Datum>>,
     pub(super) notation: Notation,
-    /// The line of each entry.
+    /// The first value of every register.
+    pub(super) initial: ValueId,
+    /// Whether the file has one entry for each operation, which stands for two here.
+    pub(super) whole_operations: bool,
+    /// The conventions by which the reader has interpreted the file.
+    pub(super) readings: Vec<&'static str>,
+    pub(super) order_notice: Option<String>,
+    /// The line of each entry, in the order of the file.
     lines: Vec<u32>,
+    /// For each position, the entry's place in `lines`. It is empty if the file has the order of time.
+    in_file: Vec<usize>,
     value_ids: IndexMap<Datum, ValueId>,
     key_ids: IndexMap<Option<String>, u32>,
     open: IndexMap<u64, u32>,
@@ -161,6 +175,39 @@ pub struct History {
 impl History {
     pub(super) fn written_in(notation: Notation) -> History {
         History { notation, ..History::default() }
+    }
+
+    pub(super) fn start_with(&mut self, initial: Json) -> Result<(), String> {
+        if !initial.is_null() {
+            self.initial = self.value(initial)?;
+        }
+        Ok(())
+    }
+
+    /// Puts the entries into another order, which lists their places from 0.
+    pub(super) fn reorder(&mut self, order: &[usize]) {
+        let mut positions = vec![0; order.len()];
+        for (position, entry) in (1..).zip(order) {
+            positions[*entry] = position;
+        }
+        let moved = |position: u32| positions[position as usize - 1];
+        for operation in &mut self.operations {
+            operation.invoked = moved(operation.invoked);
+            if let End::Ok(position) | End::Fail(position) = &mut operation.end {
+                *position = moved(*position);
+            }
+        }
+        let open: Vec<u32> = self.open.values().map(|id| self.operations[*id as usize].invoked).collect();
+        self.operations.sort_by_key(|operation| operation.invoked);
+        for (id, invoked) in self.open.values_mut().zip(open) {
+            *id = self.operations.partition_point(|operation| operation.invoked < invoked) as u32;
+        }
+        self.in_file = order.to_vec();
+    }
+
+    /// Returns a sentence if the entries of the file are not in the order of their times. It says which order counts.
+    pub fn order_notice(&self) -> Option<&str> {
+        self.order_notice.as_deref()
     }
 
     /// Adds the next line. An error is one sentence that names the line, and leaves the history unchanged.
@@ -181,16 +228,22 @@ impl History {
 
     /// Returns the line on which the entry at `position` begins, or 0 if there is no such entry.
     pub fn line(&self, position: u32) -> u32 {
-        self.lines.get((position as usize).wrapping_sub(1)).copied().unwrap_or(0)
+        self.lines.get(self.place_in_file(position)).copied().unwrap_or(0)
+    }
+
+    fn place_in_file(&self, position: u32) -> usize {
+        let place = (position as usize).wrapping_sub(1);
+        self.in_file.get(place).copied().unwrap_or(place)
     }
 
     /// Names the entry at `position`: "line 7", or "line 1, entry 7" if it shares its line with others.
     pub(super) fn place(&self, position: u32) -> String {
         let line = self.line(position);
-        let first = self.lines.partition_point(|other| *other < line) as u32 + 1;
-        match first == position && self.line(position + 1) != line {
-            true => format!("line {line}"),
-            false => format!("line {line}, entry {}", position - first + 1),
+        let first = self.lines.partition_point(|other| *other < line);
+        let step = if self.whole_operations { 2 } else { 1 };
+        match self.lines.get(first + step) == Some(&line) {
+            true => format!("line {line}, entry {}", (self.place_in_file(position) - first) / step + 1),
+            false => format!("line {line}"),
         }
     }
 
@@ -231,14 +284,14 @@ impl History {
             }
             Function::Append => match value {
                 Some(Json::String(text)) => Ok(Action::Append(self.value(Json::String(text))?)),
-                _ => Err("an append needs a string as its value".into()),
+                _ => Err(format!("an append needs a string as its value, or it appends to a list; {ONLY_REGISTERS}")),
             },
             Function::Cas => match value {
                 Some(Json::Array(pair)) => {
-                    let [old, new] = <[Json; 2]>::try_from(pair).map_err(|_| "a cas needs [old, new] as its value")?;
+                    let [old, new] = <[Json; 2]>::try_from(pair).map_err(|_| CAS_FORMS)?;
                     Ok(Action::Cas { old: self.value(old)?, new: self.value(new)?, took: true })
                 }
-                _ => Err("a cas needs [old, new] as its value".into()),
+                _ => Err(CAS_FORMS.into()),
             },
         }
     }
@@ -263,7 +316,8 @@ impl History {
         match (&mut action, entry.kind) {
             (Action::Read(returned), Kind::Ok) => {
                 *returned = self.value(entry.value.ok_or("a read completes with the value that it returned")?)?;
-                if operation.function == Function::Get && self.notation != Notation::Json && self.is_blank(*returned) {
+                let is_porcupine = self.notation != Notation::Json || self.whole_operations;
+                if operation.function == Function::Get && is_porcupine && self.is_blank(*returned) {
                     action = Action::ReadBlank(*returned);
                 }
             }
@@ -316,7 +370,7 @@ impl History {
             Json::Number(number) => Datum::Integer(integer(&number).ok_or("a number is an integer of 64 bits")?),
             Json::String(text) => Datum::Text(text.into()),
             Json::Array(_) | Json::Object(_) => {
-                return Err("a value is null, true, false, an integer or a string".into());
+                return Err("a value is null, true, false, an integer or a string; lists, sets and other data types are not supported".into());
             }
         };
         if let Some(&id) = self.value_ids.get(&datum) {

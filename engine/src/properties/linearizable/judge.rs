@@ -1,9 +1,9 @@
 //! Judges a history in two parts: the verdict, in slices, and then its explanation.
 
 use super::history::History;
-use super::register::{ExplanationBudget, RegisterHistory};
+use super::register::{ExplanationBudget, FIRST_WRITE, RegisterHistory};
 use super::search::{Found, RegisterSearch};
-use super::{Conflict, Verdict, Witness, why};
+use super::{Conflict, Verdict, Witness, conventions, why};
 use std::borrow::Borrow;
 
 /// One search for an explanation may take this many times the steps in which the verdict was found, and at least
@@ -80,7 +80,8 @@ impl<H: Borrow<History>> Judge<H> {
             });
             let before = slice;
             match search.run(&mut slice) {
-                Found::Order(order) => {
+                Found::Order(mut order) => {
+                    order.retain(|id| *id != FIRST_WRITE);
                     self.orders.push(order);
                     self.progress.passed += self.members[key].len() as u32;
                     self.waiting.pop();
@@ -128,7 +129,7 @@ impl<H: Borrow<History>> Judge<H> {
         let Some((position, last)) = ends.max() else { return Vec::new() };
         let before = self.register(operations[last as usize].key as usize, position - 1);
         let Found::Order(mut order) = before.search(&[], &mut self.explanation_budget()) else { return Vec::new() };
-        order.retain(|id| *id != last);
+        order.retain(|id| *id != last && *id != FIRST_WRITE);
         order.push(last);
         order
     }
@@ -159,7 +160,8 @@ impl<H: Borrow<History>> Judge<H> {
         let (history, part) = (self.history(), self.register(key, position));
         let stale = part.stale_read();
         let operations = part.core(last, stale, &mut self.explanation_budget());
-        let why = why::conflict(&part, last, &operations, stale);
+        let mut why = why::conflict(&part, last, &operations, stale);
+        why.extend(conventions::first_value(&part, &operations, &mut self.explanation_budget()));
         Conflict { prefix: history.line(position), key: history.keys[key].clone(), operations, why }
     }
 

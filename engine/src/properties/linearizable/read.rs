@@ -3,10 +3,15 @@
 //! Each notation yields the [`Fields`] of one entry after the other. This file gives them their meaning.
 
 mod columns;
+mod data_types;
 mod edn;
+mod forms;
 mod json;
+mod porcupine;
 
 use super::history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, Notation};
+use super::options::Options;
+use super::order::{self, Stamps, Time};
 use indexmap::IndexMap;
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -15,7 +20,11 @@ impl Notation {
     /// Returns the notation in which the first entry of `text` is written.
     pub fn of(text: &str) -> Notation {
         let start = skip_separators(text.trim_start_matches('\u{feff}'));
+        let outer = start;
         let start = start.strip_prefix(['[', '(']).map_or(start, skip_separators);
+        if let Some(kind) = row_kind(outer).or_else(|| row_kind(start)) {
+            return if kind.starts_with('"') { Notation::Json } else { Notation::Edn };
+        }
         match start.strip_prefix('{').map(skip_separators) {
             Some(inside) if inside.starts_with(':') => Notation::Edn,
             Some(_) => Notation::Json,
@@ -28,14 +37,39 @@ impl Notation {
 
 /// Reads a history file in any [`Notation`]. The error is one sentence that names the line.
 pub fn parse(text: &str) -> Result<History, String> {
+    parse_with(text, &Options::default())
+}
+
+/// Reads a history file as [`parse`] does, with options.
+pub fn parse_with(text: &str, options: &Options) -> Result<History, String> {
     let mut history = History::written_in(Notation::of(text));
-    entries(text, |line, entry| history.push_at(line, entry))?;
+    history
+        .start_with(options.initial.clone())
+        .map_err(|cause| format!("the first value of the registers: {cause}"))?;
+    let mut stamps = Stamps::default();
+    let seen = read(text, &mut |line, entry, time, is_whole| {
+        history.whole_operations |= is_whole;
+        stamps.times.push(time);
+        stamps.entries.push((entry.process, entry.kind == Kind::Invoke));
+        history.push_at(line, entry)
+    })?;
+    stamps.whole_operations = history.whole_operations;
+    history.readings.extend(stamps.whole_operations.then_some(porcupine::CONVENTION));
+    history.readings.extend(seen.flat_cas.then_some("a cas with three values is read as [key old new]"));
+    order::arrange(&mut history, &stamps, options.order)?;
     Ok(history)
 }
 
-/// Calls `each` with every entry of a client and the line on which it begins. An error is one sentence that names the line,
-/// and `each` need not name it.
+/// Calls `each` with every entry of a client and the line on which it begins, in the order of the file. An error is one
+/// sentence that names the line, and `each` need not name it.
 pub fn entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), String> {
+    read(text, &mut |line, entry, _, _| each(line, entry)).map(drop)
+}
+
+/// Receives a line, an entry, its time, and whether the file has it as one half of a whole operation.
+type Each<'a> = dyn FnMut(u32, Entry, Option<Time>, bool) -> Result<(), String> + 'a;
+
+fn read(text: &str, each: &mut Each<'_>) -> Result<Seen, String> {
     let text = text.trim_start_matches('\u{feff}');
     if text.len() > MAX_BYTES {
         return Err(format!("a history has at most {} MiB", MAX_BYTES >> 20));
@@ -44,29 +78,82 @@ pub fn entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String
         return Err(format!("line {}: a history has at most {MAX_LINES} lines", MAX_LINES + 1));
     }
     let mut open = OpenOperations::default();
-    let mut take = |line, fields| open.entry(fields)?.map_or(Ok(()), |entry| each(line, entry));
+    let mut take = |line, fields: Fields| {
+        let mut pass = |fields: Fields, is_whole| {
+            let time = Time::of(&fields.time).or_else(|| Time::of(&fields.timestamp));
+            open.entry(fields)?.map_or(Ok(()), |entry| each(line, entry, time, is_whole))
+        };
+        match fields.kind.is_null().then(|| porcupine::split(&fields)).flatten() {
+            Some(halves) => halves.into_iter().try_for_each(|half| pass(half, true)),
+            None => pass(fields, false),
+        }
+    };
     match Notation::of(text) {
         Notation::Json => maps(text, json::first, &mut take),
         Notation::Edn => maps(text, edn::first, &mut take),
         Notation::Columns => columns::read(text, &mut take),
-    }
+    }?;
+    Ok(open.seen)
 }
 
 /// The fields of an entry that matter, as the file has them. Keywords are strings that begin with a colon.
 #[derive(Debug, Default, Deserialize)]
+#[serde(default)]
 struct Fields {
-    #[serde(default)]
     process: Json,
-    #[serde(default, rename = "type")]
+    #[serde(rename = "type")]
     kind: Json,
-    #[serde(default)]
     f: Json,
-    #[serde(default)]
     key: Json,
-    #[serde(default, deserialize_with = "super::history::present")]
+    #[serde(deserialize_with = "super::history::present")]
     value: Option<Json>,
-    #[serde(default)]
     result: Json,
+    time: Json,
+    timestamp: Json,
+    // Those of Porcupine's operations.
+    #[serde(rename = "ClientId")]
+    client: Json,
+    #[serde(rename = "Input")]
+    input: Json,
+    #[serde(rename = "Output")]
+    output: Json,
+    #[serde(rename = "Call")]
+    call: Json,
+    #[serde(rename = "Return")]
+    returned: Json,
+}
+
+impl Fields {
+    /// Reads process, type, function and value. In a failure, a fifth column describes the error.
+    fn of_row(columns: Vec<Json>) -> Result<Fields, Malformed> {
+        let (count, mut columns) = (columns.len(), columns.into_iter());
+        let [process, kind, f] = [(); 3].map(|()| columns.next().unwrap_or_default());
+        let fields = Fields { process, kind, f, value: columns.next(), ..Fields::default() };
+        if count > 4 && !fields.ignores_value() {
+            let cause =
+                "expected a row [process type f value]; with a key, the value is [key value] or [key [old new]]";
+            return Err(Malformed::Syntax(cause.to_owned(), 0));
+        }
+        Ok(fields)
+    }
+
+    fn ignores_value(&self) -> bool {
+        matches!(word(&self.kind).as_deref(), Some("fail" | "info"))
+            || word(&self.process).as_deref() == Some("nemesis")
+    }
+}
+
+/// Returns the type of the row with which `text` begins, such as `[0 :ok :read 1]`, as the file has it.
+fn row_kind(text: &str) -> Option<&str> {
+    let mut words = text.strip_prefix(['[', '('])?.split([' ', '\t', '\n', '\r', ',']).filter(|word| !word.is_empty());
+    let (process, second) = (words.next()?.trim_matches([':', '"']), words.next()?);
+    let is_process = process == "nemesis" || process.parse::<u64>().is_ok();
+    (is_process && kind(second.trim_matches([':', '"', ']', ')'])).is_some()).then_some(second)
+}
+
+/// Returns whether `text` begins with a row in EDN. Among other text, only the colon tells it.
+fn begins_with_row(text: &str) -> bool {
+    row_kind(text).is_some_and(|kind| kind.starts_with(':'))
 }
 
 /// Receives the fields of an entry with its line.
@@ -80,7 +167,7 @@ enum Malformed {
     Syntax(String, usize),
 }
 
-/// Reads the map with which a text begins. Returns its fields and its length in bytes.
+/// Reads the map or the row with which a text begins. Returns its fields and its length in bytes.
 type FirstMap = fn(&str) -> Result<(Fields, usize), Malformed>;
 
 /// Reads maps one at a time, so that memory does not depend on the brackets around them.
@@ -92,12 +179,15 @@ fn maps(text: &str, first: FirstMap, take: &mut Take<'_>) -> Result<(), String> 
         let offset = text.len() - rest.len();
         line += text.as_bytes()[counted..offset].iter().filter(|byte| **byte == b'\n').count();
         counted = offset;
+        let inside = rest.strip_prefix(['[', '(']).map(skip_separators);
+        let is_row =
+            inside.is_some_and(|inside| inside.starts_with(|it: char| it.is_ascii_digit() || ":\"".contains(it)));
         let length = match (rest.chars().next(), closing) {
             (None, None) => return Ok(()),
             (None, Some((bracket, opened))) => {
                 return Err(format!("line {opened}: the closing {bracket} is missing; the file may be incomplete"));
             }
-            (Some(opening @ ('[' | '(')), None) => {
+            (Some(opening @ ('[' | '(')), None) if !is_row => {
                 closing = Some((if opening == '[' { ']' } else { ')' }, line));
                 1
             }
@@ -105,14 +195,18 @@ fn maps(text: &str, first: FirstMap, take: &mut Take<'_>) -> Result<(), String> 
                 closing = None;
                 1
             }
-            (Some('{' | '#'), _) => {
+            (Some(start), _) if is_row || matches!(start, '{' | '#') => {
                 let window = &rest[..rest.floor_char_boundary(MAX_LINE_BYTES)];
                 let (fields, length) = first(window).map_err(|malformed| match malformed {
                     Malformed::Unfinished if window.len() < rest.len() => too_long(line),
                     Malformed::Unfinished => format!("line {line}: the file ends within this entry"),
                     Malformed::Syntax(cause, breaks) => format!("line {}: {cause}", line + breaks),
                 })?;
-                take(line as u32, fields).map_err(|cause| format!("line {line}: {cause}"))?;
+                let invokes = word(&fields.kind).as_deref() == Some("invoke");
+                take(line as u32, fields).map_err(|cause| {
+                    let form = porcupine::refusal(&window[..length]).filter(|_| !invokes);
+                    format!("line {line}: {}", form.unwrap_or(cause))
+                })?;
                 length
             }
             _ => return Err(format!("line {line}: expected an entry in braces, found {}", quoted(rest))),
@@ -143,20 +237,39 @@ fn quoted(text: &str) -> String {
     format!("{start:?}{}", if start.len() < line.len() { "…" } else { "" })
 }
 
-/// By process: the function of its open operation, and whether its value is a pair of key and value.
+/// The forms that a file has used.
 #[derive(Default)]
-struct OpenOperations(IndexMap<u64, (Function, bool)>);
+struct Seen {
+    /// A `cas` with `[key old new]`.
+    flat_cas: bool,
+    /// An operation that names no register.
+    keyless: bool,
+}
+
+#[derive(Default)]
+struct OpenOperations {
+    /// By process: the function of its open operation, and whether its value begins with the key.
+    open: IndexMap<u64, (Function, bool)>,
+    seen: Seen,
+}
 
 impl OpenOperations {
     /// Returns the entry that `fields` stand for, or `None` if they are about a fault.
     fn entry(&mut self, fields: Fields) -> Result<Option<Entry>, String> {
-        let Some(process) = process(&fields)? else { return Ok(None) };
+        let Some(process) = process(&fields).transpose() else { return Ok(None) };
+        // The value of an operation on a register can be an error of any form.
+        let is_open = process.as_ref().is_ok_and(|process| self.open.contains_key(process));
+        if !is_open && let Some(refusal) = data_types::refusal(&fields) {
+            return Err(refusal);
+        }
+        let process = process?;
         let kind = word(&fields.kind).and_then(|word| kind(&word));
         let kind = kind.ok_or_else(|| expected("type", "invoke, ok, fail or info", &fields.kind))?;
         let f = match &fields.f {
             Json::Null => None,
             name => Some(word(name).and_then(|word| function(&word)).ok_or_else(|| {
-                expected("f", "an operation on a register (read, write, cas, get, put or append)", name)
+                let found = expected("f", "an operation on a register (read, write, cas, get, put or append)", name);
+                format!("{found}; other data types are not supported")
             })?),
         };
         let mut result = match fields.result {
@@ -168,15 +281,22 @@ impl OpenOperations {
         let (function, paired) = match (kind, f) {
             (Kind::Invoke, Some(f)) => {
                 let open = (f, key.is_none() && has_key(f, value.as_ref()));
-                self.0.insert(process, open);
+                self.open.insert(process, open);
+                self.seen.keyless |= key.is_none() && !open.1;
+                self.seen.flat_cas |= open.1 && value.as_ref().is_some_and(|value| value.get(2).is_some());
+                if self.seen.flat_cas && self.seen.keyless {
+                    return Err("a cas with three values is [key old new], but another operation has no key; without \
+                                keys, a cas has [old new]"
+                        .to_owned());
+                }
                 open
             }
             // `History` says what is wrong with an entry that has no function or no invocation.
-            _ => self.0.swap_remove(&process).unwrap_or((Function::Write, false)),
+            _ => self.open.swap_remove(&process).unwrap_or((Function::Write, false)),
         };
-        if paired && let Some(Json::Array(pair)) = value.take_if(|value| has_key(function, Some(&*value))) {
-            let mut pair = pair.into_iter();
-            (key, value) = (self::key(&pair.next().unwrap_or_default())?, pair.next());
+        if paired && let Some(Json::Array(mut parts)) = value.take_if(|value| has_key(function, Some(&*value))) {
+            key = self::key(&parts.remove(0))?;
+            value = if parts.len() == 1 { parts.pop() } else { Some(parts.into()) };
         }
         match (kind, function) {
             // Jepsen copies the result of a read into its invocation, and writes errors in the place of values.
@@ -189,10 +309,11 @@ impl OpenOperations {
     }
 }
 
-/// Returns whether `value` is `[key value]`, as in Jepsen's tests of independent registers.
+/// Returns whether `value` is `[key value]`, as in Jepsen's tests of independent registers, or `[key old new]`.
 fn has_key(f: Function, value: Option<&Json>) -> bool {
     match value.and_then(Json::as_array).map(Vec::as_slice) {
         Some([_, inner]) => f != Function::Cas || inner.is_array(),
+        Some([_, _, _]) => f == Function::Cas,
         _ => false,
     }
 }

@@ -1,11 +1,14 @@
 //! The part of a history that concerns one register, and the operations that are to blame if it is not linearizable.
 
-use super::history::{Action, End, History, NULL, Operation};
+use super::history::{Action, End, History, NULL, Operation, ValueId};
 use super::search::{Call, Found, RegisterSearch};
 use super::stale::{self, StaleRead};
 
 /// The steps that it takes to prepare a search, for each operation.
 const PREPARATION: u64 = 16;
+
+/// Stands for the write of the first value, before all operations. It is no part of the history.
+pub(super) const FIRST_WRITE: u32 = u32::MAX;
 
 /// The steps that may still be used to explain a conflict: in one search, and in all together.
 pub(super) struct ExplanationBudget {
@@ -24,7 +27,15 @@ pub(super) struct RegisterHistory<'a> {
 impl RegisterHistory<'_> {
     /// Returns the calls as if the outcomes of `relaxed` (ascending) were unknown. That only adds linearizations.
     pub fn calls(&self, relaxed: &[u32]) -> Vec<Call> {
-        let mut calls = Vec::with_capacity(self.members.len());
+        self.calls_from(self.history.initial, relaxed)
+    }
+
+    /// Returns the calls on a register that starts with `initial`.
+    pub fn calls_from(&self, initial: ValueId, relaxed: &[u32]) -> Vec<Call> {
+        let mut calls = Vec::with_capacity(self.members.len() + 1);
+        if initial != NULL {
+            calls.push(Call { id: FIRST_WRITE, invoked: 0, returned: Some(1), action: Action::Write(initial) });
+        }
         for &id in self.members {
             let Operation { action, invoked, end, .. } = self.history.operations[id as usize];
             if invoked > self.until {
@@ -49,7 +60,12 @@ impl RegisterHistory<'_> {
 
     /// Searches for a linearization as if the outcomes of `relaxed` were unknown.
     pub fn search(&self, relaxed: &[u32], steps: &mut ExplanationBudget) -> Found {
-        let calls = self.calls(relaxed);
+        self.search_from(self.history.initial, relaxed, steps)
+    }
+
+    /// Searches as [`RegisterHistory::search`] does, on a register that starts with `initial`.
+    pub fn search_from(&self, initial: ValueId, relaxed: &[u32], steps: &mut ExplanationBudget) -> Found {
+        let calls = self.calls_from(initial, relaxed);
         steps.left = steps.left.saturating_sub(PREPARATION * calls.len() as u64);
         if let Some(stale) = stale::first(&calls, &self.history.values) {
             return Found::Nothing { from: 0, hint: stale.returned };

@@ -55,6 +55,11 @@ fn failed_write(part: &RegisterHistory<'_>, value: ValueId) -> Option<u32> {
     })
 }
 
+/// Returns a value as the file writes it.
+pub(super) fn value(history: &History, id: ValueId) -> String {
+    Words(history).value(id)
+}
+
 struct Words<'a>(&'a History);
 
 impl Words<'_> {

@@ -88,7 +88,8 @@ fn a_log_has_other_lines_among_its_entries() {
 
 #[test]
 fn a_conflict_says_why() {
-    assert_eq!(conflict(&sample("lone-conflict.jsonl")).why, "line 2: process 5 read 12, which nobody had written");
+    let why = conflict(&sample("lone-conflict.jsonl")).why;
+    assert!(why.starts_with("line 2: process 5 read 12, which nobody had written;"), "{why}");
     for (text, why) in [
         (
             "3 invoke write 1\n3 fail write 1\n4 invoke read nil\n4 ok read 1",
@@ -101,7 +102,7 @@ fn a_conflict_says_why() {
              replaced nil with 1 (line 3)",
         ),
     ] {
-        assert_eq!(conflict(text).why, why);
+        assert_eq!(conflict(text).why.split(';').next(), Some(why));
     }
 }
 
@@ -156,7 +157,8 @@ fn a_file_that_would_be_misread_is_refused_with_its_line() {
         ("{:process 0 :type :invoke :f :read}\n{:process 0 :ty", "line 2: the file ends within this entry"),
         ("{:process\r0\n :type}", "line 2: not valid EDN: a key of a map has no value"),
         ("{:process 0 :type :invoke :f :read}\nhello", "line 2: expected an entry in braces, found \"hello\""),
-        ("{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]}", "line 1: f: expected an operation on a register"),
+        ("{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]}", "line 1: the entry is a transaction"),
+        ("{:process 0 :type :invoke :f :grow}", "line 1: f: expected an operation on a register"),
         ("{:process :alice :type :invoke :f :read}", "line 1: process: expected a number from 0, or nemesis"),
         (
             "{:process 0 :type :invoke :f :write :value #{1}}",

@@ -80,7 +80,11 @@ fn damage(count: u32) {
     let pieces: Vec<&str> = PIECES.split(' ').chain([" "]).collect();
     let names =
         ["array.json", "columns.txt", "empty-string.edn", "keys.edn", "logger.log", "partition.edn", "wrapped.edn"];
-    let samples: Vec<String> = names.into_iter().chain(["lone-conflict.jsonl"]).map(sample).collect();
+    let samples: Vec<String> = names
+        .into_iter()
+        .chain(["lone-conflict.jsonl", "vector-rows.edn", "by-client.jsonl", "call-return.jsonl"])
+        .map(sample)
+        .collect();
     let (mut random, mut judged) = (Random::stream(2, 2), 0);
     for _ in 0..count {
         let mut text = samples[random.below(samples.len() as u64) as usize].clone();

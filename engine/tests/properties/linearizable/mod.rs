@@ -1,6 +1,7 @@
 //! Histories that are linearizable, histories that are not, and files that are no histories.
 
 mod files;
+mod forms;
 mod fuzz;
 mod generate;
 mod reference;
@@ -110,8 +111,9 @@ fn an_operation_that_failed_never_took_effect() {
 fn a_failure_that_comes_after_its_effect_was_seen_is_the_conflict() {
     let conflict = conflicts("0 invoke write 1\n 1 invoke read\n 1 ok read 1\n 0 fail write 1", 4, &[0, 1]);
     assert!(
-        conflict.why
-            == "line 4: process 0 failed to write 1, but only its effect explains that process 1 read 1 (line 3)",
+        conflict.why.starts_with(
+            "line 4: process 0 failed to write 1, but only its effect explains that process 1 read 1 (line 3);"
+        ),
         "{}",
         conflict.why
     );
@@ -291,7 +293,8 @@ fn a_verdict_is_json_as_the_model_says() {
         json("0 invoke read@k\n 0 ok read@k 1"),
         concat!(
             r#"{"linearizable":false,"operations":1,"witness":{"prefix":2,"key":"k","operations":[0],"#,
-            r#""why":"line 2: process 0 read 1 on register \"k\", which nobody had written"}}"#
+            r#""why":"line 2: process 0 read 1 on register \"k\", which nobody had written; "#,
+            r#"registers are taken to start empty, and a first value of 1 would explain the history up to there"}}"#
         )
     );
 }
@@ -395,12 +398,21 @@ fn an_invalid_history_is_refused_with_the_line_and_the_reason() {
         ),
         (r#"{"process":0,"type":"invoke","f":"read","f":"get"}"#, "line 1: not valid JSON: duplicate field `f`"),
         (r#"{"process":0,"type":"invoke","f":"write"}"#, "line 1: a write needs the value that it writes"),
-        (r#"{"process":0,"type":"invoke","f":"cas","value":[1]}"#, "line 1: a cas needs [old, new] as its value"),
-        (r#"{"process":0,"type":"invoke","f":"cas","value":1}"#, "line 1: a cas needs [old, new] as its value"),
-        (r#"{"process":0,"type":"invoke","f":"append","value":1}"#, "line 1: an append needs a string as its value"),
+        (
+            r#"{"process":0,"type":"invoke","f":"cas","value":[1]}"#,
+            "line 1: a cas needs [old, new] as its value, or [key [old new]] with a key",
+        ),
+        (
+            r#"{"process":0,"type":"invoke","f":"cas","value":1}"#,
+            "line 1: a cas needs [old, new] as its value, or [key [old new]] with a key",
+        ),
+        (
+            r#"{"process":0,"type":"invoke","f":"append","value":1}"#,
+            "line 1: an append needs a string as its value, or it appends to a list; this data type is not supported, only registers are",
+        ),
         (
             r#"{"process":0,"type":"invoke","f":"write","value":[1]}"#,
-            "line 1: a value is null, true, false, an integer or a string",
+            "line 1: a value is null, true, false, an integer or a string; lists, sets and other data types are not supported",
         ),
         (r#"{"process":0,"type":"invoke","f":"write","value":1.5}"#, "line 1: a number is an integer of 64 bits"),
         (

@@ -1,6 +1,6 @@
 //! Entries as columns: `3 :ok :cas [1 2]`. In a log they follow the prefix of the logger, among other lines.
 
-use super::{Fields, MAX_LINE_BYTES, Malformed, Take, edn, function, kind, quoted, too_long};
+use super::{Fields, MAX_LINE_BYTES, Malformed, Take, begins_with_row, edn, function, kind, quoted, too_long};
 use serde_json::Value as Json;
 
 /// Reads all lines that are entries of clients.
@@ -33,6 +33,9 @@ fn entry(line: &str) -> Option<&str> {
     // Behind a prefix, only colons tell an entry from other text.
     let mut begins_line = true;
     while !rest.is_empty() && !rest.starts_with(';') {
+        if begins_with_row(rest) {
+            return Some(rest);
+        }
         let (process, after) = column(rest);
         if process.bytes().all(|byte| byte.is_ascii_digit()) {
             let (second, after) = column(after);
@@ -51,14 +54,18 @@ fn entry(line: &str) -> Option<&str> {
 
 /// Reads the first four columns. A fifth one describes an error.
 fn fields(entry: &str) -> Result<Fields, String> {
+    let cause = |malformed| match malformed {
+        Malformed::Unfinished => "the line ends within the value".to_owned(),
+        Malformed::Syntax(cause, _) => cause,
+    };
+    if begins_with_row(entry) {
+        return edn::first(entry).map(|(fields, _)| fields).map_err(cause);
+    }
     let (process, rest) = column(entry);
     let (kind, rest) = column(rest);
     let (f, rest) = column(rest);
     let has_value = !rest.is_empty() && !matches!(kind.trim_start_matches(':'), "fail" | "info");
-    let value = has_value.then(|| edn::value(rest)).transpose().map_err(|malformed| match malformed {
-        Malformed::Unfinished => "the line ends within the value".to_owned(),
-        Malformed::Syntax(cause, _) => cause,
-    })?;
+    let value = has_value.then(|| edn::value(rest)).transpose().map_err(cause)?;
     let f = if f.is_empty() { Json::Null } else { f.into() };
     Ok(Fields { process: process.into(), kind: kind.into(), f, value, ..Fields::default() })
 }

@@ -1,0 +1,155 @@
+//! Compares the order of a file's entries with their times.
+//!
+//! Jepsen takes the time of an entry just before it writes the entry, so its times are slightly out of order, and the order
+//! of its file is the true one. Other tools write one client or one whole operation after the other. Only the times give
+//! their order.
+
+use super::history::{End, History, Operation};
+use super::options::Order;
+use indexmap::IndexMap;
+use serde_json::Value as Json;
+
+/// A time in any unit: its whole part, and its billionths.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Time(i64, u32);
+
+impl Time {
+    /// Reads a number, or a date and time in UTC such as `2026-10-05T09:14:02.5Z`.
+    pub fn of(json: &Json) -> Option<Time> {
+        match json {
+            Json::Number(number) => number.as_i64().map(|whole| Time(whole, 0)).or_else(|| {
+                let number = number.as_f64().filter(|number| number.abs() < 9e18)?;
+                Some(Time(number.floor() as i64, ((number - number.floor()) * 1e9) as u32))
+            }),
+            Json::String(text) => Time::of_date(text).or_else(|| Time::of(&Json::Number(text.parse().ok()?))),
+            _ => None,
+        }
+    }
+
+    fn of_date(text: &str) -> Option<Time> {
+        let text = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| text.strip_suffix(zone)).unwrap_or(text);
+        let (seconds, fraction) = text.split_once('.').unwrap_or((text, ""));
+        let parts: Vec<&str> = seconds.split(['-', 'T', ' ', ':']).collect();
+        if !parts.iter().map(|part| part.len()).eq([4, 2, 2, 2, 2, 2])
+            || !fraction.bytes().all(|it| it.is_ascii_digit())
+        {
+            return None;
+        }
+        // The digits of a date, read as one number, grow with the time.
+        Some(Time(parts.concat().parse().ok()?, format!("{fraction:0<9.9}").parse().ok()?))
+    }
+}
+
+/// What is known about the entries of the clients, in the order of the file.
+#[derive(Default)]
+pub(super) struct Stamps {
+    pub times: Vec<Option<Time>>,
+    /// For each entry its process, and whether it is an invocation.
+    pub entries: Vec<(u64, bool)>,
+    /// Whether each entry of the file is a whole operation. Then equal times overlap, also within one client.
+    pub whole_operations: bool,
+}
+
+/// Puts the entries of a history into the order of time, and notes where the file has another. An error is one sentence.
+pub(super) fn arrange(history: &mut History, stamps: &Stamps, wanted: Option<Order>) -> Result<(), String> {
+    let place = |entry: usize| history.place(entry as u32 + 1);
+    let missing = stamps.times.iter().position(Option::is_none).map(|entry| (entry, "has no time"));
+    let obstacle =
+        missing.or_else(|| Some((stamps.reversal()?, "has an earlier time than the last one of its process")));
+    if let (Some((entry, fault)), Some(Order::Time)) = (obstacle, wanted) {
+        return Err(format!("{}: the entry {fault}, so the times give no order", place(entry)));
+    }
+    let disorder = stamps.disorder();
+    let by_time = match wanted {
+        _ if obstacle.is_some() => false,
+        Some(order) => order == Order::Time,
+        None => stamps.whole_operations || disorder.is_some() && stamps.rule_out_the_file(&history.operations),
+    };
+    let notice = disorder.filter(|_| !stamps.whole_operations || !by_time).map(|entry| {
+        let order = if by_time { "their times" } else { "the file" };
+        format!(
+            "the entries are not in the order of their times, first in {}; they are judged in the order of {order}",
+            place(entry)
+        )
+    });
+    history.order_notice = notice;
+    if by_time {
+        let order = stamps.sorted();
+        if !stamps.whole_operations && stamps.splits_a_tie(&order) {
+            let tie = "where two processes each complete one operation and invoke the next at the same time, both \
+                       completions are taken to come first";
+            history.readings.push(tie);
+        }
+        history.reorder(&order);
+    }
+    Ok(())
+}
+
+impl Stamps {
+    /// Returns the first entry whose time is earlier than one before it.
+    fn disorder(&self) -> Option<usize> {
+        let mut latest = None;
+        self.times.iter().position(|time| {
+            latest = latest.max(*time);
+            time.is_some() && *time < latest
+        })
+    }
+
+    /// Returns the first entry that is earlier than the last one of its process.
+    fn reversal(&self) -> Option<usize> {
+        let mut last = IndexMap::new();
+        self.times.iter().zip(&self.entries).position(|(time, (process, invokes))| {
+            last.insert(*process, *time).is_some_and(|last| *time < last) && !(self.whole_operations && *invokes)
+        })
+    }
+
+    /// Returns whether the file cannot have been written as things happened: it has no concurrency at all, or it puts
+    /// an operation behind one that was invoked after it had completed.
+    fn rule_out_the_file(&self, operations: &[Operation]) -> bool {
+        let time = |position: u32| self.times[position as usize - 1];
+        let mut ended: Vec<(u32, u32)> =
+            operations.iter().filter_map(|operation| Some((operation.end.position()?, operation.invoked))).collect();
+        if ended.iter().all(|(end, invoked)| *end == invoked + 1) {
+            return true;
+        }
+        ended.sort_unstable();
+        let (mut ended, mut latest) = (ended.into_iter().peekable(), None);
+        operations.iter().any(|operation| {
+            while let Some((_, invoked)) = ended.next_if(|(end, _)| *end < operation.invoked) {
+                latest = latest.max(time(invoked));
+            }
+            matches!(operation.end, End::Ok(end) | End::Fail(end) if time(end) < latest)
+        })
+    }
+
+    /// Returns the entries in the order of their times. Operations of different processes that touch are concurrent.
+    fn sorted(&self) -> Vec<usize> {
+        // Among equal times: the number of earlier completions and invocations of the process, and last of all the
+        // completions that no invocation follows.
+        let mut ranks = vec![0; self.times.len()];
+        let mut last: IndexMap<u64, (usize, u32)> = IndexMap::new();
+        for (entry, (process, invokes)) in self.entries.iter().enumerate() {
+            let is_tied = |(before, _): &&(usize, u32)| self.times[*before] == self.times[entry];
+            let rank = match last.get(process).filter(is_tied).filter(|_| !self.whole_operations) {
+                Some(&(before, rank)) => {
+                    ranks[before] = rank;
+                    rank + 1
+                }
+                None => u32::from(!invokes),
+            };
+            ranks[entry] = if *invokes { rank } else { u32::MAX };
+            last.insert(*process, (entry, rank));
+        }
+        let mut order: Vec<usize> = (0..ranks.len()).collect();
+        order.sort_by_key(|entry| (self.times[*entry], ranks[*entry]));
+        order
+    }
+
+    /// Returns whether the `order` puts a completion before another process's invocation at the same time.
+    fn splits_a_tie(&self, order: &[usize]) -> bool {
+        order.windows(2).any(|pair| {
+            let [(one, first_invokes), (other, second_invokes)] = [pair[0], pair[1]].map(|entry| self.entries[entry]);
+            self.times[pair[0]] == self.times[pair[1]] && one != other && !first_invokes && second_invokes
+        })
+    }
+}
