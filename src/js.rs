@@ -5,11 +5,12 @@
 
 mod figure;
 mod grade;
+mod history;
+mod options;
 mod workbench;
 
 use crate::checker;
 use crate::checker::{Finding, Job, Question, Update};
-use consensus_engine::properties::linearizable;
 use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
@@ -139,15 +140,9 @@ pub fn engine() -> u32 {
     ENGINE
 }
 
-/// Checks whether a history is linearizable. Takes the text of a history file and returns the object that
-/// `headless linearize` prints. `linearizable` is null if the search is inconclusive after some seconds.
-#[wasm_bindgen(unchecked_return_type = "Linearizability")]
-pub fn linearize(
-    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] history: &JsValue,
-) -> Result<JsValue, JsError> {
-    let history = linearizable::parse(&text(history, "linearize expects the text of a history file")?);
-    let verdict = linearizable::check(&history.map_err(error)?);
-    object(&verdict)
+/// Checks whether a history is linearizable, as `linearize` does in JavaScript without options.
+pub fn linearize(history: &JsValue) -> Result<JsValue, JsError> {
+    history::linearize_with(history, None)
 }
 
 /// Returns the protocols with their variants, settings, messages and properties: the object that `headless list` prints.

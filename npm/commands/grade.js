@@ -7,22 +7,50 @@ import { readHomework } from "../homework.js";
 export const about = "Mark the links of a class against a challenge, a practice set or a collection";
 
 export const usage = `Usage: consensus-playground grade <FILE> --submissions <TABLE> [--json] [--challenge <ID>]
+         [--id-column <COLUMN>] [--name-column <COLUMN>]... [--answer-column <COLUMN>]...
 
-Prints the marks as CSV for a spreadsheet, or as JSON. --challenge names the challenge of a collection.`;
+Prints the marks as CSV for a spreadsheet, or as JSON. --challenge names the challenge of a collection.
+A COLUMN is a heading, or a number from 1. Standard error says which columns were taken.`;
+
+const TEXT = /** @type {const} */ ({ type: "string" });
+const TEXTS = /** @type {const} */ ({ type: "string", multiple: true });
 
 /** @param {string[]} words */
 export async function run(words) {
   const { positionals, values } = parseArgs({
     args: words,
     allowPositionals: true,
-    options: { submissions: { type: "string" }, challenge: { type: "string" }, json: { type: "boolean" } },
+    options: {
+      submissions: TEXT,
+      challenge: TEXT,
+      json: { type: "boolean" },
+      "id-column": TEXT,
+      "name-column": TEXTS,
+      "answer-column": TEXTS,
+    },
   });
   if (positionals.length !== 1 || !values.submissions) {
     throw new Error("grade expects a file and a table, as in: consensus-playground grade unseat.json --submissions class.csv");
   }
   const [{ gradeClass }, { file, files }] = [await engine(), await readHomework(positionals[0])];
-  const { marks, notices, csv } = gradeClass(file, read(values.submissions), { files, challenge: values.challenge });
+  const columns = { idColumn: values["id-column"], nameColumn: values["name-column"], answerColumn: values["answer-column"] };
+  const options = { files, challenge: values.challenge, ...columns };
+  const table = read(values.submissions);
+  const { marks, notices, csv } = withFlags(() => gradeClass(file, table, options));
   for (const notice of notices) console.error(`${values.submissions}: ${notice}`);
   process.stdout.write(values.json ? `${JSON.stringify(marks, null, 2)}\n` : csv);
   return 0;
+}
+
+/**
+ * Returns what `work` returns. An error that asks for an option of `gradeClass` names the flag instead.
+ * @template T
+ * @param {() => T} work
+ */
+function withFlags(work) {
+  try {
+    return work();
+  } catch (error) {
+    throw new Error(/** @type {Error} */ (error).message.replace(/the option (\w+)Column$/, "--$1-column"), { cause: error });
+  }
 }

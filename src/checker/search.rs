@@ -154,7 +154,7 @@ struct HistorySearch {
 impl Search for HistorySearch {
     fn run(&mut self, budget: u32) -> bool {
         if self.announced {
-            self.judged = Some(JudgedHistory::of(&self.judge));
+            self.judged = Some(JudgedHistory::with_notes(&self.judge));
             return false;
         }
         self.announced = !self.judge.run(u64::from(budget) * STEPS_PER_STATE);

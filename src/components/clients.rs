@@ -1,11 +1,12 @@
 //! What the clients see: their operations over time, and whether one copy of the data could have answered like this.
 
-use super::file::OpenFile;
+use super::file::OpenBytes;
 use super::headline::notice_line;
-use super::judging::Judging;
+use super::judging::{HistoryOptions, Judging};
 use crate::actions::use_actions;
 use crate::dom;
 use crate::state::{Notice, Screen};
+use consensus_engine::properties::linearizable::Options;
 use consensus_presentation::clients::history_file::{self, JudgedHistory};
 use consensus_presentation::clients::words;
 use consensus_presentation::clients::{Answers, Clients as View, Conflict, LastConflict, Operation, Outcome};
@@ -55,7 +56,10 @@ pub fn Clients(ClientsProps { now, opened, notice, .. }: &ClientsProps) -> Html 
         }
     };
     let example = use_state_eq(|| false);
-    // The text of the file that is being judged.
+    // The text of the file that was opened last, and its options.
+    let file = use_mut_ref(|| None::<String>);
+    let options = use_mut_ref(Options::default);
+    // The text and the options that are being judged.
     let judging = use_state(|| None::<Rc<str>>);
     let conflict = match &view.answers {
         Answers::Impossible(conflict) => conflict.as_ref(),
@@ -63,15 +67,34 @@ pub fn Clients(ClientsProps { now, opened, notice, .. }: &ClientsProps) -> Html 
     };
     let show_example = {
         let (actions, example, judging) = (actions.clone(), example.setter(), judging.setter());
+        let (file, options) = (file.clone(), options.clone());
         move |_| {
+            file.take();
+            options.take();
             example.set(true);
             judging.set(None);
             JudgedHistory::of_file(words::EXAMPLE).into_iter().for_each(|history| actions.show_history(history));
         }
     };
+    let judge = {
+        let (file, options, judging) = (file.clone(), options.clone(), judging.setter());
+        Callback::from(move |()| {
+            judging.set(file.borrow().as_ref().map(|text| history_file::with_options(text, &options.borrow()).into()));
+        })
+    };
     let open = {
-        let judging = judging.setter();
-        Callback::from(move |text: String| judging.set(Some(text.into())))
+        let (actions, file, judge) = (actions.clone(), file.clone(), judge.clone());
+        Callback::from(move |bytes| match history_file::text(bytes) {
+            Ok(text) => {
+                file.replace(Some(text));
+                judge.emit(());
+            }
+            Err(sentence) => actions.refuse(sentence),
+        })
+    };
+    let change = {
+        let options = options.clone();
+        judge.reform(move |changed| drop(options.replace(changed)))
     };
     let done = {
         let (actions, example, judging) = (actions.clone(), example.setter(), judging.setter());
@@ -89,7 +112,12 @@ pub fn Clients(ClientsProps { now, opened, notice, .. }: &ClientsProps) -> Html 
     };
     let leave = {
         let (actions, next) = (actions.clone(), if opened.is_some() { Screen::Clients } else { Screen::Stage });
-        move |_| actions.show(next)
+        let (file, options) = (file.clone(), options.clone());
+        move |_| {
+            file.take();
+            options.take();
+            actions.show(next);
+        }
     };
     let example = *example && opened.is_some();
     html! {
@@ -102,13 +130,16 @@ pub fn Clients(ClientsProps { now, opened, notice, .. }: &ClientsProps) -> Html 
                     if opened.is_some() {
                         <button type="button" class="button" id="back-to-run" onclick={leave.clone()}>{ words::BACK }</button>
                     }
-                    <OpenFile label={if opened.is_some() { words::OPEN_ANOTHER } else { words::OPEN }}
-                        accept={history_file::ENDINGS} {open} />
+                    <OpenBytes label={if opened.is_some() { words::OPEN_ANOTHER } else { words::OPEN }}
+                        accept={history_file::ENDINGS} most={history_file::LARGEST} {open} />
                     <button type="button" class="link" id="example" onclick={show_example}>{ words::SHOW_EXAMPLE }</button>
                     if let Some(notice) = notice {
                         { notice_line(&actions, notice) }
                     }
                 </div>
+                if file.borrow().is_some() {
+                    <HistoryOptions {change} />
+                }
                 if let Some(text) = &*judging {
                     <Judging text={text.clone()} {done} />
                 }

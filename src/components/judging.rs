@@ -1,15 +1,16 @@
-//! The progress of the search for the verdict on a history file.
+//! The options and the progress of the search for the verdict on a history file.
 
 use crate::checker::{Checker, Finding, Job, Question, Update};
-use consensus_engine::properties::linearizable::Progress;
+use consensus_engine::properties::linearizable::{Options, Order, Progress};
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::clients::words;
 use std::rc::Rc;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct JudgingProps {
-    /// The text of the file.
+    /// The text of the file, with its options.
     pub text: Rc<str>,
     /// Receives the verdict or the reason for a refusal, or `None` if the visitor cancels.
     pub done: Callback<Option<Result<JudgedHistory, String>>>,
@@ -46,5 +47,43 @@ pub fn Judging(JudgingProps { text, done }: &JudgingProps) -> Html {
             }
             <button type="button" class="link" onclick={done.reform(|_| None)}>{ words::CANCEL }</button>
         </p>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct HistoryOptionsProps {
+    /// Receives the options with which the file is to be judged again.
+    pub change: Callback<Options>,
+}
+
+/// The form for what a file does not say.
+#[component]
+pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> Html {
+    let (initial, order) = (use_node_ref(), use_node_ref());
+    let onsubmit = {
+        let (initial, order) = (initial.clone(), order.clone());
+        change.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            let mut options = Options::default();
+            let typed = initial.cast::<HtmlInputElement>().map(|field| field.value());
+            typed.iter().filter(|typed| !typed.trim().is_empty()).for_each(|typed| options.set_initial(typed));
+            options.order = order.cast::<HtmlSelectElement>().and_then(|list| Order::from_word(&list.value()).ok());
+            options
+        })
+    };
+    let option = |(word, text): (&'static str, &'static str)| html! { <option value={word} selected={word.is_empty()}>{ text }</option> };
+    html! {
+        <form class="marking history-options" {onsubmit}>
+            <span>
+                <label for="initial-value">{ words::INITIAL }</label>
+                <input type="text" id="initial-value" ref={initial} placeholder={words::STARTS_EMPTY}
+                    autocapitalize="none" spellcheck="false" />
+            </span>
+            <span>
+                <label for="entry-order">{ words::ENTRY_ORDER }</label>
+                <select id="entry-order" ref={order}>{ for words::ENTRY_ORDERS.map(option) }</select>
+            </span>
+            <button type="submit" class="link">{ words::JUDGE_AGAIN }</button>
+        </form>
     }
 }

@@ -2,17 +2,18 @@
 
 use super::claim::judge_claim;
 use super::file::save;
+use super::table_columns::TableColumns;
 use crate::actions::{use_actions, with_collection};
 use crate::state::Action;
 use crate::{courses, dom};
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::{self, Mark, Row, Status};
+use consensus_engine::learning::class::{self, Mark, Role, Row, Status, Table};
 use consensus_engine::learning::grade::grade_claim;
 use consensus_presentation::english::upper;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::learning;
-use consensus_presentation::marks::{Class, Marking, words};
+use consensus_presentation::marks::{Class, Marking, columns, words};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -25,7 +26,7 @@ pub struct MarksProps {
     pub class: Rc<Class>,
 }
 
-/// The class with the choice of its challenge.
+/// The class with the choice of its challenge and of its columns.
 #[component]
 pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
     let chosen = use_state_eq(|| class.likely.first().copied());
@@ -38,6 +39,21 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
         html! { <option value={place.to_string()} selected={*chosen == Some(place)}>{ title }</option> }
     };
     let assignment = chosen.map(|place| class.assignment(place));
+    let choices = use_state(Vec::<(Role, Vec<usize>)>::new);
+    let guessed = use_memo((class.clone(), *chosen), |_| arranged(class, assignment.as_ref(), &[]));
+    let table = use_memo((guessed.clone(), (*choices).clone()), |(guessed, choices)| match choices.is_empty() {
+        true => (**guessed).clone(),
+        false => arranged(class, assignment.as_ref(), choices),
+    });
+    let choose = {
+        let choices = choices.clone();
+        Callback::from(move |choice: (Role, Vec<usize>)| {
+            let others = choices.iter().filter(|(role, _)| *role != choice.0).cloned();
+            choices.set(others.chain([choice.clone()]).collect());
+        })
+    };
+    let question = columns::question(&table).filter(|_| chosen.is_some());
+    let notices: Vec<&String> = table.notices.iter().filter(|it| Some(it.as_str()) != table.roles_notice()).collect();
     let close = use_close();
     html! {
         <>
@@ -52,14 +68,16 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
             if let Some(doubt) = class.doubt(*chosen) {
                 <p id="marks-doubt" role="status">{ doubt }</p>
             }
-            if !class.table.notices.is_empty() {
-                <ul class="notices soft">
-                    { for class.table.notices.iter().map(|notice| html! { <li>{ sentence(notice) }</li> }) }
-                </ul>
+            <TableColumns table={table.clone()} {guessed} {choose} />
+            <p id="marks-question" class="lead" aria-live="polite">
+                { question.as_ref().map(|(_, clause)| format!("{} {}", sentence(clause), words::CHOOSE_COLUMN)) }
+            </p>
+            if !notices.is_empty() {
+                <ul class="notices soft">{ for notices.iter().map(|notice| html! { <li>{ sentence(notice) }</li> }) }</ul>
             }
             <div>
-                if let Some(assignment) = assignment.clone() {
-                    <Claim key={chosen.unwrap_or_default()} class={class.clone()} {assignment} />
+                if let Some(assignment) = assignment.clone().filter(|_| question.is_none()) {
+                    <Claim key={format!("{:?}{:?}", *chosen, *choices)} {table} {assignment} />
                 } else {
                     <p class="foot"><button type="button" class="link" onclick={close}>{ learning::words::ALL }</button></p>
                 }
@@ -68,17 +86,25 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
     }
 }
 
+/// Returns the table of a class with the columns that the lecturer has chosen, and the best guess for the others.
+fn arranged(class: &Class, assignment: Option<&Assignment>, choices: &[(Role, Vec<usize>)]) -> Table {
+    let mut table = class.table.clone();
+    choices.iter().for_each(|(role, columns)| table.choose(*role, columns));
+    assignment.into_iter().for_each(|assignment| columns::settle(&mut table, assignment));
+    table
+}
+
 #[derive(PartialEq, Properties)]
 struct ClaimProps {
-    class: Rc<Class>,
+    table: Rc<Table>,
     assignment: Assignment,
 }
 
 /// Waits for the checker if a row needs its answer, and then marks the rows.
 #[component]
-fn Claim(ClaimProps { class, assignment }: &ClaimProps) -> Html {
+fn Claim(ClaimProps { table, assignment }: &ClaimProps) -> Html {
     let searched = assignment.challenge().filter(|challenge| matches!(challenge.solution, Solution::Impossible { .. }));
-    let searched = searched.filter(|_| class.table.has_claims());
+    let searched = searched.filter(|_| table.has_claims());
     let claim = use_state(|| None::<Grade>);
     use_effect_with((), {
         let (challenge, claim) = (searched.cloned(), claim.setter());
@@ -92,12 +118,12 @@ fn Claim(ClaimProps { class, assignment }: &ClaimProps) -> Html {
     if searched.is_some() && claim.is_none() {
         return progress(words::CHECKING, None, close);
     }
-    html! { <Rows class={class.clone()} assignment={assignment.clone()} claim={(*claim).clone()} /> }
+    html! { <Rows table={table.clone()} assignment={assignment.clone()} claim={(*claim).clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct RowsProps {
-    class: Rc<Class>,
+    table: Rc<Table>,
     assignment: Assignment,
     /// The grade of the claim, if it takes a search.
     claim: Option<Grade>,
@@ -105,23 +131,23 @@ struct RowsProps {
 
 /// The progress of the marking, and then the table.
 #[component]
-fn Rows(RowsProps { class, assignment, claim }: &RowsProps) -> Html {
-    let marking = use_mut_ref(|| Marking::new(assignment, &class.table));
+fn Rows(RowsProps { table, assignment, claim }: &RowsProps) -> Html {
+    let marking = use_mut_ref(|| Marking::new(assignment, &table));
     let update = use_force_update();
     let advance = {
-        let (class, challenge, claim) = (class.clone(), assignment.challenge().cloned(), claim.clone());
+        let (table, challenge, claim) = (table.clone(), assignment.challenge().cloned(), claim.clone());
         let judge = move || claim.clone().map(Ok).or_else(|| Some(grade_claim(challenge.as_ref()?, 1)));
         let marking = marking.clone();
-        move || marking.borrow_mut().advance(&class.table, &mut || judge().unwrap_or(Err(words::NO_SHEET.to_owned())))
+        move || marking.borrow_mut().advance(&table, &mut || judge().unwrap_or(Err(words::NO_SHEET.to_owned())))
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let close = use_close();
     let save_marks = {
-        let (class, marking) = (class.clone(), marking.clone());
-        move |_| save("marks.csv", &class::to_csv(&class.table, marking.borrow().marks()))
+        let (table, marking) = (table.clone(), marking.clone());
+        move |_| save("marks.csv", &class::to_csv(&table, marking.borrow().marks()))
     };
     let marking = marking.borrow();
-    let (rows, marks) = (&class.table.rows, marking.marks());
+    let (rows, marks) = (&table.rows, marking.marks());
     if marks.len() < rows.len() {
         return progress(words::MARKING, Some((marks.len(), rows.len())), close);
     }
@@ -178,6 +204,9 @@ fn row(assignment: &Assignment, row: &Row, mark: &Mark) -> Html {
                     <a href={run} target="_blank">{ &row.name }</a>
                 } else {
                     { &row.name }
+                }
+                if mark.student.is_some() && !row.name.contains(&row.id) {
+                    <p class="soft">{ &row.id }</p>
                 }
             </th>
             <td class="solved">{ mark.status.word() }{ mark.score.map(|score| format!(", {}", words::score(score))) }</td>

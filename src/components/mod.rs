@@ -56,6 +56,7 @@ pub mod settings;
 pub mod share;
 pub mod spacetime;
 pub mod stage;
+mod table_columns;
 mod thumbnail;
 pub mod top;
 mod votes;

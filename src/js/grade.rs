@@ -1,9 +1,10 @@
 //! Marking and handouts for JavaScript, with the results of `headless grade` and `headless handout`.
 
+use super::options::Options;
 use super::{error, is_binary, object, text, text_or_object};
-use consensus_engine::learning::class::{self, Table};
+use consensus_engine::learning::class::{self, Role, Table};
 use consensus_presentation::homework::{Handout, Source, Student};
-use consensus_presentation::marks::report;
+use consensus_presentation::marks::{columns, report};
 use js_sys::{Reflect, Uint8Array};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -14,11 +15,21 @@ export interface HomeworkOptions {
   /** The files that a collection names, by their paths from its folder, such as `../challenges/unseat.json`. */
   files?: Record<string, string | Uint8Array | ArrayBuffer | object>;
 }
-export interface GradeClassOptions extends HomeworkOptions {
+export interface ChallengeOptions extends HomeworkOptions {
   /** The id of the challenge to mark, if the file is a collection. */
   challenge?: string;
 }
-export interface GradeOptions extends GradeClassOptions {
+/** A column of a table: its heading, or its number from 1. */
+export type TableColumn = string | number;
+export interface GradeClassOptions extends ChallengeOptions {
+  /** The column with the students' IDs. */
+  idColumn?: TableColumn;
+  /** The column with the names, or several that are joined. */
+  nameColumn?: TableColumn | TableColumn[];
+  /** The column with the answers, or several of which the best link counts. */
+  answerColumn?: TableColumn | TableColumn[];
+}
+export interface GradeOptions extends ChallengeOptions {
   /** The ID for which a personal link must have been made. */
   student?: string;
 }
@@ -40,6 +51,8 @@ export interface Grade {
 }
 export interface Mark extends Grade {
   name: string;
+  /** The text in the column of the IDs. */
+  id: string;
   status: "met" | "not-met" | "missing" | "unreadable" | "inconclusive" | "other-id";
   notes: string[];
   line: number;
@@ -49,6 +62,8 @@ export interface Marks {
   marks: Mark[];
   /** The guesses that the reader of the table made. */
   notices: string[];
+  /** The numbers of the columns that were taken, from 1. */
+  columns: { id: number[]; name: number[]; answer: number[] };
   csv: string;
 }
 export interface Handout {
@@ -66,9 +81,9 @@ pub fn grade(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] submission: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let options = options.unwrap_or_default();
-    let assignment = report::choose(&source(file, &options)?, word(&options, "challenge")?.as_deref(), None);
-    let student = word(&options, "student")?.as_deref().map(Student::new).transpose().map_err(error)?;
+    let options = Options::of("grade", options, &["student", "challenge", "files"])?;
+    let assignment = report::choose(&source(file, &options)?, options.word("challenge")?.as_deref(), None);
+    let student = options.word("student")?.as_deref().map(Student::new).transpose().map_err(error)?;
     let submission = text(submission, "grade expects the text of a link")?;
     object(&assignment.and_then(|it| report::grade_one(&it, &submission, student.as_ref(), 1)).map_err(error)?)
 }
@@ -81,18 +96,31 @@ pub fn grade_class(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeClassOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let options = options.unwrap_or_default();
+    let options =
+        Options::of("gradeClass", options, &["challenge", "idColumn", "nameColumn", "answerColumn", "files"])?;
     let source = source(file, &options)?;
     // The reader of tables says which encoding it has guessed.
     let bytes = match is_binary(table) {
         true => Uint8Array::new(table).to_vec(),
         false => text(table, "gradeClass expects the text of a table")?.into_bytes(),
     };
-    let table = Table::read(&bytes).map_err(error)?;
-    let assignment = report::choose(&source, word(&options, "challenge")?.as_deref(), Some(&table)).map_err(error)?;
+    let mut table = Table::read(&bytes).map_err(error)?;
+    let option = |role: Role| format!("{}Column", role.word().to_lowercase());
+    for role in Role::ALL {
+        let names = options.columns(&option(*role))?;
+        if *role == Role::Id && names.len() > 1 {
+            return Err(JsError::new("the option idColumn must name one column"));
+        }
+        columns::choose(&mut table, *role, &names).map_err(error)?;
+    }
+    let assignment = report::choose(&source, options.word("challenge")?.as_deref(), Some(&table)).map_err(error)?;
+    columns::settle(&mut table, &assignment);
+    if let Some((role, question)) = columns::question(&table) {
+        return Err(error(format!("{question}; choose with the option {}", option(role))));
+    }
     let marks = report::mark_table(&assignment, &table, 1, &|| {});
     let (rows, csv) = (report::rows_json(&table, &marks), class::to_csv(&table, &marks));
-    object(&json!({"marks": rows, "notices": table.notices, "csv": csv}))
+    object(&json!({"marks": rows, "notices": table.notices, "columns": report::columns_json(&table), "csv": csv}))
 }
 
 /// Returns the file that students get, as `headless handout` prints it.
@@ -101,10 +129,10 @@ pub fn handout(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "HandoutOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let options = options.unwrap_or_default();
+    let options = Options::of("handout", options, &["hints", "files"])?;
     let mut handout = Handout::begin(&source(file, &options)?).map_err(error)?;
     while handout.advance() {}
-    object(&json!({"text": handout.text(field(&options, "hints").is_truthy()), "notices": handout.notices()}))
+    object(&json!({"text": handout.text(options.get("hints").is_truthy()), "notices": handout.notices()}))
 }
 
 /// Returns the paths of the files that a collection names.
@@ -117,24 +145,11 @@ pub fn named_files(
 
 const A_FILE: &str = "expected the text of a challenge, a practice set or a collection, or the object in it";
 
-fn source(file: &JsValue, options: &JsValue) -> Result<Source, JsError> {
-    let files = field(options, "files");
+fn source(file: &JsValue, options: &Options) -> Result<Source, JsError> {
+    let files = options.get("files");
     let load = |path: &str| {
-        text_or_object(&field(&files, path), A_FILE).map_err(|_| format!("the option files lacks the text of {path}"))
+        let content = Reflect::get(&files, &path.into()).unwrap_or_default();
+        text_or_object(&content, A_FILE).map_err(|_| format!("the option files lacks the text of {path}"))
     };
     Source::read(&text_or_object(file, A_FILE)?, &load).map_err(error)
-}
-
-fn field(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or_default()
-}
-
-/// Returns an option that is a string. An ID that was ignored would let any student's link pass.
-fn word(options: &JsValue, name: &str) -> Result<Option<String>, JsError> {
-    if !options.is_undefined() && !options.is_object() {
-        return Err(JsError::new("the options must be an object"));
-    }
-    let value = field(options, name);
-    let wrong = || error(format!("the option {name} must be a string"));
-    (!value.is_undefined()).then(|| value.as_string().ok_or_else(wrong)).transpose()
 }

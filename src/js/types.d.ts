@@ -140,7 +140,7 @@ export interface CheckAnswer {
 }
 
 /** The verdict on a history, with what proves it. See docs/histories.md. */
-export type Linearizability = { operations: number } & (
+export type Linearizability = { operations: number; notes?: string[] } & (
   | { linearizable: true; witness: number[] }
   | { linearizable: false; witness: { prefix: number; key: string | null; operations: number[]; why: string } }
   | { linearizable: null; witness: { unsettled: string } }

@@ -1,0 +1,58 @@
+//! The verdict on a history file for JavaScript; see `docs/histories.md`.
+
+use super::options::Options;
+use super::{error, is_binary, object, text};
+use consensus_engine::input;
+use consensus_engine::properties::linearizable::{self, MAX_BYTES, Order};
+use js_sys::{JSON, Uint8Array};
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+export interface LinearizeOptions {
+  /** The first value of every register. By default the registers start empty, as with `null`. */
+  initial?: number | string | boolean | null;
+  /** Where the order of the entries comes from. By default from the file, unless their times rule that out. */
+  order?: "file" | "time";
+}
+"#;
+
+/// Checks whether a history is linearizable. Takes the text or the bytes of a history file, which may be compressed with
+/// gzip, and returns the object that `headless linearize` prints. `linearizable` is null if the search is inconclusive
+/// after some seconds.
+#[wasm_bindgen(js_name = linearize, unchecked_return_type = "Linearizability")]
+pub fn linearize_with(
+    #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] history: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "LinearizeOptions")] options: Option<JsValue>,
+) -> Result<JsValue, JsError> {
+    // `histories.map(linearize)` passes an index here.
+    let options = read(&Options::of("linearize", options.filter(|it| it.as_f64().is_none()), &["initial", "order"])?)?;
+    let text = match is_binary(history) {
+        true => {
+            let bytes = input::unpacked(Uint8Array::new(history).to_vec(), MAX_BYTES).map_err(error)?;
+            input::text(&bytes).map_err(error)?.into_owned()
+        }
+        false => text(history, "linearize expects the text of a history file")?,
+    };
+    let history = linearizable::parse_with(&text, &options).map_err(error)?;
+    let verdict = linearizable::check(&history);
+    let (notes, mut report) = (linearizable::notes(&history, &verdict.witness), json!(verdict));
+    if !notes.is_empty() {
+        report["notes"] = json!(notes);
+    }
+    object(&report)
+}
+
+fn read(options: &Options) -> Result<linearizable::Options, JsError> {
+    let mut read = linearizable::Options::default();
+    let order = options.word("order")?.as_deref().map(Order::from_word).transpose();
+    read.order = order.map_err(|cause| error(format!("the option order: {cause}")))?;
+    let initial = options.get("initial");
+    if !initial.is_undefined() {
+        let json = JSON::stringify(&initial).ok().and_then(|json| json.as_string());
+        let json = json.filter(|json| json != "null" || initial.is_null());
+        read.set_initial(&json.ok_or_else(|| JsError::new("the option initial must be a value that JSON can hold"))?);
+    }
+    Ok(read)
+}
