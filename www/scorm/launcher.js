@@ -24,6 +24,7 @@ export function launch({ start, tasks }) {
   const LONG_TEXT = 4096;
   const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
   const status = /** @type {HTMLElement} */ (document.querySelector("p"));
+  const again = /** @type {HTMLButtonElement} */ (document.querySelector("button"));
   const began = Date.now();
 
   /**
@@ -45,20 +46,72 @@ export function launch({ start, tasks }) {
   let api = String(found?.LMSInitialize("")) === "true" ? found : undefined;
   if (!api) status.textContent = "No learning platform is connected, so your result is not recorded.";
   const get = (/** @type {string} */ name) => String(api?.LMSGetValue(name) ?? "");
-  const set = (/** @type {string} */ name, /** @type {string | number} */ value) => api?.LMSSetValue(name, `${value}`);
+  const setOnce = (/** @type {string} */ name, /** @type {string | number} */ value) =>
+    String(api?.LMSSetValue(name, `${value}`)) === "true";
+  const send = () => String(api?.LMSCommit("")) === "true";
+
+  /** What this visit has set, in case it must be sent again. @type {Map<string, string>} */
+  const values = new Map();
+  /** Whether a request has failed. Moodle sends a value only once after it has changed, so later requests lack it. */
+  let lost = false;
+  let hasResult = false;
+
+  /**
+   * @param {string} name
+   * @param {string | number} value
+   */
+  function set(name, value) {
+    if (setOnce(name, value)) values.set(name, `${value}`);
+  }
 
   // Earlier visits: a digit for each task that says whether it is done, and then the address of the page.
   const [, flags = "", address = ""] = /^([01]+)(\?.*)?$/.exec(get("cmi.suspend_data")) ?? [];
   const done = tasks.map((_, place) => flags.length === tasks.length && flags[place] === "1");
   const student = get("cmi.core.student_id");
   const opening = `${start}${student && `&student=${encodeURIComponent(student)}`}`;
-  const counts = get("cmi.core.lesson_mode") !== "review";
+  const mode = get("cmi.core.lesson_mode");
+  const counts = !["review", "browse"].includes(mode) && get("cmi.core.credit") !== "no-credit";
   const finished = () => ["passed", "completed"].includes(get("cmi.core.lesson_status"));
-  if (counts && ["", "not attempted"].includes(get("cmi.core.lesson_status"))) {
-    set("cmi.core.lesson_status", "incomplete");
+  // At the end of a visit, Moodle turns "not attempted" into "completed", even after a preview.
+  if (mode !== "review" && ["", "not attempted", "browsed"].includes(get("cmi.core.lesson_status"))) {
+    set("cmi.core.lesson_status", mode === "browse" ? "browsed" : "incomplete");
+  }
+  if (!counts) status.textContent = `This visit does not count: ${whyNotCounted()}`;
+
+  function whyNotCounted() {
+    if (mode === "browse") return "it is a preview. To be marked, leave the activity and enter it without the preview.";
+    if (mode !== "review") return "the learning platform has opened the activity without credit. Ask your teacher.";
+    return (
+      `your attempt has ended as “${get("cmi.core.lesson_status")}”, so the learning platform has opened it for review. ` +
+      "For a new result, leave the activity and start a new attempt. If the platform offers none, ask your teacher."
+    );
   }
 
-  function commit() {
+  /**
+   * Returns a value that differs from `value`, and does no harm if the platform is left with it.
+   * @param {string} name
+   * @param {string} value
+   */
+  function standIn(name, value) {
+    if (name.startsWith("cmi.core.score.")) return Math.abs(Number(value) - 0.01).toFixed(2);
+    if (name === "cmi.core.lesson_status") return "incomplete";
+    if (name === "cmi.core.exit") return "";
+    if (name === "cmi.suspend_data") return value.includes("?") ? value.split("?")[0] : `${value}?`;
+    return name.endsWith(".id") ? `${value}_` : `${value} `;
+  }
+
+  /** Changes each value and changes it back, so that the platform sends it again. Returns whether that has worked. */
+  function sendAgain() {
+    values.forEach((value, name) => setOnce(name, standIn(name, value)));
+    send();
+    values.forEach((value, name) => setOnce(name, value));
+    if (get("cmi.comments")) appendComment(" ");
+    return send();
+  }
+
+  /** @param {boolean} insists whether to send again what an earlier request has lost */
+  function commit(insists) {
+    if (!api || !counts) return;
     const { search = "", hash = "" } = frame.contentWindow?.location ?? {};
     // The student may have gone on to a run that is no part of the homework.
     const places = /[?&](lesson|challenge|set)=/.test(search) ? [search + hash, search] : [];
@@ -66,10 +119,12 @@ export function launch({ start, tasks }) {
     set("cmi.suspend_data", texts.find((text) => text.length <= LONG_TEXT) ?? "");
     // Some platforms drop that data unless the visit ends this way.
     set("cmi.core.exit", "suspend");
-    if (api) {
-      const saved = String(api.LMSCommit("")) === "true";
-      status.textContent = saved ? "" : "The learning platform has not recorded your result. Keep your link.";
-    }
+    lost = lost && insists ? !sendAgain() : !send() || lost;
+    const warning =
+      `The learning platform has not recorded your ${hasResult ? "result" : "progress"}. To hand it in again, check your ` +
+      "connection and choose “Send again”. If this message stays, copy your link and give it to your teacher.";
+    status.textContent = lost ? warning : "";
+    again.hidden = !lost;
   }
 
   /** @param {number} share from 0 to 1 */
@@ -80,19 +135,38 @@ export function launch({ start, tasks }) {
   }
 
   /** @param {string} text */
-  function handIn(text) {
+  function appendComment(text) {
     const earlier = get("cmi.comments");
-    if (earlier.endsWith(text) || earlier.length + text.length > LONG_TEXT) return;
-    set("cmi.comments", text);
+    if (earlier.length + text.length > LONG_TEXT) return;
+    setOnce("cmi.comments", text);
     // Some platforms append to the comments. Others replace them, and would lose the links of the other challenges.
-    if (tasks.length > 1 && earlier && get("cmi.comments") === text) set("cmi.comments", earlier + text);
+    const keeps = tasks.length > 1 || text === " ";
+    if (keeps && earlier && get("cmi.comments") === text) setOnce("cmi.comments", earlier + text);
+  }
+
+  /**
+   * Records a link as a comment, and as the response to a question: Moodle exports only those for a whole class. A
+   * platform may refuse a response of more than 255 characters.
+   * @param {string} task
+   * @param {string} link
+   */
+  function handIn(task, link) {
+    if (!get("cmi.comments").trimEnd().endsWith(link)) appendComment(`${link} `);
+    const questions = tasks.filter((task) => !task.startsWith("lesson:"));
+    const number = questions.indexOf(task);
+    // A later claim does not replace a solution.
+    if (done[tasks.indexOf(task)] && link.endsWith("&impossible")) return;
+    // A platform takes its questions only in order.
+    questions.slice(0, number + 1).forEach((task, number) => set(`cmi.interactions.${number}.id`, task.split(":")[1]));
+    set(`cmi.interactions.${number}.student_response`, link);
   }
 
   /** @param {Result} result */
   function report({ kind, id, link, score }) {
     const place = tasks.indexOf(`${kind === "claim" ? "challenge" : kind}:${id}`);
     if (place < 0 || !counts) return;
-    if (link) handIn(`${link} `);
+    hasResult = true;
+    if (link) handIn(tasks[place], link);
     if (score) {
       setScore(score.right / score.of);
       set("cmi.core.lesson_status", score.right >= score.pass ? "passed" : "failed");
@@ -102,14 +176,14 @@ export function launch({ start, tasks }) {
       if (challenges.length > 0) setScore(challenges.filter(Boolean).length / challenges.length);
       if (done.every(Boolean)) set("cmi.core.lesson_status", challenges.length > 0 ? "passed" : "completed");
     }
-    commit();
+    commit(true);
   }
 
   function finish() {
     const seconds = Math.round((Date.now() - began) / 1000);
     const parts = [Math.min(seconds / 3600, 9999), (seconds / 60) % 60, seconds % 60];
-    set("cmi.core.session_time", parts.map((part) => `${Math.floor(part)}`.padStart(2, "0")).join(":"));
-    commit();
+    setOnce("cmi.core.session_time", parts.map((part) => `${Math.floor(part)}`.padStart(2, "0")).join(":"));
+    commit(true);
     api?.LMSFinish("");
     api = undefined;
   }
@@ -120,8 +194,14 @@ export function launch({ start, tasks }) {
     });
   });
   frame.src = `playground.html${address || opening}`;
-  api?.LMSCommit("");
+  lost = api !== undefined && !send();
+  again.addEventListener("click", () => {
+    commit(true);
+    if (lost) return;
+    status.textContent = `The learning platform has now recorded your ${hasResult ? "result" : "progress"}.`;
+    frame.focus();
+  });
   // Browsers may refuse a platform's requests while the page is closing.
-  document.addEventListener("visibilitychange", () => document.hidden && commit());
+  document.addEventListener("visibilitychange", () => document.hidden && commit(false));
   addEventListener("pagehide", finish);
 }

@@ -59,13 +59,15 @@ const launcherPage = (title) => `<!doctype html>
     <title>${escaped(title)}</title>
     <style>
       body { display: flex; flex-direction: column; height: 100vh; margin: 0; font: 16px system-ui, sans-serif; }
-      p { margin: 0; padding: 8px 16px; border-bottom: 1px solid; }
-      p:empty { display: none; }
+      header { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 16px; }
+      header:has(p:not(:empty)) { padding: 8px 16px; border-bottom: 1px solid; }
+      p { flex: 1 1 20em; margin: 0; }
+      button { min-height: 36px; padding: 0 16px; font: inherit; }
       iframe { flex: 1; width: 100%; border: 0; }
     </style>
   </head>
   <body>
-    <p role="status"></p>
+    <header><p role="status"></p><button type="button" hidden>Send again</button></header>
     <iframe title="${escaped(title)}" allow="clipboard-write"></iframe>
     <script src="launcher.js"></script>
   </body>
