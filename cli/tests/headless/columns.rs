@@ -135,6 +135,8 @@ fn only_the_students_own_link_is_the_answer() {
         ("Nimi,Vastaus,Ratkaisu\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,-,RIGHT\nMo,,", "met not-met missing missing"),
         ("Name,Grade,Link\nAda,7.00,RIGHT\nOverall average,7.00,", "met"),
         ("Name,Response 1,Right answer 1\nAda,-,RIGHT\nBob,-,RIGHT", "missing missing"),
+        ("Name,Paste the correct link\nAda,RIGHT\nBob,WRONG", "met not-met"),
+        ("Name,Solution\nAda,RIGHT\nBob,WRONG", "met not-met"),
         ("Name,Question 1\nAda,RIGHT\nBob,RIGHT\nEve,RIGHT", "met met met"),
         ("Name,Response 1,Response 2\nAda,OTHER,RIGHT\nBob,OTHER,WRONG", "met not-met"),
         ("Name,Link (Monday),Link (Friday)\nAda,RIGHT,\nBob,,RIGHT", "met met"),
@@ -154,6 +156,8 @@ fn only_the_students_own_link_is_the_answer() {
 fn a_heading_with_a_link_is_no_student() {
     for table in [
         "Name,Open WRONG and paste your link\nAda,RIGHT",
+        "Timestamp,Who,Open WRONG and paste your link\n2026/10/05 6:12:05,Ada,RIGHT",
+        "Wer?,Öffne WRONG und gib deinen Link ab\nAda,RIGHT",
         "Homework 5: WRONG\nName,Link\nAda,RIGHT",
         "Opiskelija,Avaa WRONG ja liitä linkki,Numero\nAda,RIGHT,4711",
         "Name,Email,WRONG\nAda,a@b.org,RIGHT\nName,Email,WRONG",
@@ -183,6 +187,9 @@ fn a_row_has_one_id_from_one_column() {
         "Name,Matrikelnummer,Matrikelnummer Partner/in,Link",
         "Name,Your student ID (not your partner's),Who did you work with?,Link",
         "Name,Student ID,Student ID 2,Link",
+        "Name,Your student ID (if you have a partner give only your own),Partner's student ID,Link",
+        "Name,Response 1,Lab partner,Response 2",
+        "Name,Exam number,Partner,Link",
         "Nimi,Opiskelijanumero,Parin opiskelijanumero,Linkki",
     ] {
         assert_eq!(statuses(&format!("{heading}{pair}"), &[]), "met not-met", "{heading}");
@@ -203,6 +210,7 @@ fn a_row_has_one_id_from_one_column() {
         ("Email,Link\nma.li@u.edu,{m.ali}", "other-id"),
         ("Login,Link\nm.ali,{mali}\nmali,{mali}", "not-met met"),
         ("Login,Link\nm.ali,{mali}\nma.li,{mali}", "other-id other-id"),
+        ("ID,Link\nZOË7,{Zoë 7}\nzoe7,{Zoë 7}", "met met"),
         ("Email,Link\nada@a.org,{ada}\nada@b.org,{ada}", "other-id other-id"),
     ] {
         assert_eq!(statuses(table, &[]), expected, "{table}");
@@ -230,6 +238,10 @@ fn the_lecturer_is_asked_where_two_columns_could_be_meant() {
     assert!(refusal("Ada,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,,RIGHT", &[]).contains("in column 2 or column 3"));
     assert!(refusal("Name,Right answer\nAda,RIGHT", &[]).contains("seems to be your own solution"));
 
+    assert!(refusal("Name,Run,Solution\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Solution”"));
+    assert!(refusal("Name,Run,Link\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Link”"));
+
+    assert!(refusal("Name,Partner,Link\nAda,4712,{4712}\nBob,4711,{4711}", &[]).contains("“Name” or “Partner”"));
     let ids = "Ada,4711,4712,{4711}\nBob,4712,4711,{4711}";
     assert_eq!(refusal(ids, &[]), "the ID could be in column 2 or column 3; choose with --id-column");
     let rows = marked(ids, &["--id-column", "3", "--name-column", "1"]);

@@ -1,6 +1,6 @@
 //! Finds the rows to which the ID in a link belongs. Each row has one ID, from one column.
 
-use super::spelling::{Closeness, closeness, keys};
+use super::spelling::{Closeness, closeness, keys, same_id};
 use crate::homework::Student;
 use consensus_engine::learning::class::Table;
 use indexmap::IndexMap;
@@ -45,8 +45,8 @@ impl Roster {
         let mut close: Vec<(Closeness, usize)> = places.into_iter().filter_map(close).collect();
         let Some(&(best, first)) = close.iter().max() else { return Vec::new() };
         close.retain(|(found, _)| *found == best);
-        let is_one_id = best == Closeness::Equal
-            || close.iter().all(|(_, place)| closeness(self.id(first), self.id(*place)) == Some(Closeness::Equal));
+        let is_one_id =
+            best == Closeness::Equal || close.iter().all(|(_, place)| same_id(self.id(first), self.id(*place)));
         if is_one_id { close.into_iter().map(|(_, place)| place).collect() } else { Vec::new() }
     }
 }

@@ -37,6 +37,12 @@ pub fn agree(one: &str, other: &str) -> bool {
     compare(one, other).is_some()
 }
 
+/// Returns whether two cells have the same ID for certain: they differ at most in case and accents.
+pub fn same_id(one: &str, other: &str) -> bool {
+    let punctuation = |id: &str| (breaks(id), id.replace(|letter: char| !letter.is_ascii_punctuation(), ""));
+    agree(one, other) && punctuation(one) == punctuation(other)
+}
+
 /// Returns whether two rows can be named after the same person: "Mira O." and "Okafor, Mira" can.
 pub fn same_name(one: &str, other: &str) -> bool {
     let words =

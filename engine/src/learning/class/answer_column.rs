@@ -30,8 +30,7 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
     if candidates.is_empty() {
         return Pick::of(in_list(columns, rows).taken);
     }
-    let is_aside = |column: &Column| matches!(column.meaning, Meaning::Key | Meaning::Aside);
-    if candidates.iter().all(|column| is_aside(column)) {
+    if candidates.iter().all(|column| column.meaning.is_aside()) {
         // Perhaps no student has answered.
         let empty = columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0);
         if empty.clone().next().is_some() {
@@ -43,7 +42,7 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::Key));
         return Pick { doubt: places(others), ..Pick::default() };
     }
-    prefer(&mut candidates, |column| !is_aside(column));
+    prefer(&mut candidates, |column| !column.meaning.is_aside());
     if compete(&candidates, rows) {
         narrow(&mut candidates);
     }
@@ -57,7 +56,8 @@ fn narrow(candidates: &mut Vec<&Column>) {
     let rivals: Vec<&Column> = all.iter().copied().filter(|it| !is_given(it) && !has_remarks(it)).collect();
     let loses_to_rival = |column: &Column| rivals.iter().any(|rival| is_headed(rival) || !is_headed(column));
     prefer(candidates, |column| !is_given(column) || !loses_to_rival(column));
-    if candidates.iter().any(|column| is_headed(column) && (!is_given(column) || rivals.is_empty())) {
+    let is_disputed = |column: &Column| column.has_one_link && rivals.iter().any(|rival| !rival.has_one_link);
+    if candidates.iter().any(|column| is_headed(column) && !is_disputed(column)) {
         prefer(candidates, is_headed);
     }
     if !rivals.is_empty() {

@@ -2,6 +2,7 @@
 
 use super::cell::{Answer, Cell};
 use super::meaning::Words;
+use super::row::is_time;
 
 /// A heading below a link is looked for in this many rows.
 const TITLE_ROWS: usize = 10;
@@ -51,16 +52,17 @@ fn quotes_the_task(rows: &[&[Cell]], column: usize, above: usize) -> bool {
     if common >= above.max(2) {
         return true;
     }
-    let names_a_student = |cell: &Cell| !cell.has_link() && Words::of(&cell.text).identify() && !cell.looks_like_id();
-    // In any language: words stand where all students have a number or an address.
-    let heads_ids = |(place, cell): (usize, &Cell)| {
-        let has_id = |cells: &&[Cell]| cells.get(place).is_some_and(Cell::looks_like_id);
-        !below.is_empty() && cell.text.contains(char::is_alphabetic) && below.iter().all(has_id)
+    // In any language: a question, or words where all students have a number, an address or a time.
+    let is_heading = |(place, cell): (usize, &Cell)| {
+        let is_data = |cell: &Cell| cell.looks_like_id() || is_time(&cell.text);
+        let heads_data = !below.is_empty() && below.iter().all(|cells| cells.get(place).is_some_and(is_data));
+        place < column && cell.text.ends_with('?')
+            || heads_data && cell.text.contains(char::is_alphabetic) && !is_data(cell)
     };
     above == 0
         && cells[column].has_words
         && !cells.iter().any(Cell::looks_like_id)
-        && (cells.iter().any(names_a_student) || cells.iter().enumerate().any(heads_ids))
+        && (common > 0 || cells.iter().enumerate().any(is_heading))
 }
 
 /// Returns the place of a heading that has only titles above it, which may have the link to the task.

@@ -49,13 +49,14 @@ struct Candidate<'a> {
 /// Returns the column with the IDs.
 pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Pick {
     let all = candidates(columns, rows, fits);
-    let (outranked, mut left): (Vec<&Candidate<'_>>, Vec<_>) =
-        all.iter().partition(|own| all.iter().any(|other| other.outranks(own)));
+    let (outranked, mut left): (Vec<&Candidate<'_>>, Vec<_>) = all
+        .iter()
+        .partition(|own| own.columns[0].meaning == Meaning::OtherPerson || all.iter().any(|other| other.outranks(own)));
     let strong = left.iter().filter(|own| own.rank > Rank::Weak).map(|own| own.score.0).max();
     left.retain(|own| own.rank > Rank::Weak || strong.is_none_or(|strong| own.beats_ids(strong)));
     let best = left.iter().rev().max_by_key(|own| {
         let meaning = own.columns[0].meaning;
-        let is_name = !own.columns[0].is_counter && meaning != Meaning::Group;
+        let is_name = !own.columns[0].is_counter && !matches!(meaning, Meaning::Group | Meaning::Aside);
         (own.score, own.rank, is_name, meaning != Meaning::Address, own.columns.len())
     });
     let Some(best) = best else { return Pick::default() };
@@ -92,12 +93,17 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
 fn rank(column: &Column, students: usize) -> Option<Rank> {
     match column.meaning {
         _ if column.labels == 0 => None,
-        Meaning::Key | Meaning::Aside => None,
+        Meaning::Key => None,
+        Meaning::OtherPerson => Some(Rank::Weak),
         _ if column.is_counter => Some(Rank::Weak),
+        // An ID that more than two students share is that of the form.
+        Meaning::Id if column.different == 1 && column.labels > 2 && students > 2 => None,
         Meaning::Id | Meaning::Address => Some(if column.is_plain { Rank::Plain } else { Rank::Worded }),
-        Meaning::Name | Meaning::Group | Meaning::Answer => Some(Rank::Weak),
+        Meaning::Name | Meaning::Group => Some(Rank::Weak),
+        Meaning::Answer if column.links > 0 => Some(Rank::Weak),
         // The number of a course does not tell students apart.
         _ if column.different * 2 <= students && !column.heading.is_empty() => None,
+        Meaning::Aside => column.has_ids.then_some(Rank::Weak),
         _ => Some(if column.has_ids { Rank::Unheaded } else { Rank::Weak }),
     }
 }

@@ -18,9 +18,18 @@ pub enum Meaning {
     Answer,
     /// The teacher's answer.
     Key,
-    /// Something else: a remark, the question, another person, the course.
+    /// Something of another person, such as a partner or a tutor.
+    OtherPerson,
+    /// Something else: a remark, the question, the course.
     Aside,
     Unknown,
+}
+
+impl Meaning {
+    /// Returns whether the column is neither about the student nor the student's answer.
+    pub fn is_aside(self) -> bool {
+        matches!(self, Meaning::Key | Meaning::OtherPerson | Meaning::Aside)
+    }
 }
 
 const NAME: &str = "name names firstname lastname fullname surname forename vorname nachname familienname nom prénom \
@@ -34,8 +43,11 @@ const ID: &str = "id identifier identifiant username userid studentid login neti
 const NUMBER: &str = "number no nr num nummer numéro número numero code";
 const ADDRESS: &str = "email mail courriel correo";
 const GROUP: &str = "group team gruppe groupe grupo";
-const ANSWER: &str = "link links url answer submission response solution online antwort abgabe lösung texteingabe réponse \
-    lien respuesta enlace risposta resposta antwoord ответ ссылка 链接* 答案* 回答* 解答*";
+const LINK: &str = "link links url lien enlace ссылка 链接*";
+const ANSWER: &str = "answer submission response online antwort abgabe texteingabe réponse respuesta risposta resposta \
+    antwoord ответ 答案* 回答* 解答*";
+/// Without another word, this can be the student's or the teacher's.
+const SOLUTION: &str = "solution lösung solución";
 
 const OTHER_PERSON: &str = "partner* teammate* mate buddy colleague* classmate* collaborator* coauthor* peer friend helper \
     tutor* teacher* lecturer instructor grader marker supervisor reviewer kommiliton* betreuer* dozent* binôme partenaire \
@@ -48,6 +60,9 @@ const THING: &str = "course section class quiz assignment attempt response submi
 const RIGHT: &str = "right correct model reference sample expected official key richtige korrekte bonne correcte correcta \
     corretta correta juiste правильный";
 const KEY: &str = "musterlösung corrigé 正解* 正确答案* 参考答案*";
+
+/// These begin an aside, as in "Your ID, not your partner's".
+const ASIDE_STARTS: &str = "not if even nicht wenn falls";
 
 /// The words that go with those for a student, as in "First name" or "E-mail address".
 const QUALIFIERS: &str = "first last full given family middle your e address adresse number no nr sis s of the de famille \
@@ -104,15 +119,18 @@ impl Words {
     }
 
     pub fn meaning(&self) -> Meaning {
-        // "Your ID, not your partner's" asks for the student's own.
-        let own = Words(self.0.iter().take_while(|word| !is_in("not nicht", word)).cloned().collect());
+        let aside = (1..self.0.len()).find(|place| is_in(ASIDE_STARTS, &self.0[*place]));
+        let own = Words(self.0[..aside.unwrap_or(self.0.len())].to_vec());
         let is_short = own.0.len() <= SHORT_WORDS;
         let is_id = own.has(ID) || own.has(PERSON) && own.has(NUMBER) || own.has("user") && own.has("name");
-        if own.has(KEY) || is_short && own.has(RIGHT) && own.has(ANSWER) {
+        let is_answer = own.has(LINK) || own.has(ANSWER) || own.has(SOLUTION) && own.has("your my");
+        if own.has(KEY) || is_short && own.has(RIGHT) && (own.has(ANSWER) || own.has(SOLUTION)) {
             Meaning::Key
-        } else if own.has(OTHER_PERSON) || is_short && own.has(REMARK) && !own.has("your") {
+        } else if own.has(OTHER_PERSON) {
+            Meaning::OtherPerson
+        } else if is_short && own.has(REMARK) && !own.has("your") {
             Meaning::Aside
-        } else if own.has(ANSWER) && !(is_short && (is_id || own.has(NUMBER))) {
+        } else if is_answer && !(is_short && (is_id || own.has(NUMBER))) {
             Meaning::Answer
         } else if is_short && own.has(THING) || own.has(REMARK) && !is_id && !own.has(NAME) && !own.has(ADDRESS) {
             Meaning::Aside

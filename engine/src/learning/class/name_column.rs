@@ -31,7 +31,7 @@ pub fn spare(columns: &[Column]) -> Vec<usize> {
     let tells = |column: &&Column| {
         // Text beside a link is a name only if each cell has it.
         let is_answer = column.meaning == Meaning::Answer && column.labels < column.links + column.texts;
-        !column.is_counter && !is_answer && !matches!(column.meaning, Meaning::Aside | Meaning::Key)
+        !column.is_counter && !is_answer && !column.meaning.is_aside()
     };
     let choices = [places(filled().filter(tells)), places(filled().filter(|it| it.is_counter)), places(filled())];
     choices.into_iter().find(|names| !names.is_empty()).unwrap_or_default()
