@@ -69,7 +69,7 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
                 <p id="marks-doubt" role="status">{ doubt }</p>
             }
             <TableColumns table={table.clone()} {guessed} {choose} />
-            <p id="marks-question" class="lead" aria-live="polite">
+            <p id="marks-question" aria-live="polite">
                 { question.as_ref().map(|(_, clause)| format!("{} {}", sentence(clause), words::CHOOSE_COLUMN)) }
             </p>
             if !notices.is_empty() {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, cancelAtProgress, choose, headline, open, openScenario, refused, says, setUp } from "./lib.mjs";
+import { gzipSync } from "node:zlib";
+import { assertAccessible, assertQuiet, button, cancelAtProgress, choose, headline, open, openScenario, refused, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -27,13 +28,44 @@ test("a history of another tool is judged, and its conflict names lines and proc
   await headline(page, /^Process 0 read 10 after process 1 had replaced 10 with 20\./);
   await says(page.locator(".lead"), /Line 8: process 0 read 10, but process 1 replaced 10 with 20 \(line 4\)/);
   await openHistory(page, "lone-conflict.jsonl");
-  await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written\.$/);
+  await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written; registers are taken to start empty/);
   await openHistory(page, "slow.jsonl");
   await says(page.locator(".lead"), /Line 402: process 999 read null/);
   await openHistory(page, "keys.edn");
   await says(page.locator(".lead"), /^The history is linearizable/);
   await openHistory(page, "notes.txt", "hello");
   await refused(page, /^This file cannot be read as a history: line 1/);
+  assertQuiet(page);
+});
+
+test("a compressed history is judged again with a first value, on the page and in JavaScript", async () => {
+  const page = await clients();
+  const packed = gzipSync(sample("starts-at-zero.txt"));
+  await openHistory(page, "history.txt.gz", packed);
+  await says(page.locator(".lead"), /registers are taken to start empty/);
+  await page.getByLabel("First value of each register").fill("0");
+  await page.keyboard.press("Enter");
+  await says(page.locator(".lead"), /^The history is linearizable.*Every register is taken to start with 0\.$/);
+  await assertAccessible(page);
+  await openHistory(page, "by-client.jsonl", sample("by-client.jsonl").replace('null, "time": 20', '0, "time": 20'));
+  await says(page.locator(".lead"), /^The history is linearizable.*in the order of their times/);
+  await page.getByLabel("Order of the entries").selectOption("as in the file");
+  await button(page, "Judge again").click();
+  await says(page.locator(".lead"), /not linearizable.*in the order of the file/);
+  await openHistory(page, "large.gz", gzipSync(Buffer.alloc((32 << 20) + 1, " ")));
+  await refused(page, /more than 33554432 bytes once it is unpacked/);
+
+  const verdicts = await page.evaluate(async (bytes) => {
+    const { linearize } = await import(new URL("playground.js", document.baseURI).href);
+    return [undefined, { initial: 0 }, { initial: "0" }, { inital: 0 }].map((options) => {
+      try {
+        return linearize(new Uint8Array(bytes), options).linearizable;
+      } catch (error) {
+        return error.message;
+      }
+    });
+  }, [...packed]);
+  assert.deepEqual(verdicts, [false, true, false, 'linearize has no option "inital"; it has initial, order']);
   assertQuiet(page);
 });
 

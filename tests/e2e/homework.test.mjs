@@ -124,3 +124,46 @@ test("a hosted handout asks for the ID at its address, and a reload keeps the in
   await says(page.locator("#student"), /bob/);
   await page.context().close();
 });
+
+test("the lecturer is asked where two columns could hold the ID, and can choose each column", async () => {
+  const file = JSON.stringify(CHALLENGE);
+  const link = headless("grade", saved("file.json", file), "--solution", "--student", "4711").trim();
+  const table = `Name,Student ID A,Student ID B,Link,Draft\nAda,4711,4712,${link},\nBob,4712,4711,${link},\n`;
+  const page = await prepare(stage, file);
+  await upload(page, table);
+  await says(page.locator("#marks-question"), /^The ID could be in “Student ID A” or “Student ID B”/);
+  assert.equal(await page.locator(".marks").count(), 0);
+  await assertAccessible(page);
+  const list = (name) => page.getByLabel(name, { exact: true });
+  assert.deepEqual([await list("ID").inputValue(), await list("Name").inputValue(), await list("Answer").inputValue()], ["", "0", "3"]);
+  await list("ID").selectOption("Student ID B");
+  await says(page.locator(".marks"), /Ada\s*4712\s+no.*Bob\s*4711\s+yes/s);
+  await list("Name").selectOption("Student ID A");
+  await says(page.locator(".marks"), /4712\s*4711\s+yes/);
+  await assertAccessible(page);
+  const flags = ["--id-column", "3", "--name-column", "2", "--csv"];
+  const csv = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags);
+  assert.equal((await download(page, "Save as a table (CSV)")).toString(), csv);
+  await list("Answer").selectOption("Draft");
+  await says(page.locator(".marks"), /The link in “Link” is not marked/);
+
+  const call = async ([name, ...values]) => {
+    try {
+      return (await import(new URL("playground.js", document.baseURI).href))[name](...values);
+    } catch (error) {
+      return error.message;
+    }
+  };
+  const marked = await page.evaluate(call, ["gradeClass", file, table, { idColumn: "student id b", nameColumn: [2] }]);
+  assert.deepEqual([marked.csv, marked.columns], [csv, { id: [3], name: [2], answer: [4] }]);
+  for (const [values, sentence] of [
+    [["gradeClass", file, table], /; choose with the option idColumn$/],
+    [["gradeClass", file, table, { idcolumn: 2 }], /^gradeClass has no option "idcolumn"/],
+    [["grade", file, link, { studnet: "4712" }], /^grade has no option "studnet"/],
+    [["handout", file, { hint: true }], /^handout has no option "hint"/],
+  ]) {
+    assert.match(await page.evaluate(call, values), sentence);
+  }
+  assertQuiet(page);
+  await page.context().close();
+});

@@ -22,6 +22,11 @@ test("a lecturer without Rust makes a handout and a package, and marks a class",
   assert.match(stdout, /"STRAUSS";"yes".*\r\n"José";"no"/);
   assert.match(stderr, /Windows-1252/);
 
+  own.write("class.csv", `Name,ID A,ID B,Link\nAda,strauss,jose,${link}\nBob,jose,strauss,${link}\n`);
+  assert.match(own.command("grade", file, "--submissions", table).stderr, /“ID A” or “ID B”; choose with --id-column/);
+  const chosen = [file, "--submissions", table, "--id-column", "ID B", "--name-column", "1", "--answer-column", "Link"];
+  assert.equal(own.command("grade", ...chosen).stdout, headless("grade", ...chosen, "--csv"));
+
   assert.equal(own.command("scorm", file, "unseat.zip").status, 0);
   assert("imsmanifest.xml" in unzipSync(readFileSync(join(own.folder, "unseat.zip"))));
   own.write("wrong.json", JSON.stringify({ ...CHALLENGE, personal: 1 }));

@@ -1,4 +1,4 @@
-// SCORM packages in a learning platform's frame, with the runtime `scorm-again`.
+// SCORM packages in a learning platform's frame, with the runtime `scorm-again` and with Moodle's rules.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,6 +9,7 @@ import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
 import { answerSet, CHALLENGE, download, prepare, SET, shipped, solve } from "./homework.mjs";
 import { assertQuiet, button, eventually, headless, headline, open, says, serve, setUp } from "./lib.mjs";
+import { interactionsReport, MOODLE } from "./moodle.mjs";
 import { DIST } from "./server.mjs";
 
 const { scormPackage } = await import(pathToFileURL(join(DIST, "scorm.js")).href);
@@ -34,7 +35,7 @@ let stage, host;
 const folder = mkdtempSync(join(tmpdir(), "playground-scorm-"));
 before(async () => {
   stage = await setUp();
-  host = await serve({ folder, base: "/package/", pages: { "/": PLATFORM } });
+  host = await serve({ folder, base: "/package/", pages: { "/": PLATFORM, "/moodle": MOODLE } });
 });
 after(async () => {
   await Promise.all([stage?.tearDown(), host?.close()]);
@@ -56,7 +57,9 @@ async function visit(cmi = {}) {
   const leave = async () => {
     await page.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
     await page.waitForFunction(() => window.API.isTerminated());
-    assert.deepEqual(await page.evaluate(() => window.failed), []);
+    // A platform may refuse a long link as a response.
+    const failed = await page.evaluate(() => window.failed);
+    assert.deepEqual(failed.filter(([, name, value]) => !(name.endsWith("student_response") && value.length > 255)), []);
     assertQuiet(page);
     const cmi = await read();
     await page.context().close();
@@ -139,4 +142,83 @@ test("a collection hands in the link of each challenge, and each one once", asyn
 
 test("a full challenge makes no package", () => {
   assert.throws(() => scormPackage({ document: JSON.stringify(CHALLENGE), page: PAGE }), /make it from the handout/);
+});
+
+/** Opens the package in Moodle. `leave` closes it, and returns what the server then has. */
+async function visitMoodle(activity = {}) {
+  const page = await open(stage, { url: `${host.origin}/moodle#${encodeURIComponent(JSON.stringify(activity))}`, reducedMotion: "reduce" });
+  const launcher = page.frameLocator("iframe");
+  const server = () => page.evaluate(() => window.server);
+  const leave = async () => {
+    await page.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
+    await page.waitForFunction(() => window.ended);
+    assertQuiet(page);
+    const stored = await server();
+    await page.context().close();
+    return stored;
+  };
+  return { page, launcher, frame: launcher.frameLocator("iframe"), status: launcher.locator("[role=status]"), server, leave };
+}
+
+const rightAnswers = () => headless("grade", saved(SET), "--solution", "--student", "s1");
+const result = (stored) => [stored["cmi.core.lesson_status"], stored["cmi.core.score.raw"]];
+
+test("a result that Moodle has lost keeps its warning until it is sent again", async () => {
+  install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
+  const { page, launcher, frame, status, server, leave } = await visitMoodle();
+  await frame.locator(".answers").waitFor();
+  await page.evaluate(() => (window.offline = true));
+  await answerSet(frame, rightAnswers());
+  await says(status, /has not recorded your result. To hand it in again/);
+  await button(launcher, "Send again").click();
+  await page.evaluate(() => (window.offline = false));
+  // The student looks at another tab. That request arrives, but without the score.
+  await status.evaluate(() => {
+    Object.defineProperty(document, "hidden", { value: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+  assert.deepEqual(result(await server()), ["incomplete", undefined]);
+  await says(status, /has not recorded your result/);
+  await button(launcher, "Send again").click();
+  await says(status, /has now recorded your result/);
+  const stored = await server();
+  assert.deepEqual([...result(stored), stored["cmi.core.score.max"], stored["cmi.core.exit"]], ["passed", "100", "100", "suspend"]);
+  assert.match(stored["cmi.interactions.0.student_response"], /^#\S+$/);
+  assert.equal(stored["cmi.comments"].trim(), stored["cmi.interactions.0.student_response"]);
+  await leave();
+});
+
+test("a visit for review or as a preview says that it does not count", async () => {
+  install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
+  const failed = { "cmi.core.lesson_status": "failed", "cmi.core.score.raw": "0" };
+  for (const [activity, reason, left] of [
+    [{ stored: failed }, /does not count: your attempt has ended as “failed”.*start a new attempt/, failed],
+    [{ preview: true }, /does not count: it is a preview/, { "cmi.core.lesson_status": "browsed" }],
+  ]) {
+    const { frame, status, leave } = await visitMoodle(activity);
+    await answerSet(frame, rightAnswers());
+    await headline(frame, /^Hand in/);
+    await says(status, reason);
+    assert.deepEqual(await leave(), left);
+  }
+});
+
+test("Moodle's interactions report can be marked, unless its standard mode refuses the link", async () => {
+  const second = { ...CHALLENGE, id: "second" };
+  const week = { version: 1, title: "Week", challenges: [{ title: "Both", challenges: [CHALLENGE, second] }] };
+  install(scormPackage({ document: headless("handout", saved(week)), page: PAGE }));
+  const reports = [];
+  for (const standard of [false, true]) {
+    const { frame, status, leave } = await visitMoodle({ standard, stored: { "cmi.suspend_data": "00?challenge=second&student=s1" } });
+    await solve(frame);
+    assert.equal(await status.textContent(), "");
+    const stored = await leave();
+    assert.deepEqual(result(stored), ["incomplete", "50"]);
+    reports.push([interactionsReport(stored), stored["cmi.comments"].trim()]);
+  }
+  writeFileSync(join(folder, "report.txt"), reports[0][0]);
+  const [mark] = JSON.parse(headless("grade", saved(second), "--submissions", join(folder, "report.txt"), "--json"));
+  assert.deepEqual([mark.status, mark.id], ["met", "s1"]);
+  const [report, link] = reports[1];
+  assert.equal(report.includes(link), link.length <= 255);
 });
