@@ -60,8 +60,8 @@ impl CommitsAreDurable {
         let holders: Vec<String> = NodeId::all(nodes).filter(durable).map(|node| node.to_string()).collect();
         (holders.len() < nodes.div_ceil(2)).then(|| match holders.len() {
             0 => "no node has it on its disk".to_owned(),
-            1 => format!("only {} of the {nodes} nodes has it on its disk", holders[0]),
-            count => format!("only {count} of the {nodes} nodes ({}) have it on their disks", holders.join(", ")),
+            1 => format!("of the {nodes} nodes only {} has it on its disk", holders[0]),
+            _ => format!("of the {nodes} nodes only {} have it on their disks", holders.join(" and ")),
         })
     }
 }

@@ -16,7 +16,7 @@ use crate::properties::history::Entry;
 use crate::properties::rules::log_matching;
 use crate::protocol::*;
 use crate::scenario::StateMachine;
-use crate::simulation::{FIRST_ONE_SHOT, Random, Values, World, letters};
+use crate::simulation::{FIRST_ONE_SHOT, Random, Values, World};
 use std::collections::BTreeMap;
 
 /// A run writes all that waits behind its first write together, so a crash can only come before the first or the second.
@@ -193,7 +193,8 @@ impl Walker {
             Action::Ask(special) => {
                 // A run numbers clients and values in the same order.
                 let number = self.checked.commands.len() as u32;
-                let text = special.map_or_else(|| letters(number), |index| setting.special_values[index].clone());
+                let text =
+                    special.map_or_else(|| format!("v{}", number + 1), |index| setting.special_values[index].clone());
                 let value = self.values.parse(&text, StateMachine::Log, self.members.len());
                 let command = Command { client: ClientId(FIRST_ONE_SHOT + number), serial: 1, value };
                 self.checked.commands.push(command);
