@@ -41,7 +41,7 @@ impl Job {
 /// The kinds of questions. A `request` is the JSON text of a [`consensus_engine::checker::request::CheckRequest`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Question {
-    /// Which property can be violated?
+    /// Which property can be violated? A request with the field `walks` asks for random walks.
     Check { request: String },
     /// Which values can still be decided?
     Valence { request: String },
@@ -76,7 +76,8 @@ pub enum Finding {
     History(JudgedHistory),
 }
 
-/// How far a search for a violation has come.
+/// How far a search for a violation has come. Random walks count their steps as `generated`, and the walks that are left as
+/// `waiting`, which is 0 only while a failing walk is shortened.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Progress {
     /// Number of generated states.

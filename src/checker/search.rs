@@ -4,8 +4,9 @@ use super::{Finding, Job, Progress, Question, Rounds, Valence};
 use consensus_engine::checker::answer::answer;
 use consensus_engine::checker::cluster::{self, ClusterModel, Origin};
 use consensus_engine::checker::decision_rounds::DecisionRounds;
-use consensus_engine::checker::request::CheckRequest;
+use consensus_engine::checker::request::{self, CheckRequest};
 use consensus_engine::checker::valence::{self, ReachableDecisions};
+use consensus_engine::checker::walks::Walks;
 use consensus_engine::checker::{self, lookahead};
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_engine::properties::linearizable::{History, Judge};
@@ -32,7 +33,10 @@ pub trait Search {
 pub fn of(job: &Job) -> Result<Box<dyn Search>, String> {
     let recording = || recording(&job.source);
     Ok(match &job.question {
-        Question::Check { request } => Box::new(Check::new(recording()?, request)?),
+        Question::Check { request } => match request::walks(request)? {
+            Some(plan) => Box::new(WalkSearch { count: plan.walks, walks: Walks::new(&recording()?.scenario, plan)? }),
+            None => Box::new(Check::new(recording()?, request)?),
+        },
         Question::Valence { request } => Box::new(ValenceSearch::new(recording()?, request)?),
         Question::Lookahead { request } => Box::new(LookaheadSearch::new(recording()?, request)?),
         Question::Rounds { seeds } => Box::new(RoundsSearch::new(&recording()?.scenario, *seeds)),
@@ -92,6 +96,29 @@ impl Search for Check {
 
     fn answer(&self) -> Finding {
         Finding::Check(answer(origin(&self.session), &self.question, &self.search).json())
+    }
+}
+
+/// Random walks from the start of the scenario.
+struct WalkSearch {
+    walks: Walks,
+    count: u64,
+}
+
+impl Search for WalkSearch {
+    fn run(&mut self, budget: u32) -> bool {
+        !self.walks.advance(budget.into()).ended
+    }
+
+    fn progress(&self, ms: f64) -> Finding {
+        let progress = self.walks.progress();
+        let waiting = if progress.shortening { 0 } else { (self.count - progress.walks).max(1) };
+        let rate = (progress.steps as f64 / ms.max(1.0) * 1000.0) as u64;
+        Finding::Progress(Progress { generated: progress.steps, waiting, rate, ms: ms as u64, ..Progress::default() })
+    }
+
+    fn answer(&self) -> Finding {
+        Finding::Check(self.walks.outcome().json())
     }
 }
 

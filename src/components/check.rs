@@ -1,12 +1,12 @@
 //! The dialog of the checker: it examines everything that can happen from the start of the scenario or from the present
-//! moment on, within bounds. A violation opens as a run.
+//! moment on, within bounds, or takes random walks where that is out of reach. A violation opens as a run.
 
 use super::dialog::Dialog;
 use super::rounds;
 use crate::actions::{Actions, use_actions};
 use crate::checker::{Checker, Finding, Job, Progress, Question, Rounds, Update};
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Network, Scenario, Scheduler};
+use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
 use consensus_presentation::check::words;
 use consensus_presentation::player::Player;
 use serde_json::{Value, json};
@@ -17,6 +17,12 @@ use yew::prelude::*;
 /// The number of seeds over which rounds are counted.
 const SEEDS: u32 = 200;
 
+/// The number of random walks for one click.
+const WALKS: u64 = 4000;
+
+/// The largest cluster that a search can usually exhaust.
+const SEARCHED_NODES: u8 = 3;
+
 /// What the dialog shows of a search.
 #[derive(Clone, Default, PartialEq)]
 struct Results {
@@ -25,6 +31,10 @@ struct Results {
     verdict: Option<String>,
     /// What a search without a counterexample has not shown.
     limits: Option<String>,
+    /// Whether it has ended without a violation and without having seen every state.
+    inconclusive: bool,
+    /// What went wrong in the last step of a walk.
+    why: Option<String>,
     /// The steps that lead to the violation.
     steps: Vec<String>,
     /// The link to the violation as a run.
@@ -44,8 +54,12 @@ impl Results {
                 self.link = text(&report["link"]);
                 let heuristics: Vec<String> =
                     report["heuristics"].as_array().into_iter().flatten().filter_map(text).collect();
-                self.limits =
-                    report["violated"].is_null().then(|| words::limits(report["inconclusive"] == true, &heuristics));
+                self.inconclusive = report["inconclusive"] == true;
+                self.why = text(&report["why"]).map(|why| words::why(&why));
+                self.limits = report["violated"].is_null().then(|| match report["walks"] {
+                    Value::Null => words::limits(self.inconclusive, &heuristics),
+                    _ => words::WALKS_LIMITS.to_owned(),
+                });
             }
             Ok(Finding::Valence(valence)) if update.complete => {
                 self.verdict = Some(words::valence(&valence.verdict, &valence.reached));
@@ -55,7 +69,10 @@ impl Results {
                 self.rounds = Some(rounds);
             }
             Ok(_) => {}
-            Err(sentence) => self.verdict = Some(sentence),
+            Err(sentence) => {
+                self.inconclusive = sentence == words::STOPPED;
+                self.verdict = Some(sentence);
+            }
         }
         self
     }
@@ -85,7 +102,9 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let results = use_reducer(|| Latest(Results::default()));
     let checker = use_state(|| None::<Rc<Checker>>);
     let paused = use_state(|| false);
-    let most_states = use_state(|| 0);
+    // The bound on states; none while the results are those of random walks.
+    let most_states = use_state(|| Some(0));
+    let walk_seed = use_mut_ref(|| 0_u32);
     let running = checker.is_some() && results.0.verdict.is_none();
     // Only the end of its worker returns the memory of a search to the browser.
     use_effect_with(results.0.verdict.is_some(), {
@@ -97,15 +116,25 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
         }
     });
 
+    let launch = {
+        let (results, checker, paused) = (results.dispatcher(), checker.setter(), paused.setter());
+        Callback::from(move |job: Job| {
+            results.dispatch(None);
+            paused.set(false);
+            let results = results.clone();
+            let search = Checker::new(Callback::from(move |update| results.dispatch(Some(update))));
+            search.start(job);
+            checker.set(Some(Rc::new(search)));
+        })
+    };
     // Starts a search: from the present moment, or else where the box says.
     let start = |from_here: bool, question: fn(request: String) -> Question| {
-        let (actions, results, checker, paused) =
-            (actions.clone(), results.dispatcher(), checker.clone(), paused.clone());
+        let (actions, launch) = (actions.clone(), launch.clone());
         let (crashes, timeouts, states, here) = (crashes.clone(), timeouts.clone(), states.clone(), here.clone());
         let most_states = most_states.setter();
         move |_: MouseEvent| {
             let most = number(&states, 1, 100_000_000);
-            most_states.set(most);
+            most_states.set(Some(most));
             let from_here = from_here || here.cast::<HtmlInputElement>().is_some_and(|here| here.checked());
             let request = json!({
                 "crashes": number(&crashes, 0, 9),
@@ -114,15 +143,21 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
             });
             let playback = &actions.playback;
             let source = if from_here { playback.query(Player::source) } else { playback.scenario().to_json() };
-            results.dispatch(None);
-            paused.set(false);
-            let results = results.clone();
-            let search = Checker::new(Callback::from(move |update| results.dispatch(Some(update))));
-            search.start(Job { source, question: question(request.to_string()) });
-            checker.set(Some(Rc::new(search)));
+            launch.emit(Job { source, question: question(request.to_string()) });
         }
     };
     let check = start(false, |request| Question::Check { request });
+    let walk = {
+        let (scenario, launch, most_states) = (scenario.clone(), launch.clone(), most_states.setter());
+        move |_: MouseEvent| {
+            *walk_seed.borrow_mut() += 1;
+            let request = json!({ "walks": WALKS, "seed": *walk_seed.borrow() }).to_string();
+            most_states.set(None);
+            launch.emit(Job { source: scenario.to_json(), question: Question::Check { request } });
+        }
+    };
+    let out_of_reach = scenario.nodes > SEARCHED_NODES || results.0.inconclusive || most_states.is_none();
+    let offers_walks = !running && out_of_reach && scenario.network.model != Model::Synchronous;
     let stop = {
         let (results, checker) = (results.dispatcher(), checker.clone());
         move |_: MouseEvent| {
@@ -168,6 +203,9 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
             if running || results.0.verdict.is_some() {
                 { found(&actions, &results.0, *most_states) }
             }
+            if offers_walks {
+                <p class="soft" id="check-walks-note">{ words::WALKS_NOTE }</p>
+            }
             <div class="foot">
                 if running {
                     <button type="button" class="button" id="check-start" onclick={stop}>{ words::STOP }</button>
@@ -176,6 +214,11 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                     </button>
                 } else {
                     <button type="button" class="button" id="check-start" onclick={check}>{ words::START }</button>
+                    if offers_walks {
+                        <button type="button" id="check-walks" aria-describedby="check-walks-note" onclick={walk}>
+                            { words::WALKS }
+                        </button>
+                    }
                     if scenario.protocol.problem == Problem::Consensus {
                         <button type="button" id="check-valence"
                             onclick={start(true, |request| Question::Valence { request })}>{ words::VALENCE }</button>
@@ -199,9 +242,9 @@ fn number(input: &NodeRef, least: u32, most: u32) -> u32 {
     entered.unwrap_or(least).clamp(least, most)
 }
 
-/// Returns the progress of a search, then its answer.
-fn found(actions: &Actions, results: &Results, most_states: u32) -> Html {
-    let Results { progress, verdict, limits, steps, link, rounds } = results;
+/// Returns the progress of a search, then its answer. Random walks have no bound on states.
+fn found(actions: &Actions, results: &Results, most_states: Option<u32>) -> Html {
+    let Results { progress, verdict, limits, why, steps, link, rounds, .. } = results;
     let open = |link: &String| {
         let (actions, link) = (actions.clone(), link.clone());
         let onclick = move |_| {
@@ -212,7 +255,7 @@ fn found(actions: &Actions, results: &Results, most_states: u32) -> Html {
     };
     html! {
         <div class="found">
-            if let Some(progress) = progress {
+            if let (Some(progress), Some(most_states)) = (progress, most_states) {
                 { levels(progress) }
                 <p id="check-progress">{ words::progress(progress.distinct, progress.depth, progress.rate) }</p>
                 if verdict.is_none() {
@@ -221,6 +264,11 @@ fn found(actions: &Actions, results: &Results, most_states: u32) -> Html {
                         { words::load(progress.waiting, progress.bytes) }
                     </p>
                 }
+            } else if let (Some(progress), None) = (progress, verdict) {
+                <p class="working" id="check-progress">
+                    <progress max={WALKS.to_string()} value={(WALKS - progress.waiting).to_string()} aria-label={words::WALKED} />
+                    { words::walking(WALKS, progress.waiting) }
+                </p>
             } else if verdict.is_none() && rounds.is_none() {
                 <p class="working"><progress aria-label={words::STARTING} />{ words::STARTING }</p>
             }
@@ -230,6 +278,9 @@ fn found(actions: &Actions, results: &Results, most_states: u32) -> Html {
             <p id="check-verdict" role="status"><b>{ verdict.clone() }</b></p>
             if let Some(limits) = limits {
                 <p class="soft" id="check-limits">{ limits }</p>
+            }
+            if let Some(why) = why {
+                <p id="check-why">{ why }</p>
             }
             if let Some(link) = link {
                 { open(link) }

@@ -1,5 +1,6 @@
 // The checker on the page: searches in a worker, the run of a violation, what can still be decided, and the adversary.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import {
   assertQuiet, button, choose, eventually, goTo, headless, headline, moment, open, openScenario, press, says, serve, setUp,
@@ -45,6 +46,35 @@ test("a search shows its progress, can be stopped, and finds what a missing rule
   await violated(page);
   await press(page, "End");
   assert.equal((await moment(page)).event, end.event);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("random walks are offered when a search reaches its bound, and never claim a proof", async () => {
+  const page = await openPaused();
+  await openScenario(page, "paxos-own-value");
+  await choose(page, "Check");
+  await button(dialog(page), "Check").waitFor();
+  assert.equal(await button(dialog(page), "Try random walks").count(), 0);
+  await dialog(page).getByLabel("States at most").fill("5");
+  await button(dialog(page), "Check").click();
+  await verdict(page, /^Inconclusive: the bound on states/);
+  await button(dialog(page), "Try random walks").click();
+  await verdict(page, /is violated/);
+  await says(page.locator("#check-why"), /^In the last step: n\d /);
+  const native = await readFile(new URL("../../engine/tests/testdata/walks.txt", import.meta.url), "utf8");
+  const [, steps] = native.match(/^paxos own-value\n.* shortened to (\d+) /m);
+  assert.equal(await dialog(page).getByRole("listitem").count(), Number(steps), "the same walk fails as natively");
+  await button(dialog(page), "Show the counterexample").click();
+  await violated(page);
+
+  await openScenario(page, "paxos-one-value");
+  await choose(page, "Check");
+  await dialog(page).getByLabel("States at most").fill("5");
+  await button(dialog(page), "Check").click();
+  await button(dialog(page), "Try random walks").click();
+  await verdict(page, /^No violation in 4000 random walks of up to 400 steps on 3 to 5 nodes\.$/);
+  await says(page.locator("#check-limits"), /this is no proof/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -12,6 +12,12 @@ pub const RESUME: &str = "Continue";
 pub const VALENCE: &str = "What can still be decided?";
 pub const ADVERSARY: &str = "Let an adversary deliver the messages";
 pub const ROUNDS: &str = "Count the rounds of 200 runs";
+pub const WALKS: &str = "Try random walks";
+pub const WALKS_NOTE: &str = "Random walks reach longer runs than a search. They begin at the start, on 3 to 5 nodes, and ignore \
+                              the bounds above.";
+pub const WALKS_LIMITS: &str = "Walks try only some runs, so this is no proof. They check neither liveness nor linearizability. \
+                                Try again for other walks.";
+pub const WALKED: &str = "Walks taken";
 pub const CRASHES: &str = "Crashes";
 pub const TIMEOUTS: &str = "Timeouts of each kind at each node";
 pub const STATES: &str = "States at most";
@@ -31,6 +37,11 @@ pub fn verdict(verdict: &str) -> String {
         Some(name) => format!("{} is violated.", crate::details::words::guarantee(name)),
         None => format!("{}.", upper(verdict)),
     }
+}
+
+/// What went wrong in a counterexample, as a sentence. It may begin with the name of a node, which stays in lower case.
+pub fn why(why: &str) -> String {
+    format!("In the last step: {}.", why.trim_end_matches('.'))
 }
 
 /// The caption of the table of rounds.
@@ -61,6 +72,14 @@ pub fn progress(states: u64, depth: u32, rate: u64) -> String {
     format!(
         "{states} distinct states, {rate} generated a second. Each column: the states after one more step, up to {steps}."
     )
+}
+
+/// How far random walks have come. None is `left` while a failing walk is shortened.
+pub fn walking(count: u64, left: u64) -> String {
+    match left {
+        0 => "A walk has found a violation. Shortening it …".to_owned(),
+        _ => format!("{} of {} random walks taken.", thousands((count - left) as usize), thousands(count as usize)),
+    }
 }
 
 /// What a search still has to do, and its memory.
