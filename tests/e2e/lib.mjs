@@ -71,13 +71,31 @@ export async function open({ host, browser }, { address = "", url, first, ...opt
   context.setDefaultTimeout(PATIENCE);
   // A service worker would fetch the whole site for each test. Playwright's own way to block it prints a warning.
   if (options.serviceWorkers !== "allow") await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
+  await context.addInitScript(noteDueTimers);
   if (first) await context.addInitScript(first);
   const page = await context.newPage();
   page.complaints = listen(page);
   await page.goto(url ?? host.url + address);
-  if (!url) await page.locator("h1").first().waitFor();
+  // The text that stands in for the program has a heading, too.
+  if (!url) await page.locator("[data-event], [role=alert], body:not(:has([data-playground])) h1").first().waitFor({ state: "attached" });
   await drawn(page);
   return page;
+}
+
+/**
+ * Runs in the page before its scripts, and keeps the timers without a delay in `window.dueTimers`. Yew goes on in such a timer
+ * when it has worked for 16 ms, so a slow machine needs more frames for the same change.
+ */
+function noteDueTimers() {
+  const { setTimeout, clearTimeout } = window;
+  const due = (window.dueTimers = new Set());
+  window.setTimeout = (act, delay, ...more) => {
+    if (delay !== 0) return setTimeout(act, delay, ...more);
+    const id = setTimeout(() => (due.delete(id), act(...more)), 0);
+    due.add(id);
+    return id;
+  };
+  window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
 }
 
 /** Waits until `predicate`, a function that runs in the page, holds for `arg`. */
@@ -86,12 +104,15 @@ export const until = (page, predicate, arg) => page.waitForFunction(predicate, a
 /**
  * Waits until the page, or a frame in it, has rendered all changes: the first animation frame shows them, the next ones have
  * the right sizes. A larger number of `frames` is a waiting time that does not depend on the speed of the machine.
+ * Frames in which the page still has work to do are not counted, up to 50 of them: a long search never runs out of work.
  */
 export const drawn = (page, frames = 3) =>
   page.evaluate(
     (frames) =>
       new Promise((done) => {
-        const next = () => (frames-- > 0 ? requestAnimationFrame(next) : done());
+        let uncounted = 50;
+        const isBusy = () => window.dueTimers?.size > 0 && uncounted-- > 0;
+        const next = () => (isBusy() || frames-- > 0 ? requestAnimationFrame(next) : done());
         next();
       }),
     frames,
