@@ -1,19 +1,26 @@
 //! Whether a condition holds in a run.
+//!
+//! A part that rests on a search is unknown if that search gives up. A condition holds only if it does whatever the unknown
+//! parts are: neither such a part nor its negation holds.
 
 mod actual;
+mod searched;
 
 pub use actual::actual;
 
-use crate::checker::adversary::ReachByMajorities;
 use crate::diagnosis::diagnose;
 use crate::protocol::{Command, NodeId, NodeSet};
-use crate::report;
 use crate::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
 use crate::simulation::{EndReason, EventKind, World};
 
 /// Returns whether `condition` holds in `world`. For a condition over time this replays the run from its start.
 pub fn holds(condition: &Condition, world: &World) -> bool {
     Evaluation::before(condition.clone(), world).holds(world)
+}
+
+/// Returns whether `condition` may or may not hold in `world`, because a search has given up on one of its parts.
+pub fn is_unknown(condition: &Condition, world: &World) -> bool {
+    !holds(condition, world) && !holds(&Condition::Not(Box::new(condition.clone())), world)
 }
 
 /// Returns the number of events after which `condition` has held without a break up to `world`. `None` if it does not hold
@@ -101,7 +108,8 @@ impl Evaluation {
         let events = &world.trace().events;
         let new = (self.crashes.event..events.len()).filter(|at| events[*at].kind == EventKind::Crash).count();
         self.crashes = Crashes { event: events.len(), count: self.crashes.count + new as u64 };
-        let mut moment = Moment { world, windows: &mut self.windows, next: 0, crashes: self.crashes.count };
+        let mut moment =
+            Moment { world, windows: &mut self.windows, next: 0, crashes: self.crashes.count, negated: false };
         moment.holds(&self.condition)
     }
 }
@@ -113,20 +121,30 @@ struct Moment<'a> {
     /// The number of the next condition over time.
     next: usize,
     crashes: u64,
+    /// Whether the part that is being evaluated must fail for the whole condition to hold.
+    negated: bool,
 }
 
 impl Moment<'_> {
+    /// Evaluates a part that must fail for the condition around it to hold.
+    fn holds_negated(&mut self, part: &Condition) -> bool {
+        self.negated = !self.negated;
+        let held = self.holds(part);
+        self.negated = !self.negated;
+        held
+    }
+
     fn holds(&mut self, condition: &Condition) -> bool {
         let world = self.world;
         match condition {
             // Every part is evaluated, because each condition over time has to see each moment.
             Condition::All(parts) => parts.iter().filter(|part| !self.holds(part)).count() == 0,
             Condition::Any(parts) => parts.iter().filter(|part| self.holds(part)).count() > 0,
-            Condition::Not(part) => !self.holds(part),
+            Condition::Not(part) => !self.holds_negated(part),
             Condition::Over { time, condition, from_us, to_us } => {
                 let number = self.next;
                 self.next += 1;
-                let held = self.holds(condition);
+                let held = if *time == Time::Never { self.holds_negated(condition) } else { self.holds(condition) };
                 self.over(number, *time, held, *from_us, *to_us)
             }
             Condition::Leader { node, epoch } => self.of(*node, |node| {
@@ -167,22 +185,15 @@ impl Moment<'_> {
                 })
             }
             Condition::Property { name, status } => {
-                let violated = world.monitor().violated().is_some_and(|violation| violation.name == name.text());
-                if violated {
-                    return *status == "violated";
-                }
-                let diagnosis = diagnose(world);
-                let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
-                let property = properties.into_iter().find(|property| property.name == name.text());
-                property.is_some_and(|property| report::words(property.status).0 == *status)
+                searched::has_status(world, name.text(), status).unwrap_or(self.negated)
             }
             Condition::Network { whole } => world.network().whole() == *whole,
             Condition::Stalled(cause) => {
                 diagnose(world).is_some_and(|diagnosis| cause.as_deref().is_none_or(|cause| diagnosis.cause == cause))
             }
-            Condition::Broken(None) => !world.ledger().is_clean(),
+            Condition::Broken(None) => !world.ledger().is_clean() || !world.timing_breaches().is_empty(),
             Condition::Broken(Some(assumption)) => world.ledger().is_broken(*assumption),
-            Condition::Possible(value) => possible(world, value),
+            Condition::Possible(value) => searched::possible(world, value).unwrap_or(self.negated),
             Condition::Number { of, least, most } => (*least..=*most).contains(&self.number(*of)),
         }
     }
@@ -256,14 +267,6 @@ impl Moment<'_> {
 fn commands(world: &World, node: NodeId) -> impl Iterator<Item = (u64, Command)> {
     let delivered = world.application(node).delivered.iter().filter(|delivery| delivery.applied);
     delivered.map(|delivery| (delivery.position, delivery.command))
-}
-
-/// Returns whether `value` is decided or can still be.
-fn possible(world: &World, value: &str) -> bool {
-    let decided = |node| has(world, node, List::Decided, value, None);
-    let reach = || ReachByMajorities::of(world.scenario(), world);
-    NodeId::all(usize::from(world.scenario().nodes)).any(decided)
-        || reach().is_some_and(|mut reach| reach.reaches(|command| world.values().show(command.value) == value))
 }
 
 fn has(world: &World, node: NodeId, list: List, value: &str, position: Option<u64>) -> bool {

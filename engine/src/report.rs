@@ -15,7 +15,7 @@ pub use present::{FaultReport, MessageReport, TimerReport};
 pub use streamed::StreamedReport;
 
 use crate::diagnosis::diagnose;
-use crate::properties::Status;
+use crate::properties::{Property, Status};
 use crate::protocol::{NodeId, SettingValue};
 use crate::scenario::{ENGINE, Scenario, json};
 use crate::simulation::{MessageCounts, World};
@@ -140,7 +140,7 @@ pub struct LeaderReport {
 pub struct PropertyReport {
     /// The name.
     pub name: &'static str,
-    /// "holds", "violated", "pending", "stalled" or "not promised".
+    /// "holds", "violated", "pending", "stalled", "inconclusive" or "not promised".
     pub status: &'static str,
     /// The event that decided the status.
     pub event: Option<u32>,
@@ -215,20 +215,12 @@ impl Report {
             properties: properties
                 .into_iter()
                 .map(|property| {
-                    let (status, event, why) = words(property.status);
-                    PropertyReport { name: property.name, status, event, why }
+                    let name = property.name;
+                    let (status, event, why) = verdict(property);
+                    PropertyReport { name, status, event, why }
                 })
                 .collect(),
-            assumptions: world
-                .ledger()
-                .broken()
-                .iter()
-                .map(|broken| AssumptionReport {
-                    broken: broken.assumption.sentence(),
-                    at_ms: broken.at_us / 1000,
-                    by: broken.by.clone(),
-                })
-                .collect(),
+            assumptions: assumptions(world),
             stalled: stalled.map(|diagnosis| StallReport {
                 cause: diagnosis.cause,
                 why: diagnosis.why,
@@ -243,6 +235,11 @@ impl Report {
         self.properties.iter().any(|property| property.status == "violated")
     }
 
+    /// Whether a search has given up on a promised property.
+    pub fn inconclusive(&self) -> bool {
+        self.properties.iter().any(|property| property.status == INCONCLUSIVE)
+    }
+
     /// The counts of the messages of one kind; zeros if there is no such kind.
     pub fn messages(&self, kind: &str) -> MessageCounts {
         self.messages.iter().find(|(name, _)| *name == kind).map_or(MessageCounts::default(), |(_, tally)| *tally)
@@ -252,6 +249,21 @@ impl Report {
     pub fn json(&self) -> String {
         json::report(self)
     }
+}
+
+/// Returns the broken assumptions in the order of time. Those about timeouts and disks are broken from the start.
+fn assumptions(world: &World) -> Vec<AssumptionReport> {
+    let timing = world.timing_breaches().into_iter().map(|breach| AssumptionReport {
+        broken: breach.assumption.sentence(),
+        at_ms: 0,
+        by: breach.why,
+    });
+    let faults = world.ledger().broken().iter().map(|broken| AssumptionReport {
+        broken: broken.assumption.sentence(),
+        at_ms: broken.at_us / 1000,
+        by: broken.by.clone(),
+    });
+    timing.chain(faults).collect()
 }
 
 /// Returns the settings that differ from their defaults.
@@ -293,7 +305,17 @@ impl NodeReport {
     }
 }
 
-/// The status by its name in the report, with its event and reason.
+/// The status of a safety property on which a search has given up.
+pub const INCONCLUSIVE: &str = "inconclusive";
+
+/// Returns the status of a property by its name in the report, with its event and reason.
+pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>) {
+    let is_inconclusive = property.is_inconclusive();
+    let (status, event, why) = words(property.status);
+    (if is_inconclusive { INCONCLUSIVE } else { status }, event, why)
+}
+
+/// The status by its name in the report, with its event and reason. Only [`verdict`] tells "inconclusive" from "pending".
 pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
     match status {
         Status::Holds => ("holds", None, None),

@@ -65,7 +65,7 @@ export interface NodeReport {
 /** A property in a report, with the event that decided its status. */
 export interface PropertyReport {
   name: string;
-  status: "holds" | "violated" | "pending" | "stalled" | "not promised";
+  status: "holds" | "violated" | "pending" | "stalled" | "inconclusive" | "not promised";
   event: number | null;
   why: string | null;
 }

@@ -24,29 +24,33 @@ pub struct Arguments {
     /// Stop as soon as the condition holds, such as '{"leader": "any"}'
     #[arg(long, value_name = "CONDITION")]
     until: Option<String>,
-    /// Stop after this step of the script; the first one is 0
+    /// Stop after this step of the script; the first one is 0. With --until, the condition counts from there on
     #[arg(long, value_name = "STEP", value_parser = number(0, bounds::STEPS))]
     at: Option<usize>,
+    /// End with code 5 if a search gives up on a property, so that it is inconclusive
+    #[arg(long)]
+    require_complete: bool,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     let cursor = recording.cursor;
     let mut world = Session::start(recording)?;
+    let until = arguments.until.map(|text| Condition::from_json(&text, world.scenario().nodes)).transpose();
+    let until = until.map_err(|sentence| format!("--until: {sentence}"))?;
     let mut unmet = None;
-    if let Some(text) = arguments.until {
-        let condition = Condition::from_json(&text, world.scenario().nodes);
-        let condition = condition.map_err(|sentence| format!("--until: {sentence}"))?;
-        if !evaluation::run_until(condition, &mut world) {
-            unmet = Some("--until: the run ended before the condition held".to_owned());
-        }
-    } else if let Some(step) = arguments.at {
+    if let Some(step) = arguments.at {
         while world.next_step() <= step && world.step() {}
         if world.next_step() <= step {
             unmet = Some(format!("--at: the run ended before step {step} of the script"));
         }
-    } else {
+    } else if until.is_none() {
         while cursor.is_none_or(|cursor| u64::from(world.events()) < cursor) && world.step() {}
+    }
+    if let (Some(condition), None) = (until, &unmet)
+        && !evaluation::run_until(condition, &mut world)
+    {
+        unmet = Some("--until: the run ended before the condition held".to_owned());
     }
     match world.ended() {
         Some(EndReason::Refused(sentence)) => return Err(Error(sentence.clone())),
@@ -62,6 +66,12 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     if let Some(sentence) = unmet {
         notice(sentence);
         return Ok(Exit::Unmet);
+    }
+    if report.inconclusive() {
+        notice("a property is inconclusive: its search has reached a bound");
+        if arguments.require_complete && !report.violated() {
+            return Ok(Exit::Inconclusive);
+        }
     }
     Ok(Exit::verdict(report.violated()))
 }

@@ -3,8 +3,10 @@
 use crate::exit::{Error, Exit, Result};
 use crate::input::{self, Source};
 use crate::output::print;
+use consensus_engine::properties::Status;
+use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::simulation::EndReason;
-use consensus_engine::storm;
+use consensus_engine::storm::{self, StormResult};
 
 /// Run one scenario on several protocols and print a table
 #[derive(clap::Args)]
@@ -31,14 +33,21 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         Some(ids) => ids.split(',').map(named).collect::<Result<Vec<_>>>()?,
         None => storm::protocols().collect(),
     };
-    let mut rows = Vec::new();
+    let (mut rows, mut is_violated) = (Vec::new(), false);
     for info in protocols {
         let session = storm::run(&scenario, info).map_err(|sentence| format!("{source}: {}: {sentence}", info.id))?;
         if let Some(EndReason::Refused(sentence)) = session.world().ended() {
             return Err(Error(format!("{source}: {}: {sentence}", info.id)));
         }
-        rows.push(storm::StormResult::of(session.world()));
+        // The monitor alone knows neither of a missed bound on progress nor of a search that gave up.
+        let properties = session.properties();
+        let violated = properties.iter().find(|property| matches!(property.status, Status::Violated { .. }));
+        let row = StormResult::of(session.world());
+        let violated = row.violated.or(violated.map(|property| property.name));
+        is_violated |= violated.is_some();
+        let open = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
+        rows.push(StormResult { violated: violated.or(open), ..row });
     }
     print(storm::table(&rows).trim_end())?;
-    Ok(Exit::verdict(rows.iter().any(|row| row.violated.is_some())))
+    Ok(Exit::verdict(is_violated))
 }

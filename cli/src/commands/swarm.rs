@@ -20,12 +20,18 @@ pub struct Arguments {
     /// The id of a broken variant of the protocol
     #[arg(long, value_name = "V", default_value = "correct")]
     variant: String,
-    /// The number of scenarios
+    /// The number of seeds
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), default_value_t = 1000)]
     runs: u64,
     /// The seed of the first scenario; the others count up from it
     #[arg(long, value_name = "S", value_parser = number(0, u64::MAX), default_value_t = 1)]
     seed: u64,
+    /// Run only the plain scenario of each seed, not its variation with other disks, other timeouts or idle clients
+    #[arg(long)]
+    plain: bool,
+    /// End with code 5 if a run is inconclusive
+    #[arg(long)]
+    require_complete: bool,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -38,14 +44,26 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         .find(|id| *id == arguments.variant)
         .ok_or_else(|| format!("--variant: expected one of {}", ids().collect::<Vec<_>>().join(", ")))?;
     let progress = Progress::bar(arguments.runs, "runs");
-    let (mut done, mut events, mut failures) = (0u64, 0u64, 0);
+    let (mut done, mut events, mut failures, mut inconclusive) = (0u64, 0u64, 0, 0u64);
+    let generators = [swarm::generate, swarm::generate_varied];
     for seed in (0..arguments.runs).map(|run| arguments.seed.wrapping_add(run)) {
-        let scenario = swarm::generate(info, variant, seed);
-        let outcome = swarm::judge(&scenario).map_err(|sentence| format!("seed {seed}: {sentence}"))?;
+        let (mut failed, mut is_open) = (None, false);
+        for generate in &generators[..if arguments.plain { 1 } else { 2 }] {
+            let scenario = generate(info, variant, seed);
+            let examined = swarm::examine(&scenario).map_err(|sentence| format!("seed {seed}: {sentence}"))?;
+            events += u64::from(examined.result.events);
+            is_open |= examined.inconclusive.is_some();
+            if let Some(failure) = examined.result.failure {
+                failed = Some((scenario, failure));
+                break;
+            }
+        }
         done += 1;
-        events += u64::from(outcome.events);
         progress.advance();
-        let Some(failure) = outcome.failure else { continue };
+        let Some((scenario, failure)) = failed else {
+            inconclusive += u64::from(is_open);
+            continue;
+        };
         failures += 1;
         progress.describe(|| format!("{failures} failed"));
         let smallest = swarm::minimize(&scenario, &failure.property);
@@ -58,6 +76,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         }
     }
     drop(progress);
-    print(format!("{}, {variant}: {done} runs, {events} events, {failures} failed", info.id))?;
-    Ok(Exit::verdict(failures > 0))
+    let open = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
+    print(format!("{}, {variant}: {done} runs, {events} events, {open}{failures} failed", info.id))?;
+    let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
+    Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
 }

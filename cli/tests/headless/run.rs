@@ -116,3 +116,18 @@ fn a_shipped_scenario_runs_by_its_name() {
     let output = program(&["run", "raft-first-run"]).current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
     assert_eq!(output.status.code(), Some(2), "a file of that name takes precedence");
 }
+
+#[test]
+fn the_condition_of_until_counts_from_the_step_of_at() {
+    let events = |more: &[&str]| {
+        let report = good(&[&["run", "raft-split-brain", "--brief"], more].concat());
+        serde_json::from_str::<serde_json::Value>(&report).unwrap()["events"].as_u64().unwrap()
+    };
+    let until = ["--until", r#"{"leader": "any"}"#];
+    assert!(events(&until) < events(&["--at", "1"]));
+    assert_eq!(events(&[&until[..], &["--at", "1"]].concat()), events(&["--at", "1"]));
+
+    let output = headless(&[&["run", "raft-split-brain", "--at", "99999"], &until[..]].concat());
+    assert_eq!(output.status.code(), Some(4));
+    assert!(text(&output.stderr).contains("--at: the run ended before step 99999"));
+}

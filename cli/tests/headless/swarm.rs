@@ -17,3 +17,13 @@ fn a_swarm_is_the_same_twice() {
     let scenario: String = text(&first.stdout).lines().skip(1).take_while(|line| !line.starts_with("seed")).collect();
     assert!(scenario.starts_with('{'), "a failure comes with its smallest scenario");
 }
+
+#[test]
+fn plain_runs_only_the_scenario_of_each_seed() {
+    use consensus_engine::swarm::{generate, generate_varied, judge};
+    let raft = registry::find("raft").unwrap();
+    let [plain, varied] = [generate, generate_varied].map(|of| judge(&of(raft, "correct", 7)).unwrap().events);
+    let arguments = ["swarm", "--protocol", "raft", "--runs", "1", "--seed", "7", "--plain"];
+    assert!(good(&arguments).contains(&format!(" {plain} events")));
+    assert!(good(&arguments[..7]).contains(&format!(" {} events", plain + varied)));
+}

@@ -42,6 +42,26 @@ pub enum Cause {
     SilentNode,
     /// Too few answers have come.
     SilentQuorum,
+    /// Writes take so long that nodes give up before an answer can arrive.
+    SlowDisks,
+    /// Nodes have lost their disks, and with them what progress needs.
+    LostDisk,
+    /// A leader can send but not receive, and is not replaced.
+    DeafLeader,
+    /// A client does not reach the leader.
+    ClientCutOff,
+    /// The nodes that lack something are paused or cut off.
+    LeftOut,
+    /// The network keeps no bound on delays at present.
+    LateMessages,
+    /// Each fault comes before the nodes have recovered from the last one.
+    RepeatedFaults,
+    /// Leaders follow each other without a new command.
+    LeaderChanges,
+    /// Timers, messages or writes take long.
+    LongDelays,
+    /// No fault and no setting explains it.
+    NoProgress,
 }
 
 impl Cause {
@@ -67,6 +87,16 @@ impl Cause {
             Cause::HeldTimer => "waiting for a timer",
             Cause::SilentNode => "waiting for a node",
             Cause::SilentQuorum => "waiting for a quorum",
+            Cause::SlowDisks => "disks slower than the timeouts",
+            Cause::LostDisk => "a lost disk",
+            Cause::DeafLeader => "a leader that only sends",
+            Cause::ClientCutOff => "client cut off",
+            Cause::LeftOut => "nodes cut off",
+            Cause::LateMessages => "late messages",
+            Cause::RepeatedFaults => "repeated faults",
+            Cause::LeaderChanges => "leaders keep changing",
+            Cause::LongDelays => "long delays",
+            Cause::NoProgress => "no progress",
         }
     }
 }

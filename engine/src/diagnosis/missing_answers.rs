@@ -89,6 +89,8 @@ fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
             "is down"
         } else if world.paused(other) {
             "is paused"
+        } else if world.wiped().contains(other) {
+            "has lost its disk"
         } else if world.network().blocked(node, other) || world.network().blocked(other, node) {
             "cannot be reached"
         } else if world.network().slowness(node, other) + world.network().slowness(other, node) > 0 {

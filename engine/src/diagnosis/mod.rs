@@ -5,6 +5,8 @@ mod cause;
 mod disturbed_elections;
 mod duel;
 mod gap;
+mod long_wait;
+mod lost_disks;
 mod manual_steps;
 mod missing_answers;
 mod rounds;
@@ -62,12 +64,17 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
     if world.events() < u32::from(world.scenario().nodes) {
         return None; // The nodes are being started: the first events of every run.
     }
+    particular(world).or_else(|| long_wait::find(world))
+}
+
+/// Finds a cause that shows in the state of the nodes, the network or the scenario.
+fn particular(world: &World) -> Option<Diagnosis> {
     let info = world.scenario().protocol;
     let obstacle = match info.liveness_condition {
         _ if !wants_progress(world) => None,
         LivenessCondition::AllNodes => no_quorum(world, world.members().len()),
         LivenessCondition::Majority | LivenessCondition::RecoveredMajority => {
-            no_quorum(world, majority(world.members().len()))
+            no_quorum(world, majority(world.members().len())).or_else(|| lost_disks::find(world))
         }
         LivenessCondition::AllButF => {
             no_quorum(world, usize::from(world.scenario().nodes) - world.faults().unwrap_or(0))
@@ -76,7 +83,8 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
         LivenessCondition::SenderAndReceiver => None,
     };
     // Short timeouts come first, because they cause split votes and competing ballots.
-    let short_timeouts = || if wants_progress(world) { timeouts::too_short(world) } else { None };
+    let short_timeouts =
+        || wants_progress(world).then(|| timeouts::too_short(world).or_else(|| long_wait::in_scenario(world)))?;
     let obstacle = obstacle.or_else(short_timeouts).or_else(|| match info.problem {
         Problem::Consensus => duel::find(world).or_else(|| rounds::split(world)).or_else(|| rounds::lacking(world)),
         Problem::Broadcast => stopped_broadcast::find(world),
@@ -90,7 +98,8 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
     }
     // Under a manual scheduler every message is late.
     let soon = world.network().manual() || idle(world) < patience(world);
-    let missing = || if soon { None } else { missing_answers::find(world).or_else(|| duel::outranked(world)) };
+    let answer = || missing_answers::find(world).map(|missing| long_wait::explain(world, missing));
+    let missing = || if soon { None } else { answer().or_else(|| duel::outranked(world)) };
     manual_steps::next(world).or_else(|| manual_steps::held(world)).or_else(missing)
 }
 
@@ -205,8 +214,8 @@ fn may_recover(world: &World, node: NodeId) -> bool {
 /// The fewest changes that give a quorum: resume or restart nodes, and heal the network if that needs fewer changes.
 /// Empty if too many nodes have lost their state.
 fn enough(world: &World, standing: NodeSet, paused: NodeSet, need: usize) -> Vec<Verb> {
-    let sound = world.recovered();
-    // A node that has to recover first does not help.
+    let sound = NodeSet(world.recovered().0 & !lost_disks::learners(world).0);
+    // A node that has to recover first does not help, and neither does one that never votes again.
     let helps =
         |node: &NodeId| sound.contains(*node) || !world.up().contains(*node) && !world.cluster().would_recover(*node);
     let all: NodeSet = world.members().iter().filter(helps).collect();

@@ -1,9 +1,8 @@
 //! What is the case in a run, for people whose goal is not met.
 
-use super::{Moment, commands, holds};
+use super::{Moment, commands, holds, searched};
 use crate::diagnosis::{diagnose, names};
 use crate::protocol::{NodeId, NodeSet};
-use crate::report;
 use crate::scenario::condition::{Condition, List, Lists, NodeState, Time, Which};
 use crate::simulation::{EventKind, World};
 
@@ -22,6 +21,9 @@ pub fn actual(condition: &Condition, world: &World) -> String {
             clauses.join(", and ")
         }
         Condition::Not(part) => actual(part, world),
+        Condition::Over { .. } if super::is_unknown(condition, world) => {
+            "that is not known, because a search gave up".to_owned()
+        }
         Condition::Over { .. } if met => "that has been the case".to_owned(),
         Condition::Over { time, condition, from_us, to_us } => over(*time, condition, *from_us, *to_us, world),
         Condition::Leader { .. } => {
@@ -52,16 +54,10 @@ pub fn actual(condition: &Condition, world: &World) -> String {
             "no two nodes have delivered different commands at one position".into()
         }
         Condition::Lists(_) => condition.in_words(),
-        Condition::Property { name, .. } => {
-            let diagnosis = diagnose(world);
-            let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
-            match properties.into_iter().find(|property| property.name == name.text()) {
-                Some(property) => {
-                    Condition::Property { name: *name, status: report::words(property.status).0 }.in_words()
-                }
-                None => format!("{} is not judged in this protocol", name.text()),
-            }
-        }
+        Condition::Property { name, .. } => match searched::status(world, name.text()) {
+            Some(status) => Condition::Property { name: *name, status }.in_words(),
+            None => format!("{} is not judged in this protocol", name.text()),
+        },
         Condition::Network { .. } => Condition::Network { whole: world.network().whole() }.in_words(),
         Condition::Stalled(_) => match diagnose(world) {
             Some(diagnosis) => Condition::Stalled(Some(diagnosis.cause.to_owned())).in_words(),
@@ -69,14 +65,19 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         },
         Condition::Broken(_) => {
             let broken = world.ledger().broken().iter();
-            let broken: Vec<String> = broken.map(|it| Condition::Broken(Some(it.assumption)).in_words()).collect();
+            let broken = broken.map(|it| Condition::Broken(Some(it.assumption)).in_words());
+            let timing = world.timing_breaches().into_iter().map(|it| it.assumption.breach().to_owned());
+            let broken: Vec<String> = timing.chain(broken).collect();
             if broken.is_empty() { "no assumption is broken".to_owned() } else { broken.join(" and ") }
+        }
+        Condition::Possible(value) if searched::possible(world, value).is_none() => {
+            format!("the search for a way to decide {value} gives up")
         }
         Condition::Possible(value) if !met => format!("the search finds no way to decide {value}"),
         Condition::Possible(_) => condition.in_words(),
         Condition::Number { of, .. } => {
             let crashes = world.trace().events.iter().filter(|event| event.kind == EventKind::Crash).count() as u64;
-            let number = Moment { world, windows: &mut Vec::new(), next: 0, crashes }.number(*of);
+            let number = Moment { world, windows: &mut Vec::new(), next: 0, crashes, negated: false }.number(*of);
             Condition::Number { of: *of, least: number, most: number }.in_words()
         }
     }

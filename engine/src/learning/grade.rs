@@ -2,7 +2,7 @@
 
 use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
-use crate::evaluation::{Evaluation, actual};
+use crate::evaluation::{Evaluation, actual, is_unknown};
 use crate::protocol::NodeId;
 use crate::scenario::{Condition, Recording, Scenario};
 use crate::session::{Session, describe};
@@ -32,7 +32,7 @@ pub struct Reason {
 }
 
 impl Grade {
-    /// Returns whether this is the grade of a claim that the checker could neither confirm nor refute.
+    /// Returns whether this is the grade of a claim or a run on which a search has given up.
     pub fn is_inconclusive(&self) -> bool {
         matches!(&self.reasons[..], [reason] if reason.sentence.starts_with(INCONCLUSIVE))
     }
@@ -90,8 +90,12 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
     }));
     if let Some(missing) = goal.iter_mut().position(|(_, evaluation)| !evaluation.holds(&world)) {
         let (at, wanted, instead) = (world.now() / 1000, parts[missing].in_words(), actual(&parts[missing], &world));
-        let mut sentence =
-            format!("The goal is not reached. It requires that {wanted}. When the run stops at {at} ms, {instead}.");
+        let is_open = reasons.is_empty() && is_unknown(&challenge.goal, &world);
+        let verdict = match is_open {
+            true => format!("{INCONCLUSIVE}: the goal may or may not be reached."),
+            false => "The goal is not reached.".to_owned(),
+        };
+        let mut sentence = format!("{verdict} It requires that {wanted}. When the run stops at {at} ms, {instead}.");
         if matches!(challenge.solution, Solution::Impossible { .. }) {
             sentence += " The submission does not claim that the challenge is impossible.";
         }

@@ -12,6 +12,7 @@ mod conventions;
 mod history;
 mod judge;
 mod memo;
+pub(super) mod online;
 mod options;
 mod order;
 mod read;

@@ -17,6 +17,7 @@ mod monitor;
 mod name;
 mod newcomers;
 mod observation;
+mod reference_machine;
 pub mod rules;
 mod run_history;
 mod sentence;

@@ -10,7 +10,8 @@ pub enum Status {
     Holds,
     /// `event` has violated it.
     Violated { event: u32, why: String },
-    /// Liveness: something is pending and may still happen.
+    /// Liveness: something is pending and may still happen. Safety: a search has given up, see
+    /// [`Property::is_inconclusive`].
     Pending { why: String },
     /// Liveness: something is pending, and no progress is possible without a change.
     Stalled { why: String },
@@ -29,6 +30,13 @@ pub struct Property {
     pub liveness: bool,
     /// How it stands.
     pub status: Status,
+}
+
+impl Property {
+    /// Returns whether a search has given up on this safety property, so that it may or may not hold.
+    pub fn is_inconclusive(&self) -> bool {
+        !self.liveness && matches!(self.status, Status::Pending { .. })
+    }
 }
 
 /// A violation of a promised property.

@@ -28,6 +28,11 @@ impl<'a> StreamedReport<'a> {
         self.outline.violated()
     }
 
+    /// Returns whether a search has given up on a promised property.
+    pub fn inconclusive(&self) -> bool {
+        self.outline.inconclusive()
+    }
+
     /// Returns the same text as [`Report::brief_json`].
     pub fn brief_json(&self) -> String {
         self.outline.brief_json()

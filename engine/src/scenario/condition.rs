@@ -140,7 +140,7 @@ const NETWORKS: &[(&str, bool)] = &[("whole", true), ("divided", false)];
 const LISTS: &[(&str, Lists)] = &[("equal", Lists::Equal), ("differ", Lists::Differ)];
 
 /// The statuses of a property, as in the report.
-pub const STATUSES: &[&str] = &["holds", "violated", "pending", "stalled", "not promised"];
+pub const STATUSES: &[&str] = &["holds", "violated", "pending", "stalled", "not promised", "inconclusive"];
 
 const QUANTITIES: &[(&str, Quantity)] = &[
     ("leaders", Quantity::Leaders),

@@ -54,6 +54,8 @@ pub struct Clients {
     pub(super) answered: u32,
     /// How many clients of `propose` steps wait for a reply.
     pub(super) one_shot_waiting: u32,
+    /// The highest number of operations that have waited for a reply at once.
+    pub(super) most_outstanding: u32,
 }
 
 /// The timeout of a client of a `propose` step, µs.
@@ -73,6 +75,7 @@ impl Clients {
             history: PersistentVec::default(),
             answered: 0,
             one_shot_waiting: 0,
+            most_outstanding: 0,
         }
     }
 
@@ -115,6 +118,13 @@ impl Clients {
     /// How many operations have no reply yet.
     pub fn outstanding(&self) -> usize {
         self.history.len() - self.answered as usize
+    }
+
+    /// The client that has waited longest for a reply, and keeps asking.
+    pub(crate) fn longest_waiting(&self) -> Option<ClientId> {
+        let clients = self.regular.iter().chain(self.one_shot.iter()).filter(|client| client.retries);
+        let place = clients.filter_map(|client| client.waiting).min()?;
+        Some(self.history[place as usize].command.client)
     }
 
     #[inline]

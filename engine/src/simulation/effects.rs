@@ -270,6 +270,10 @@ impl World {
         let application = &mut self.applications[node.index()];
         let known = checked && application.knows(command);
         let (outcome, repeat) = application.deliver(event, position, command, known, &self.values);
+        let is_new = position > self.frontier && !repeat && !command.is_noop();
+        if is_new || self.clients.problem != Problem::Replication {
+            self.advanced_at = self.now;
+        }
         if position > self.frontier {
             self.frontier = position;
             self.mark(node, MilestoneKind::Delivered { position });
@@ -294,7 +298,10 @@ impl World {
             }
             Fact::StepsDown => self.end_leadership(node),
             Fact::Late => self.break_assumption(Assumption::WithinItsRound, "a message that came too late"),
-            Fact::Epoch { epoch } if epoch > self.epochs.0 => self.epochs = (epoch, self.epochs.1 + 1),
+            Fact::Epoch { epoch } if epoch > self.epochs.0 => {
+                self.epochs = (epoch, self.epochs.1 + 1);
+                self.epoch_at = self.now;
+            }
             Fact::Members { position, members } if position > self.members.0 => {
                 self.members = (position, members);
                 // A new member must make progress from now on, not from the start of the run.

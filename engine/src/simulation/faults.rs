@@ -71,6 +71,7 @@ impl World {
         self.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
         self.fault(EventKind::Wipe, node, node, 0);
         self.cluster.wipe(node);
+        self.wiped.insert(node);
         self.break_assumption(Assumption::StableStorage, "restart with the disk lost");
     }
 
@@ -126,6 +127,9 @@ impl World {
         let now = self.now;
         let asynchronous = self.network.config().model == Model::Asynchronous;
         self.nodes[node.index()].clock.skew(now, by_us, ppm);
+        if by_us < 0 {
+            self.set_back_until = self.set_back_until.max(now) + by_us.unsigned_abs();
+        }
         if by_us != 0 {
             self.note_momentary(LapseCause::Clock(node));
         }

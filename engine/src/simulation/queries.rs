@@ -10,15 +10,15 @@ use super::world::World;
 use crate::erased::cluster::Cluster;
 use crate::erased::program::ProgramFailure;
 use crate::persistent_vec::PersistentVec;
-use crate::properties::{Assumption, AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
+use crate::properties::{AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
 use crate::protocol::*;
-use crate::scenario::{Model, Scenario};
+use crate::scenario::Scenario;
 use std::sync::Arc;
 
 impl World {
     /// Returns the name of a client in sentences. The clients of the workload have letters, as in their values, and the
     /// clients of single proposals have the letters after those.
-    fn client_name(&self, client: ClientId) -> String {
+    pub(crate) fn client_name(&self, client: ClientId) -> String {
         let workload = self.scenario.clients.map_or(0, |clients| u32::from(clients.count));
         format!("client {}", letters(client.0.checked_sub(FIRST_ONE_SHOT).map_or(client.0, |place| workload + place)))
     }
@@ -30,15 +30,7 @@ impl World {
         let all = NodeSet(self.up().0 & self.members().0);
         if all != conditions.must_deliver {
             // A node that is cut off or paused is owed nothing for now, but what it lacks is still pending.
-            let unowed = Conditions {
-                up: all,
-                must_deliver: all,
-                promised: false,
-                quiescent: false,
-                stalled_why: None,
-                ..conditions
-            };
-            for (property, for_all) in properties.iter_mut().zip(self.judged(&unowed)) {
+            for (property, for_all) in properties.iter_mut().zip(self.judged(&self.unowed(conditions))) {
                 if property.status == Status::Holds {
                     property.status = for_all.status;
                 }
@@ -71,49 +63,21 @@ impl World {
     }
 
     fn judged(&self, conditions: &Conditions<'_>) -> Vec<Property> {
+        self.in_words(|words| self.judged_monitor(conditions).properties(words).collect())
+    }
+
+    /// Returns a copy of the monitor that has judged liveness at this moment.
+    pub(super) fn judged_monitor(&self, conditions: &Conditions<'_>) -> Monitor {
         let mut monitor = self.monitor.clone();
         let moment = Moment { event: self.events.saturating_sub(1), at: self.now };
-        monitor.judge_with(&moment, conditions, self.newcomers());
+        monitor.judge_clients(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
+        monitor
+    }
+
+    /// Calls `say` with this run's names of values and clients.
+    pub(super) fn in_words<T>(&self, say: impl FnOnce(&Words<'_>) -> T) -> T {
         let show = |value| self.values.show(value);
-        let words = Words { client: &|client| self.client_name(client), ..Words::plain(&show) };
-        monitor.properties(&words).collect()
-    }
-
-    fn conditions<'a>(&self, stalled_why: Option<&'a str>) -> Conditions<'a> {
-        let up = NodeSet(self.standing(self.up()).0 & self.members().0);
-        let config = self.network.config();
-        let (base, factor) = self.scenario.protocol.liveness_bound;
-        let bounded = config.model != Model::Asynchronous && !self.network.manual();
-        let can_progress = self.can_progress();
-        Conditions {
-            bound_us: bounded.then_some(base * 1000 * self.timeout_factor() + factor * config.delta_us),
-            good_since: (can_progress && self.now >= config.gst_us).then_some(self.stable_since.max(config.gst_us)),
-            up,
-            connected: self.largest_group(up),
-            must_deliver: self.must_deliver(),
-            quiescent: (self.ended.is_some() || self.script.done(&self.scenario))
-                && self.in_flight().next().is_none()
-                && !self.may_rely_on_retries()
-                && self.nodes.iter().all(|node| node.writing.is_none() && node.timers.iter().all(|timer| !timer.on)),
-            stalled_why,
-            promised: (bounded || self.needs_no_bound())
-                && can_progress
-                && self.has_sufficient_timeouts()
-                && !self.liveness_lost()
-                && self.failure().is_none(),
-        }
-    }
-
-    /// Whether a client will ask a program again. Unlike the built-in protocols, a program may have no timer and leave all
-    /// retransmission to its clients.
-    fn may_rely_on_retries(&self) -> bool {
-        self.can_fail && self.scenario.protocol.problem != Problem::Broadcast && self.clients.outstanding() > 0
-    }
-
-    /// Whether the protocol promises progress although delays have no bound. A manual scheduler can hold a message for
-    /// ever, so it promises nothing then.
-    fn needs_no_bound(&self) -> bool {
-        self.scenario.protocol.timing == TimingModel::Asynchronous && !self.network.manual()
+        say(&Words { client: &|client| self.client_name(client), ..Words::plain(&show) })
     }
 
     /// The number of faults that the protocol tolerates, if it has such a setting.
@@ -121,41 +85,8 @@ impl World {
         self.scenario.protocol.faults(self.nodes.len(), &self.scenario.settings)
     }
 
-    /// Whether timeouts are long enough for an election: at least two messages, each of which can take Δ. Raft §5.6:
-    /// "broadcastTime ≪ electionTimeout".
-    fn has_sufficient_timeouts(&self) -> bool {
-        let info = self.scenario.protocol;
-        let least = info.settings.iter().filter_map(|setting| match setting.kind {
-            SettingKind::Timeout { default: (low, _), .. } => {
-                Some(self.range(setting.name).map_or(low, |(low, _)| low))
-            }
-            _ => None,
-        });
-        !info.liveness_condition.majority()
-            || least.min().is_none_or(|ms| ms * 1000 >= 2 * self.network.config().delta_us)
-    }
-
-    /// The factor by which the given timeouts exceed their defaults.
-    fn timeout_factor(&self) -> u64 {
-        let settings = self.scenario.protocol.settings.iter().filter_map(|setting| match setting.kind {
-            SettingKind::Timeout { default: (_, high), .. } => Some((self.range(setting.name)?.1, high)),
-            SettingKind::Integer { default, .. } if setting.name.ends_with("_ms") => {
-                Some((self.integer(setting.name)?, default))
-            }
-            _ => None,
-        });
-        settings.map(|(given, default)| given.div_ceil(default.max(1))).max().unwrap_or(1).max(1)
-    }
-
     pub(super) fn given(&self, name: &str) -> Option<SettingValue> {
         self.scenario.settings.iter().find(|(given, _)| *given == name).map(|(_, value)| *value)
-    }
-
-    fn range(&self, name: &str) -> Option<(u64, u64)> {
-        match self.given(name)? {
-            SettingValue::Range(low, high) => Some((low, high)),
-            _ => None,
-        }
     }
 
     pub(super) fn integer(&self, name: &str) -> Option<u64> {
@@ -171,17 +102,6 @@ impl World {
         let declared = self.scenario.protocol.settings.iter().find(|setting| setting.name == "clock_drift_ppm")?;
         let SettingKind::Integer { default, .. } = declared.kind else { return None };
         leases.then(|| self.integer(declared.name).unwrap_or(default) as u32)
-    }
-
-    /// Whether an assumption is broken on which progress depends. Lost messages do not count if the protocol sends
-    /// them again.
-    fn liveness_lost(&self) -> bool {
-        let bare = self.scenario.settings.contains(&("retransmit", SettingValue::Flag(false)));
-        let broken = |assumption| self.ledger.is_broken(assumption);
-        broken(Assumption::StableStorage)
-            || broken(Assumption::CrashStop)
-            || self.scenario.protocol.timing == TimingModel::Synchronous && !self.ledger.is_clean()
-            || bare && (broken(Assumption::ReliableLinks) || self.network.config().loss_ppm > 0)
     }
 }
 
@@ -354,6 +274,21 @@ impl World {
     /// The time of the last delivery or election, µs.
     pub fn progress_at(&self) -> u64 {
         self.progress_at
+    }
+
+    /// The time of the last new command, µs: the first delivery of a command in a log, and any delivery elsewhere.
+    pub(crate) fn advanced_at(&self) -> u64 {
+        self.advanced_at
+    }
+
+    /// The last three times at which a fault has happened or ended, µs, the oldest first; 0 where there were fewer.
+    pub(crate) fn last_faults(&self) -> [u64; 3] {
+        self.last_faults
+    }
+
+    /// The nodes that have lost a disk.
+    pub(crate) fn wiped(&self) -> NodeSet {
+        self.wiped
     }
 
     /// How many epochs have begun since the last delivery. Only epochs that are higher than all before count.

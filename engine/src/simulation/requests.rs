@@ -94,6 +94,7 @@ impl World {
         self.last_input_at = self.now;
         let command = Command { client: ClientId(id), serial: client.begun, value };
         self.clients.history.push(ClientOperation { command, invoked: (self.now, self.events), answered: None });
+        self.clients.most_outstanding = self.clients.most_outstanding.max(self.clients.outstanding() as u32);
         let operation = self.values.operation(value, self.clients.machine());
         self.observe(&Observation::Invoked { client: ClientId(id), serial: command.serial, operation });
     }

@@ -238,6 +238,11 @@ impl World {
     pub(super) fn note_disturbance(&mut self) {
         self.stable_since = self.now;
         self.last_input_at = self.now;
+        if let [_, second, last] = self.last_faults
+            && last < self.now
+        {
+            self.last_faults = [second, last, self.now];
+        }
     }
 
     /// Records that a cut breaks links that were reliable. A connection has to break first.

@@ -83,6 +83,14 @@ pub struct World {
     pub(super) quiescence_check: (u64, u64),
     /// The time of the last delivery or election.
     pub(super) progress_at: u64,
+    /// See [`World::advanced_at`], [`World::last_faults`] and [`World::wiped`].
+    pub(super) advanced_at: u64,
+    pub(super) last_faults: [u64; 3],
+    pub(super) wiped: NodeSet,
+    /// The time until which timers are late because clocks were set back.
+    pub(super) set_back_until: u64,
+    /// The time at which the highest epoch began.
+    pub(super) epoch_at: u64,
     /// The highest position that any node has delivered.
     pub(super) frontier: u64,
     /// The highest epoch so far, and how many epochs became the highest since the last delivery.

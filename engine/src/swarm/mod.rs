@@ -5,16 +5,21 @@ mod cuts;
 mod generate;
 mod membership;
 mod minimize;
+mod variation;
 
 pub use generate::generate;
 pub use minimize::{Minimizer, minimize};
+pub use variation::generate_varied;
 
 use crate::erased::program::NO_FAILURE;
-use crate::properties::{Name, Status};
-use crate::protocol::{Problem, TimingModel};
+use crate::properties::{Name, Property, Status};
+use crate::protocol::{Command, NodeId, Problem, TimingModel};
 use crate::scenario::{Model, Scenario};
 use crate::simulation::{EndReason, Options, World};
 use std::sync::Arc;
+
+/// A protocol with coins is still at work if its newest round is younger than this, µs.
+const TOSSING_US: u64 = 20_000_000;
 
 /// The failure of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,8 +41,24 @@ pub struct RunResult {
     pub failure: Option<Failure>,
 }
 
-/// Runs `scenario` to its end. Safety is always judged; progress is judged if the model promises it.
+/// The result of one run, and what the run has left open.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Examination {
+    /// The result.
+    pub result: RunResult,
+    /// Without a failure: a property that may or may not hold, because its search or the run has reached a bound.
+    pub inconclusive: Option<&'static str>,
+}
+
+/// Runs `scenario` to its end. Safety is always judged; progress is judged if the model promises it. Only [`examine`] tells a
+/// run without a failure from an inconclusive one.
 pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
+    examine(scenario).map(|examination| examination.result)
+}
+
+/// Does the same as [`judge`], and says whether the run was inconclusive.
+pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
     let scenario = Arc::new(scenario.clone());
     let options = Options { trace: false, properties: true };
     let mut world = World::new(scenario.clone(), Arc::default(), options)?;
@@ -45,7 +66,10 @@ pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
     if let Some(failure) = world.failure() {
         let failure =
             Failure { property: NO_FAILURE.to_owned(), event: Some(world.events() - 1), why: failure.sentence };
-        return Ok(RunResult { events: world.events(), failure: Some(failure) });
+        return Ok(Examination {
+            result: RunResult { events: world.events(), failure: Some(failure) },
+            inconclusive: None,
+        });
     }
     if let Some(EndReason::Refused(sentence)) = world.ended() {
         return Err(sentence.clone());
@@ -58,28 +82,46 @@ pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
         (Model::Asynchronous, _) => false,
         _ => world.ended() == Some(&EndReason::Quiescent) && world.can_progress(),
     };
+    // Nor is progress owed with timeouts that are too short, and coins that are still being tossed can yet agree.
+    let is_tossing = world.last_toss().is_some_and(|at| world.now() - at < TOSSING_US);
+    let at_rest = at_rest && world.timing_breaches().is_empty() && !is_tossing;
     let must_decide = world.must_deliver();
     let undecided = must_decide.iter().any(|node| world.application(node).position == 0);
     // Without a proposal at one of these nodes there is nothing to decide.
     let proposed = world.clients().asked().0 & must_decide.0 != 0;
     let idle = scenario.protocol.problem == Problem::Consensus && !(undecided && proposed);
-    let owed = |name: &str| promised(name) && !(name == Name::Validity.text() && only_newcomers_wait(&world));
-    let failure = world.owed_properties().into_iter().find_map(|property| {
+    let owed = |name: &str| promised(name) && !(name == Name::Validity.text() && only_excused_clients_wait(&world));
+    let properties = world.owed_properties();
+    let is_open = |property: &&Property| {
+        let is_pending = matches!(property.status, Status::Pending { .. }) && !idle && owed(property.name);
+        property.is_inconclusive() || is_pending && world.promises_progress()
+    };
+    let open = properties.iter().find(is_open).map(|property| property.name);
+    let failure = properties.into_iter().find_map(|property| {
         let (event, why) = match property.status {
             Status::Violated { event, why } => (Some(event), why),
-            Status::Pending { why } if at_rest && !idle && owed(property.name) => {
+            Status::Pending { why } if property.liveness && at_rest && !idle && owed(property.name) => {
                 (None, format!("the run ended without progress: {why}"))
             }
             _ => return None,
         };
         Some(Failure { property: property.name.to_owned(), event, why })
     });
-    Ok(RunResult { events: world.events(), failure })
+    let inconclusive = open.filter(|_| failure.is_none());
+    Ok(Examination { result: RunResult { events: world.events(), failure }, inconclusive })
 }
 
-/// Returns whether clients wait, and all of them for the addition of a node that the protocol need not add.
-fn only_newcomers_wait(world: &World) -> bool {
+/// Returns whether commands are undelivered, and each of them comes from a client that is cut off from a possible leader, or
+/// adds a node that the protocol need not add.
+fn only_excused_clients_wait(world: &World) -> bool {
     let newcomers = world.newcomers();
-    let mut waiting = world.clients().history().iter().filter(|operation| operation.answered.is_none());
-    world.clients().outstanding() > 0 && waiting.all(|operation| newcomers.excuse(operation.command).is_some())
+    let is_excused =
+        |command: Command| newcomers.excuse(command).is_some() || world.out_of_reach(command.client).is_some();
+    let is_delivered = |command: &Command| {
+        NodeId::all(world.scenario().nodes.into()).any(|node| world.application(node).knows(*command))
+    };
+    let waiting = world.clients().history().iter().filter(|operation| operation.answered.is_none());
+    let mut undelivered =
+        waiting.map(|operation| operation.command).filter(|command| !is_delivered(command)).peekable();
+    undelivered.peek().is_some() && undelivered.all(is_excused)
 }

@@ -206,3 +206,17 @@ fn a_round_of_ben_or_carries_one_value() {
     let event = run.fact(2, proposes(2, 'a'));
     run.violated(Name::OneProposalPerRound, event, "n2 proposed a in round 2, although n1 had used it for b");
 }
+
+#[test]
+fn a_late_acceptance_is_compared_with_every_higher_proposal() {
+    let mut run = paxos(3);
+    run.fact(0, proposes(1, 'a'));
+    run.fact(0, accepts(1, 'a'));
+    for ballot in 2..40 {
+        run.fact(0, proposes(ballot, 'a'));
+    }
+    run.fact(2, proposes(40, 'b'));
+    run.holds(Name::P2c);
+    let event = run.fact(1, accepts(1, 'a'));
+    assert_eq!(run.found(Name::P2c), Some(event));
+}

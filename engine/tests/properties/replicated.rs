@@ -183,5 +183,5 @@ fn a_node_that_was_the_first_to_deliver_must_deliver_again_after_its_restart() {
     run.deliver(1, 1, 'a');
     let at = u64::from(run.restart(0, false));
     run.judge(at + 100, good(&[0, 1]));
-    run.pending(Name::Agreement, "since its restart, n0 has not delivered a, which it delivered earlier");
+    run.pending(Name::Agreement, "n0 has not caught up since its restart: it lacks a");
 }

@@ -17,7 +17,7 @@ pub struct PropertyLine {
     pub name: &'static str,
     /// Its definition and source.
     pub source: &'static str,
-    /// "holds", "violated", "pending", "stalled" or "not promised".
+    /// "holds", "violated", "pending", "stalled", "inconclusive" or "not promised".
     pub status: &'static str,
     /// The event that decided the status.
     pub event: Option<u32>,
@@ -59,7 +59,7 @@ impl Properties {
         let properties = world.properties(diagnosis.and_then(Diagnosis::stuck_why));
         let rank = |line: &PropertyLine| match line.status {
             "violated" => 0,
-            "stalled" => 1,
+            "stalled" | report::INCONCLUSIVE => 1,
             "not promised" => 3,
             _ => 2,
         };
@@ -85,6 +85,15 @@ impl Properties {
                 broken.insert(broken.partition_point(|old| old.event < lapse.event), lapse);
             }
         }
+        let timing = world.timing_breaches().into_iter().map(|breach| BrokenAssumption {
+            sentence: breach.assumption.sentence(),
+            breach: breach.assumption.breach(),
+            at: 0,
+            event: 0,
+            by: breach.by.to_owned(),
+            safety: false,
+        });
+        broken.splice(..0, timing);
         let outside = violation::outside_model(world).map(|assumption| Claim::from(Verdict::OutsideModel(assumption)));
         Properties { lines, broken, outside: outside.map(|it| it.sentence(world.scenario().protocol)) }
     }
@@ -107,9 +116,9 @@ impl BrokenAssumption {
 
 impl PropertyLine {
     fn of(property: Property, world: &World) -> PropertyLine {
-        let Property { name, source, status, .. } = property;
-        let counterexample = matches!(status, Status::NotPromised { counterexample: Some(_) });
-        let (status, event, why) = report::words(status);
+        let Property { name, source, .. } = property;
+        let counterexample = matches!(property.status, Status::NotPromised { counterexample: Some(_) });
+        let (status, event, why) = report::verdict(property);
         debug_assert!(!counterexample || event.is_some());
         PropertyLine { name, source, status, event, why: why.map(|why| name_commands(&why, world)) }
     }

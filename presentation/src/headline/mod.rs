@@ -151,13 +151,18 @@ fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
     // While messages are late, the network is the cause, and its remedy is offered.
     let remedy = diagnosis.filter(|_| network::trouble(world).is_none()).and_then(Suggestion::remedy);
     let decided = problem == Problem::Consensus && world.frontier() > 0;
+    let reason = diagnosis.filter(|it| !it.stuck && !decided && network::trouble(world).is_none());
+    let reason = reason.filter(|it| is_hidden(it.kind)).map(|it| Verdict::Because(name_commands(&it.why, world)));
     let account = match (diagnosis.filter(|it| it.stuck && !decided), picture) {
         (_, Picture::Orders(orders)) => broadcast::account(situation, orders, diagnosis),
         (Some(diagnosis), _) => return stuck(situation, diagnosis),
         (None, Picture::Lists) if problem == Problem::Replication => {
             let account = log::account(situation, logs);
             let remedy = remedy.filter(|_| account.suggestions.is_empty());
-            return account.suggesting(remedy).saying(violation::outside_model(world).map(Verdict::OutsideModel));
+            return account
+                .stressing(reason)
+                .suggesting(remedy)
+                .saying(violation::outside_model(world).map(Verdict::OutsideModel));
         }
         (None, _) => decision::without_proposers(situation).unwrap_or_else(|| match picture {
             Picture::Attempts(attempts) => {
@@ -175,11 +180,28 @@ fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         network::model(world).filter(|_| !decided && situation.absences().is_empty() && situation.cut().is_none());
     let outside = violation::outside_model(world).map(Verdict::OutsideModel);
     let late = network::late(world).filter(|_| trouble.is_some());
-    let account = account.suggesting(remedy).stressing(trouble).saying(late);
+    let account = account.suggesting(remedy).stressing(reason).stressing(trouble).saying(late);
     match outside {
         Some(outside) => account.saying([outside]),
         None => account.saying(model),
     }
+}
+
+/// Returns whether the cause of a stall shows neither in the roles of the nodes nor in the links between them.
+fn is_hidden(cause: Cause) -> bool {
+    matches!(
+        cause,
+        Cause::ShortTimeouts
+            | Cause::SlowDisks
+            | Cause::LostDisk
+            | Cause::DeafLeader
+            | Cause::ClientCutOff
+            | Cause::LateMessages
+            | Cause::RepeatedFaults
+            | Cause::LeaderChanges
+            | Cause::LongDelays
+            | Cause::NoProgress
+    )
 }
 
 /// Tells why nothing can be committed or decided without a change.

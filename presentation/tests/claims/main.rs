@@ -18,6 +18,7 @@ mod nodes;
 mod pictures;
 mod remedies;
 mod stage;
+mod stalls;
 mod visitor;
 mod witness;
 mod wording;

@@ -17,9 +17,6 @@ use crate::properties::observation::{Conditions, Moment};
 use crate::properties::run_history::broadcasts::{BroadcastRecord, Broadcasts};
 use crate::protocol::{NodeId, NodeSet};
 
-/// How many messages after the oldest pending one are examined in one judgement.
-const WINDOW: u32 = 256;
-
 /// What every node still has to deliver.
 #[derive(Clone, Debug)]
 pub struct EventualDelivery {
@@ -114,7 +111,10 @@ impl EventualDelivery {
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, message)| {
                 let other = NodeSet(self.correct_deliverers(message).0 & conditions.must_deliver.0);
                 let other = other.iter().next().unwrap_or(message.sender);
-                Pending { since, what: liveness::lacks(node, self.restarted, message.command, (other, "delivered")) }
+                Pending {
+                    since,
+                    what: liveness::lacks(node, self.restarted, message.command, (other, liveness::DELIVERED)),
+                }
             });
             liveness::judge(findings, Name::Agreement, pending, moment, conditions);
         }
@@ -135,8 +135,7 @@ impl EventualDelivery {
         };
         let pointer = &mut self.valid[node.index()];
         *pointer = (*pointer..history.len()).find(is_pending).unwrap_or(history.len());
-        let window = *pointer..history.len().min(*pointer + WINDOW);
-        let mut pending = window.filter(is_pending).map(|id| history.record(id));
+        let mut pending = (*pointer..history.len()).filter(is_pending).map(|id| history.record(id));
         let message = pending.find(|message| connected.contains(message.sender))?;
         Some((self.since(node, message), node, message))
     }
@@ -156,12 +155,11 @@ impl EventualDelivery {
         };
         let pointer = (self.agreed[node.index()]..history.len()).find(may_be_pending).unwrap_or(history.len());
         self.agreed[node.index()] = pointer;
-        let window = pointer..history.len().min(pointer + WINDOW);
         let is_pending = |message: &&BroadcastRecord| {
             !message.delivered.contains(node) && self.correct_deliverers(message).0 & connected.0 != 0
         };
         let late = self.late.iter().map(|(id, ())| history.record(*id)).find(is_pending);
-        let message = window.map(|id| history.record(id)).find(is_pending);
+        let message = (pointer..history.len()).map(|id| history.record(id)).find(is_pending);
         let message = late.into_iter().chain(message).min_by_key(|message| message.at)?;
         Some((self.since(node, message), node, message))
     }

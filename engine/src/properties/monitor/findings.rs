@@ -27,19 +27,37 @@ pub struct Findings {
     found: Vec<(Name, Violation)>,
     /// The liveness properties that wait for something; the others hold.
     waiting: Vec<(Name, Waiting)>,
+    /// The safety properties on which a search has given up, and why.
+    unsettled: Vec<(Name, Sentence)>,
+    /// What had been pending for the longest time at the last judgement, and since when, in µs.
+    pub longest_pending: Option<(u64, Sentence)>,
 }
 
 impl Findings {
     /// Creates the findings for a protocol.
     pub fn new(info: &ProtocolInfo) -> Self {
         let (watched, promised) = (NameSet::watched(info), NameSet::promised(info));
-        Findings { problem: info.problem, watched, promised, open: watched, found: Vec::new(), waiting: Vec::new() }
+        Findings {
+            problem: info.problem,
+            watched,
+            promised,
+            open: watched,
+            found: Vec::new(),
+            waiting: Vec::new(),
+            unsettled: Vec::new(),
+            longest_pending: None,
+        }
     }
 
     /// Returns whether `name` is watched and has not been violated yet.
     #[inline]
     pub fn is_open(&self, name: Name) -> bool {
         self.open.has(name)
+    }
+
+    /// Returns whether the protocol promises `name`.
+    pub fn is_promised(&self, name: Name) -> bool {
+        self.promised.has(name)
     }
 
     /// Returns whether one of `names` is watched and has not been violated yet.
@@ -60,6 +78,18 @@ impl Findings {
     /// Records a violation of a rule that goes by several names.
     pub fn report_all(&mut self, names: &[Name], moment: &Moment, why: &Sentence) {
         names.iter().for_each(|name| self.report(*name, moment, why.clone()));
+    }
+
+    /// Records that a search has given up on the safety property `name`. A violation can still be found.
+    pub fn give_up(&mut self, name: Name, why: Sentence) {
+        if self.unsettled.iter().all(|(other, _)| *other != name) {
+            self.unsettled.push((name, why));
+        }
+    }
+
+    /// Returns whether a search has given up on a promised property that is not known to be violated.
+    pub fn is_inconclusive(&self) -> bool {
+        self.unsettled.iter().any(|(name, _)| self.is_open(*name) && self.promised.has(*name))
     }
 
     /// Records how the liveness property `name` stands; `None` if it waits for nothing.
@@ -95,7 +125,10 @@ impl Findings {
             (true, None) => match self.waiting.iter().find(|(other, _)| *other == name) {
                 Some((_, Waiting::Pending(why))) => Status::Pending { why: why.render(words) },
                 Some((_, Waiting::Stalled(why))) => Status::Stalled { why: why.clone() },
-                None => Status::Holds,
+                None => match self.unsettled.iter().find(|(other, _)| *other == name) {
+                    Some((_, why)) => Status::Pending { why: why.render(words) },
+                    None => Status::Holds,
+                },
             },
         }
     }

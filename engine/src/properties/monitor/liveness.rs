@@ -31,6 +31,9 @@ pub fn judge(
         return;
     }
     let Some(Pending { since, what }) = pending else { return findings.update(name, None) };
+    if findings.is_promised(name) && findings.longest_pending.as_ref().is_none_or(|(oldest, _)| since < *oldest) {
+        findings.longest_pending = Some((since, what.clone()));
+    }
     if conditions.promised && conditions.quiescent {
         let never = say!(", and never will: nothing is in flight and no timer is armed");
         return findings.report(name, moment, what.then(&never));
@@ -50,10 +53,15 @@ pub fn judge(
     findings.update(name, Some(waiting));
 }
 
+/// What another node did with a command that Agreement waits for.
+pub const DELIVERED: &str = "delivered";
+
 /// Says that `node` has not delivered a command, and what `other` did with it. A node that is among `restarted` may have
 /// delivered it before its restart.
 pub fn lacks(node: NodeId, restarted: NodeSet, command: Command, (other, did): (NodeId, &'static str)) -> Sentence {
     match (restarted.contains(node), other == node) {
+        (true, true) if did == DELIVERED => say!("{} has not caught up since its restart: it lacks {}", node, command),
+        (false, true) if did == DELIVERED => say!("{} has fallen behind: it lacks {}", node, command),
         (true, true) => say!("since its restart, {} has not delivered {}, which it {} earlier", node, command, did),
         (true, false) => say!("since its restart, {} has not delivered {}, which {} {}", node, command, other, did),
         (false, true) => say!("{} has not delivered {}, which it {} itself", node, command, did),

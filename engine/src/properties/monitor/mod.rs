@@ -6,18 +6,16 @@ mod consensus;
 mod eventual_delivery;
 mod findings;
 mod linearizability;
-mod linearization_search;
 mod liveness;
 mod logs;
-mod reference_machine;
 mod replication;
 
 use super::newcomers::Newcomers;
 use super::observation::{Conditions, Moment, Observation};
 use super::run_history::snapshot::HistorySnapshot;
-use super::sentence::Words;
+use super::sentence::{Sentence, Words};
 use super::status::{Property, Violation};
-use crate::protocol::{Command, Fact, NodeId, Problem, ProtocolInfo};
+use crate::protocol::{ClientId, Command, Fact, NodeId, Problem, ProtocolInfo};
 use ballots::BallotMonitor;
 use broadcast::BroadcastMonitor;
 use consensus::ConsensusMonitor;
@@ -172,17 +170,41 @@ impl Monitor {
 
     /// Does the same as [`Monitor::judge`] in a cluster that need not add these `newcomers`.
     pub fn judge_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
+        self.judge_clients(moment, conditions, newcomers, &|_| None);
+    }
+
+    /// Does the same as [`Monitor::judge_with`]. `out_of_reach` names a possible leader that a client does not reach.
+    pub(crate) fn judge_clients(
+        &mut self,
+        moment: &Moment,
+        conditions: &Conditions<'_>,
+        newcomers: Newcomers,
+        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
+    ) {
         let findings = &mut self.findings;
+        findings.longest_pending = None;
         match &mut self.problem {
             ProblemMonitor::Consensus(consensus) => consensus.judge(findings, moment, conditions),
             ProblemMonitor::Broadcast(broadcast) => broadcast.judge(findings, moment, conditions),
-            ProblemMonitor::Replication(replication) => replication.judge(findings, moment, conditions, newcomers),
+            ProblemMonitor::Replication(replication) => {
+                replication.judge(findings, moment, conditions, newcomers, out_of_reach)
+            }
         }
+    }
+
+    /// Returns what had been pending for the longest time at the last judgement, and since when, in µs.
+    pub(crate) fn longest_pending(&self) -> Option<(u64, Sentence)> {
+        self.findings.longest_pending.clone()
     }
 
     /// Returns every watched property and how it stands.
     pub fn properties(&self, words: &Words<'_>) -> impl Iterator<Item = Property> {
         self.findings.properties(words)
+    }
+
+    /// Returns whether a search has given up on a promised property, which may or may not hold. Costs nothing.
+    pub fn is_inconclusive(&self) -> bool {
+        self.findings.is_inconclusive()
     }
 
     /// Returns the first violation of a promised property. Costs nothing.

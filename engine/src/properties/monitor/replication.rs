@@ -14,16 +14,13 @@ use crate::properties::run_history::operations::Operations;
 use crate::properties::sentence::{Part, say};
 use crate::protocol::{ClientId, Command, NodeId, NodeSet};
 
-/// How many pending operations are examined in one judgement.
-const WINDOW: usize = 256;
-
 /// The monitor of a replicated state machine.
 #[derive(Clone, Debug)]
 pub struct ReplicationMonitor {
     history: Deliveries,
     operations: Operations,
     linearizability: LinearizabilityMonitor,
-    /// When each node last started or resumed, in µs.
+    /// When each node last started, resumed or delivered, in µs. A node that is catching up makes progress.
     active_since: Vec<u64>,
     /// The nodes that have restarted: they deliver the log again from its beginning or from a snapshot.
     restarted: NodeSet,
@@ -90,6 +87,7 @@ impl ReplicationMonitor {
             findings.report(Name::StateMachineSafety, moment, why);
         }
         self.history.reach(node, position);
+        self.resumed(moment, node);
         if self.history.delivered_at(position) != Some(command) {
             self.new_command(findings, moment, node, position, command);
         }
@@ -121,7 +119,7 @@ impl ReplicationMonitor {
             if record.position == 0 {
                 record.position = position;
                 if findings.is_open(Name::Linearizability) {
-                    self.linearizability.ordered(findings, record);
+                    self.linearizability.ordered(findings, moment, record);
                 }
             }
             first_position = record.position;
@@ -164,16 +162,17 @@ impl ReplicationMonitor {
         moment: &Moment,
         conditions: &Conditions<'_>,
         newcomers: Newcomers,
+        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
     ) {
         if findings.is_open(Name::Validity) {
-            let (pending, owed) = self.undelivered(conditions.connected, newcomers).unzip();
+            let (pending, owed) = self.undelivered(conditions.connected, newcomers, out_of_reach).unzip();
             let promised = conditions.promised && owed.unwrap_or(true);
             liveness::judge(findings, Name::Validity, pending, moment, &Conditions { promised, ..*conditions });
         }
         if findings.is_open(Name::Agreement) {
             let pending = conditions.must_deliver.iter().filter_map(|node| self.behind(node));
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, next)| {
-                let what = liveness::lacks(node, self.restarted, next.command, (next.node, "delivered"));
+                let what = liveness::lacks(node, self.restarted, next.command, (next.node, liveness::DELIVERED));
                 Pending { since, what }
             });
             liveness::judge(findings, Name::Agreement, pending, moment, conditions);
@@ -182,7 +181,12 @@ impl ReplicationMonitor {
 
     /// Returns the oldest operation that its client waits for and that no node has delivered, and whether the protocol
     /// owes its delivery. Operations that it owes come first.
-    fn undelivered(&mut self, connected: NodeSet, newcomers: Newcomers) -> Option<(Pending, bool)> {
+    fn undelivered(
+        &mut self,
+        connected: NodeSet,
+        newcomers: Newcomers,
+        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
+    ) -> Option<(Pending, bool)> {
         let operations = &self.operations;
         let is_done = |id: &u32| {
             let record = operations.get(*id);
@@ -190,17 +194,20 @@ impl ReplicationMonitor {
         };
         self.oldest_pending =
             (self.oldest_pending..operations.len()).find(|id| !is_done(id)).unwrap_or(operations.len());
-        let pending = (self.oldest_pending..operations.len()).filter(|id| !is_done(id)).take(WINDOW).filter_map(|id| {
+        let pending = (self.oldest_pending..operations.len()).filter(|id| !is_done(id)).filter_map(|id| {
             let record = operations.get(id);
             Some((record, record.command()?))
         });
+        let excuse = |command: Command| {
+            let cut_off = || Some(say!("; its client does not reach {}", out_of_reach(command.client)?));
+            newcomers.excuse(command).or_else(cut_off)
+        };
         // A client whose node cannot serve it tries another one after a timeout, which can be long.
-        let (record, command) = pending.min_by_key(|(record, command)| {
-            (newcomers.excuse(*command).is_some(), !connected.contains(record.asked))
-        })?;
+        let (record, command) =
+            pending.min_by_key(|(record, command)| (excuse(*command).is_some(), !connected.contains(record.asked)))?;
         let (at, asked) = (Part::Time(record.at), record.asked);
         let what = say!("no node has delivered {}, requested since {} and last sent to {}", command, at, asked);
-        Some(match newcomers.excuse(command) {
+        Some(match excuse(command) {
             Some(excuse) => (Pending { since: record.at, what: what.then(&excuse) }, false),
             None => (Pending { since: record.at, what }, connected.contains(asked)),
         })

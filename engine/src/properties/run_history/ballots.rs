@@ -4,9 +4,6 @@ use crate::persistent_map::PersistentMap;
 use crate::properties::history::BallotHistory;
 use crate::protocol::{Command, NodeId};
 
-/// At most this many proposals above a late acceptance are judged again: the lowest ones, which it may affect.
-const JUDGED_AGAIN: usize = 16;
-
 /// All proposals, acceptances and promises.
 #[derive(Clone, Debug)]
 pub struct Ballots {
@@ -72,7 +69,7 @@ impl BallotHistory for Ballots {
 
     fn proposed_above(&self, position: u64, ballot: u64) -> impl Iterator<Item = (u64, Command)> {
         let above = self.proposed.from((position, ballot)).filter(move |((_, number), _)| *number != ballot);
-        let above = above.take(JUDGED_AGAIN).take_while(move |((place, _), _)| *place == position);
+        let above = above.take_while(move |((place, _), _)| *place == position);
         above.map(|((_, number), (command, _))| (*number, *command))
     }
 }

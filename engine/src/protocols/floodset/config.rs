@@ -66,5 +66,5 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: false,
-    liveness_bound: (1000, 120),
+    liveness_bound: (3000, 120),
 };

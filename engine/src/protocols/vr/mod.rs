@@ -53,7 +53,7 @@
 //!   One that is cut off thus counts no views. After failures it waits up to four times as long.
 //! - **A primary that commits nothing for the longest view-change timeout, although a request is waiting, starts a view
 //!   change.** It may be able to send but not to receive: then its PREPARE and COMMIT messages would keep the backups
-//!   from replacing it.
+//!   from replacing it. An idle primary expects no answers, so this gap remains while no request reaches it.
 //! - A replica in status normal answers a STARTVIEWCHANGE of a view that is past with COMMIT of its own view.
 //! - A replica that sees the view it waits for at work asks for its state instead of waiting for STARTVIEW; NEWSTATE is
 //!   acknowledged with PREPAREOK, as STARTVIEW is.

@@ -8,9 +8,9 @@ use crate::protocol::Value;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Register {
     /// The value; `None` before the first write.
-    value: Option<Value>,
+    pub value: Option<Value>,
     /// The number of appends.
-    length: u64,
+    pub length: u64,
 }
 
 impl Register {
@@ -35,14 +35,28 @@ pub fn agrees(reply: Reply, expected: Reply) -> bool {
 #[derive(Clone, Debug, Default)]
 pub struct ReferenceMachine {
     registers: PersistentMap<Option<Value>, Register>,
+    /// By key and position: each new value of a register.
+    versions: PersistentMap<(Option<Value>, u64), Option<Value>>,
 }
 
 impl ReferenceMachine {
-    /// Applies `operation`.
-    pub fn apply(&mut self, operation: Operation) -> Reply {
+    /// Applies `operation`, which stands at `position` of the log.
+    pub fn apply(&mut self, position: u64, operation: Operation) -> Reply {
         let (register, _) = self.registers.entry(operation.key, Register::default());
         let (next, reply) = register.after(operation.action);
+        if next.value != register.value {
+            self.versions.insert((operation.key, position), next.value);
+        }
         *register = next;
         reply
+    }
+
+    /// Returns the first position, `from` or a later one, after which the register `key` held `value`.
+    pub fn held(&self, key: Option<Value>, value: Option<Value>, from: u64) -> Option<u64> {
+        let next = (key, from + 1);
+        let first = self.versions.before(&next).filter(|((own, _), _)| *own == key).and_then(|(_, first)| *first);
+        let later = self.versions.from(next).take_while(|((own, _), _)| *own == key);
+        let mut all = std::iter::once((from, first)).chain(later.map(|((_, position), held)| (*position, *held)));
+        all.find(|(_, held)| *held == value).map(|(position, _)| position)
     }
 }

@@ -1,0 +1,187 @@
+//! A run that has owed progress for long and made none. Every such run gets a reason here, if no other module has one.
+
+use super::{Cause, Diagnosis, be, idle, leader, lost_disks, names, patience, standing};
+use crate::protocol::{NodeId, NodeSet, Problem};
+use crate::scenario::{Model, Verb};
+use crate::simulation::{Obligation, TimingAssumption, World};
+
+/// The longest time without progress and without a reason, µs, however long timeouts and delays are.
+const LONGEST_US: u64 = 10_000_000;
+/// Faults are the reason if this many have followed each other within as many long times.
+const FAULTS: u64 = 3;
+/// The number of leaderships without progress that is reported.
+const LEADERSHIPS: usize = 3;
+
+/// Returns the time after which a wait is long, µs.
+fn long(world: &World) -> u64 {
+    patience(world).min(LONGEST_US)
+}
+
+/// Returns what the run has waited for too long: at the running and connected nodes, or `everywhere`. A fault starts the
+/// wait again, unless faults keep coming.
+fn overdue(world: &World, everywhere: bool) -> Option<Obligation> {
+    let (now, long) = (world.now(), long(world));
+    let [third_last, _, last] = world.last_faults();
+    let least = match now - last >= long {
+        true => long,
+        false if third_last > 0 && now - third_last <= FAULTS * long => FAULTS * long,
+        false => return None,
+    };
+    // Under a manual scheduler, time says nothing.
+    if world.network().manual() || now - world.advanced_at() < least {
+        return None;
+    }
+    world.obligation(everywhere).filter(|obligation| now - obligation.since >= least)
+}
+
+/// Finds a cause in the scenario that outweighs what single nodes wait for: a client that is cut off, slow disks, or short
+/// timeouts.
+pub fn in_scenario(world: &World) -> Option<Diagnosis> {
+    if world.is_unstable() || world.is_held_up() {
+        return None;
+    }
+    let is_overdue = overdue(world, false).is_some();
+    let is_leaderless = || {
+        world.scenario().protocol.problem == Problem::Replication && !leader(world) && idle(world) >= patience(world)
+    };
+    if !is_overdue && !is_leaderless() || world.in_flight().any(|(_, flight)| flight.held) {
+        return None;
+    }
+    unreached_leader(world).or_else(|| timing(world))
+}
+
+/// Finds a leader that the longest-waiting client does not reach.
+fn unreached_leader(world: &World) -> Option<Diagnosis> {
+    let client = world.clients().longest_waiting()?;
+    let node = world.out_of_reach(client).filter(|node| world.leadership(*node).is_some())?;
+    let info = world.scenario().protocol;
+    let (word, client) = (info.leader_word(), world.client_name(client));
+    let heard = standing(world).iter().filter(|other| !world.network().blocked(*other, node)).count();
+    let (cause, why) = if heard < world.quorum() {
+        let gap = if info.id == "vr" { " This is a known gap of VR: an idle primary expects no answers." } else { "" };
+        let why = format!(
+            "The {word} {node} can send, but hears neither a quorum nor {client}, and its messages keep the others from \
+             replacing it.{gap}"
+        );
+        (Cause::DeafLeader, why)
+    } else {
+        let why =
+            format!("The {word} {node} is out of reach for {client}, and the other nodes only redirect it there.");
+        (Cause::ClientCutOff, why)
+    };
+    Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(cause, why, NodeSet::from_iter([node])) })
+}
+
+/// Finds an assumption about time that the scenario breaks.
+fn timing(world: &World) -> Option<Diagnosis> {
+    let breach = world.timing_breaches().into_iter().next()?;
+    let cause = match breach.assumption {
+        TimingAssumption::LongTimeouts => Cause::ShortTimeouts,
+        TimingAssumption::FastDisks => Cause::SlowDisks,
+        TimingAssumption::RandomTimeouts => Cause::SplitVotes,
+    };
+    let why = capitalized(&format!("{}: {}.", breach.assumption.breach(), breach.why));
+    Some(Diagnosis { restart_with: breach.enough, ..Diagnosis::pending(cause, why, standing(world)) })
+}
+
+/// Gives the reason of a long wait for which no other module has one.
+pub fn find(world: &World) -> Option<Diagnosis> {
+    let (obligation, (cause, reason, nodes)) = match overdue(world, false) {
+        Some(obligation) => {
+            let reason = disturbance(world).unwrap_or_else(|| in_protocol(world, obligation.since));
+            (obligation, reason)
+        }
+        None => (overdue(world, true)?, left_out(world)?),
+    };
+    Some(Diagnosis::pending(cause, format!("{reason}: {}.", obligation.what), nodes))
+}
+
+/// Adds to the news of a missing answer why it has been missing for long, unless its sentence names the nodes at fault.
+pub fn explain(world: &World, missing: Diagnosis) -> Diagnosis {
+    let names_fault = missing.why.contains("; ");
+    match overdue(world, false).filter(|_| !names_fault).and_then(|_| disturbance(world)) {
+        Some((_, reason, _)) => Diagnosis { why: format!("{} {reason}.", missing.why), ..missing },
+        None => missing,
+    }
+}
+
+/// A cause, its clause, and its nodes.
+type Reason = (Cause, String, NodeSet);
+
+/// Names the nodes that are owed nothing for now.
+fn left_out(world: &World) -> Option<Reason> {
+    let nodes = NodeSet(world.up().0 & world.members().0 & !world.must_deliver().0);
+    let paused = nodes.iter().filter(|node| world.paused(*node)).count();
+    let state = match paused {
+        _ if nodes.is_empty() => return None,
+        0 => "cut off from some nodes",
+        _ if paused == nodes.len() => "paused",
+        _ => "paused or cut off",
+    };
+    Some((Cause::LeftOut, format!("{} {} {state}", names(nodes), be(nodes)), nodes))
+}
+
+/// Finds what the network or the faults do to the run.
+fn disturbance(world: &World) -> Option<Reason> {
+    let (network, running) = (world.network(), standing(world));
+    let is_slowed = |node: &NodeId| running.iter().any(|other| other != *node && network.slowness(*node, other) > 0);
+    let slowed: NodeSet = running.iter().filter(is_slowed).collect();
+    let late = |reason: &str| Some((Cause::LateMessages, reason.to_owned(), running));
+    match () {
+        _ if world.is_held_up() => late("The adversary holds messages back"),
+        _ if world.is_unstable() => late("Before GST, messages can be late or lost"),
+        _ if world.now() - world.last_faults()[2] < long(world) => {
+            Some((Cause::RepeatedFaults, "One fault follows another".to_owned(), running))
+        }
+        _ if !slowed.is_empty() => {
+            Some((Cause::LateMessages, format!("Messages of {} are slowed down", names(slowed)), slowed))
+        }
+        _ if !world.wiped().is_empty() => Some((Cause::LostDisk, lost_disks::lost(world.wiped()), world.wiped())),
+        _ if !world.can_progress() => {
+            Some((Cause::LeftOut, "The links do not connect a quorum as the protocol needs it".to_owned(), running))
+        }
+        _ if network.config().model == Model::Asynchronous && network.config().loss_ppm > 0 => {
+            late("The network loses messages, and has no bound on delays")
+        }
+        _ if network.config().model == Model::Asynchronous => {
+            late("In the asynchronous model, messages and timers can take any time")
+        }
+        _ => None,
+    }
+}
+
+/// Says what the nodes have done since the time `since`, µs, or what they wait for.
+fn in_protocol(world: &World, since: u64) -> Reason {
+    let (info, running) = (world.scenario().protocol, standing(world));
+    let leaderships = || world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);
+    let count = leaderships().count();
+    if count >= LEADERSHIPS {
+        let nodes: NodeSet = leaderships().map(|leadership| leadership.node).collect();
+        let reason =
+            format!("Leaders keep changing, and {} began {count} {}s in a row", names(nodes), info.epoch_word());
+        return (Cause::LeaderChanges, reason, nodes);
+    }
+    let (step_ms, write_ms) = (world.longest_step() / 1000, world.scenario().disk.max_us / 1000);
+    let timers =
+        running.iter().flat_map(|node| world.timers(node).map(move |(timer, set, at)| (at - set, node, timer)));
+    let is_long = |us: u64| 10 * us >= long(world);
+    match timers.max().filter(|(span, ..)| is_long(*span) && *span > world.longest_step()) {
+        Some((span, node, timer)) => {
+            let name = info.timers()[usize::from(timer)];
+            let reason = format!("The {name} timer of {node} runs for {} ms", span / 1000);
+            (Cause::LongDelays, reason, NodeSet::from_iter([node]))
+        }
+        None if is_long(world.longest_step()) => {
+            let step = if write_ms == step_ms { "write to the disk" } else { "message" };
+            (Cause::LongDelays, format!("Each {step} can take {step_ms} ms"), running)
+        }
+        None => {
+            let reason = format!("The nodes have delivered no new command for {} ms", (world.now() - since) / 1000);
+            (Cause::NoProgress, reason, running)
+        }
+    }
+}
+
+fn capitalized(text: &str) -> String {
+    text[..1].to_ascii_uppercase() + &text[1..]
+}

@@ -1,0 +1,51 @@
+//! The conditions that rest on a search. Each is `None` if its search has given up.
+
+use super::has;
+use crate::checker::adversary::ReachByMajorities;
+use crate::diagnosis::diagnose;
+use crate::protocol::{NodeId, Problem};
+use crate::report;
+use crate::scenario::condition::List;
+use crate::simulation::World;
+
+/// The largest cluster in which the search for a decision tries every majority.
+const MOST_NODES: u8 = 7;
+/// The most messages in flight that leave a majority enough of its steps for a decision.
+const MOST_IN_FLIGHT: usize = 80;
+
+/// Returns the status of a property as the report names it, or `None` if the protocol has no such property.
+pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
+    if world.monitor().violated().is_some_and(|violation| violation.name == name) {
+        return Some("violated");
+    }
+    let diagnosis = diagnose(world);
+    let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+    properties.into_iter().find(|property| property.name == name).map(|property| report::verdict(property).0)
+}
+
+/// Returns whether a property has the status `wanted`.
+pub(super) fn has_status(world: &World, name: &str, wanted: &str) -> Option<bool> {
+    match status(world, name) {
+        Some(report::INCONCLUSIVE) if matches!(wanted, "holds" | "violated") => None,
+        status => Some(status == Some(wanted)),
+    }
+}
+
+/// Returns whether `value` is decided or can still be.
+pub(super) fn possible(world: &World, value: &str) -> Option<bool> {
+    let scenario = world.scenario();
+    if NodeId::all(usize::from(scenario.nodes)).any(|node| has(world, node, List::Decided, value, None)) {
+        return Some(true);
+    }
+    let mut reach = ReachByMajorities::of(scenario, world)?;
+    if reach.reaches(|command| world.values().show(command.value) == value) {
+        return Some(true);
+    }
+    let is_settled = scenario.protocol.problem == Problem::Consensus
+        && world.frontier() > 0
+        && scenario.variant == "correct"
+        && scenario.protocol.source().is_none()
+        && world.ledger().is_clean();
+    let is_complete = scenario.nodes <= MOST_NODES && world.in_flight().count() <= MOST_IN_FLIGHT;
+    (is_settled || is_complete).then_some(false)
+}

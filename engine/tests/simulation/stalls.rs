@@ -1,0 +1,298 @@
+//! A violation is the protocol's fault, and a stall has a reason.
+
+use super::{partially, run};
+use consensus_engine::diagnosis::{Cause, diagnose};
+use consensus_engine::properties::Status;
+use consensus_engine::protocol::{NodeId, Problem, TimingModel};
+use consensus_engine::protocols::registry;
+use consensus_engine::report::Report;
+use consensus_engine::scenario::{Disk, Model, Recording, Scenario};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{Options, Random, TimingAssumption, World};
+use consensus_engine::swarm;
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
+
+fn case(file: &str) -> Session {
+    Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
+}
+
+/// Returns the cause and the reason of the stall of a run without a violation.
+#[track_caller]
+fn stall(session: &Session) -> (Cause, String) {
+    let report = Report::of(session.world());
+    assert!(!report.violated(), "{:?}", report.properties);
+    let diagnosis = session.diagnosis().expect("a reason");
+    (diagnosis.kind, diagnosis.why)
+}
+
+fn broken(session: &Session) -> Vec<TimingAssumption> {
+    session.world().timing_breaches().iter().map(|breach| breach.assumption).collect()
+}
+
+fn propose(at_ms: u64, node: u8) -> Value {
+    json!({ "at_ms": at_ms, "do": "propose", "node": node, "value": "a" })
+}
+
+#[test]
+fn a_slow_disk_is_a_broken_assumption() {
+    let session = case(include_str!("../testdata/verdicts/slow-disk.json"));
+    let why = "The disks are too slow for the timeouts: election_timeout_ms is 150 to 300 ms, but a message and its answer \
+               can take 400 ms with writes of 150 ms.";
+    assert_eq!(stall(&session), (Cause::SlowDisks, why.to_owned()));
+    assert_eq!(Report::of(session.world()).assumptions[0].broken, TimingAssumption::FastDisks.sentence());
+
+    // The setting that the diagnosis offers ends the stall.
+    let mut scenario = Scenario::clone(session.scenario());
+    scenario.settings.extend(session.diagnosis().unwrap().restart_with);
+    let mended = Session::open(Recording::new(scenario)).unwrap();
+    assert!(mended.world().clients().all_answered() && broken(&mended).is_empty());
+}
+
+#[test]
+fn timeouts_are_blamed_while_leaders_keep_changing() {
+    let session = case(include_str!("../testdata/verdicts/far-multi-paxos.json"));
+    assert_eq!(stall(&session).0, Cause::ShortTimeouts);
+    assert_eq!(broken(&session), [TimingAssumption::LongTimeouts]);
+}
+
+#[test]
+fn every_protocol_delivers_or_blames_its_disks_or_timeouts() {
+    for protocol in registry::ALL.iter().filter(|protocol| protocol.timing != TimingModel::Synchronous) {
+        for (delay_ms, write_us) in [(10, 150_000), (10, 1_000_000), (200, 0), (1500, 0)] {
+            let network = json!({ "model": "partially-synchronous", "min_ms": delay_ms, "delta_ms": delay_ms });
+            let more = json!({ "disk": { "min_us": write_us, "max_us": write_us }, "stop": { "at_ms": 45_000 } });
+            let session = run(protocol.id, network, json!([propose(1500, 0)]), more);
+            let report = Report::of(session.world());
+            let cause = session.diagnosis().map(|diagnosis| diagnosis.kind);
+            let is_blamed =
+                matches!(cause, Some(Cause::SlowDisks | Cause::ShortTimeouts)) && !broken(&session).is_empty();
+            let is_delivered = report.nodes.iter().any(|node| node.applied > 0);
+            assert!(
+                !report.violated() && (is_delivered || is_blamed),
+                "{} {delay_ms} {write_us}: {cause:?}",
+                protocol.id
+            );
+        }
+    }
+}
+
+#[test]
+fn the_default_timeouts_suit_the_default_network() {
+    for protocol in registry::ALL {
+        let session = run(protocol.id, json!({ "model": "synchronous" }), json!([]), json!({ "stop": { "at_ms": 1 } }));
+        assert_eq!(broken(&session), [], "{}", protocol.id);
+    }
+}
+
+#[test]
+fn equal_election_timeouts_are_a_broken_assumption() {
+    let network = json!({ "model": "synchronous", "min_ms": 10, "delta_ms": 10 });
+    let more = json!({ "settings": { "election_timeout_ms": [150, 150] }, "disk": { "max_us": 0, "min_us": 0 }, "stop": { "at_ms": 20_000 } });
+    let session = run("raft", network, json!([propose(0, 0)]), more);
+    assert_eq!((stall(&session).0, broken(&session)), (Cause::SplitVotes, vec![TimingAssumption::RandomTimeouts]));
+}
+
+#[test]
+fn an_idle_primary_that_only_sends_is_named_as_a_gap_of_vr() {
+    let mut session = case(include_str!("../testdata/verdicts/deaf-primary.json"));
+    let (cause, why) = stall(&session);
+    assert!(cause == Cause::DeafLeader && why.contains("known gap of VR"), "{why}");
+    session.seek(session.world().events() / 2);
+    for verb in session.diagnosis().unwrap().change {
+        session.perform(verb);
+    }
+    session.run();
+    assert!(session.world().clients().all_answered());
+}
+
+#[test]
+fn no_protocol_owes_an_answer_to_a_client_that_does_not_reach_the_leader() {
+    for protocol in LOGS {
+        let calm = run(protocol, partially(), json!([]), json!({ "stop": { "at_ms": 2000 } }));
+        let leader = calm.world().leaderships().last().unwrap().node.0;
+        for home in (0..3).filter(|home| *home != leader) {
+            let script = json!([{ "at_ms": 2000, "do": "cut", "from": home, "to": leader }, propose(3000, home)]);
+            let more = json!({ "clients": { "partitioned": true, "asks_all": true }, "stop": { "at_ms": 30_000 } });
+            let session = run(protocol, partially(), script, more);
+            if !session.world().clients().all_answered() {
+                assert_eq!(stall(&session).0, Cause::ClientCutOff, "{protocol}");
+            }
+            assert!(!Report::of(session.world()).violated(), "{protocol}");
+        }
+    }
+}
+
+#[test]
+fn a_stall_names_the_lost_disk() {
+    let session = case(include_str!("../testdata/verdicts/wiped-of-two.json"));
+    let why = "n1 has lost its disk and will never vote again: 2 of 2 nodes must vote, but only 1 can.";
+    assert_eq!(stall(&session), (Cause::LostDisk, why.to_owned()));
+    let agreement = session.world().properties(None).into_iter().find(|property| property.name == "Agreement");
+    let why = "n1 has not caught up since its restart: it lacks a".to_owned();
+    assert_eq!(agreement.unwrap().status, Status::Pending { why });
+}
+
+#[test]
+fn faults_that_keep_coming_are_a_reason() {
+    let mut script = vec![propose(0, 0)];
+    for at_ms in (100..15_000).step_by(100) {
+        script.extend((0..3).map(|node| json!({ "at_ms": at_ms, "do": "crash", "node": node })));
+        script.extend((0..3).map(|node| json!({ "at_ms": at_ms, "do": "restart", "node": node })));
+    }
+    let session = run("raft", partially(), json!(script), json!({ "stop": { "at_ms": 15_000 } }));
+    assert_eq!(stall(&session).0, Cause::RepeatedFaults);
+}
+
+#[test]
+fn a_long_timeout_is_a_reason() {
+    let more = json!({ "settings": { "election_timeout_ms": [60_000, 90_000] }, "stop": { "at_ms": 20_000 } });
+    let (cause, why) = stall(&run("raft", partially(), json!([propose(0, 0)]), more));
+    assert!(cause == Cause::LongDelays && why.starts_with("The Election timer of n"), "{why}");
+}
+
+#[test]
+fn a_protocol_that_works_through_a_backlog_violates_nothing() {
+    let settings = [("raft", json!({ "max_batch": 1, "max_in_flight": 1 })), ("multi-paxos", json!({ "window": 1 }))];
+    for (protocol, settings) in settings {
+        let network = json!({ "model": "partially-synchronous", "min_ms": 40 });
+        let script: Vec<Value> = (0..300).map(|_| propose(2000, 0)).collect();
+        let session =
+            run(protocol, network, json!(script), json!({ "settings": settings, "stop": { "at_ms": 18_000 } }));
+        let report = Report::of(session.world());
+        assert!(session.world().clients().outstanding() > 0, "{protocol}");
+        assert!(!report.violated() && report.stalled.is_none(), "{protocol}: {:?}", report.properties);
+    }
+}
+
+#[test]
+fn floodset_gets_the_time_of_all_its_rounds() {
+    let script: Vec<Value> = (0..25).map(|node| propose(0, node)).collect();
+    let more = json!({ "nodes": 25, "settings": { "f": 24, "round_ms": 100 }, "stop": { "at_ms": 2400 } });
+    let session = run("floodset", super::synchronous(), json!(script), more);
+    assert!(session.world().frontier() == 0 && !Report::of(session.world()).violated());
+}
+
+/// Returns a variation of the swarm with yet slower messages and disks.
+fn hostile(protocol: &'static consensus_engine::erased::AnyProtocol, seed: u64) -> Scenario {
+    let mut scenario = swarm::generate_varied(protocol, "correct", seed);
+    let mut random = Random::stream(seed, 40);
+    if protocol.timing != TimingModel::Synchronous && scenario.network.model != Model::Asynchronous {
+        match random.below(3) {
+            0 => scenario.disk = Disk { min_us: 100_000, max_us: random.within(100_000, 600_000) },
+            1 => (scenario.network.min_us, scenario.network.delta_us) = (150_000, random.within(150, 600) * 1000),
+            _ => {}
+        }
+    }
+    scenario.stop.events = Some(40_000);
+    scenario
+}
+
+/// Returns a number that grows with each command that is delivered anywhere.
+fn applied(world: &World) -> u64 {
+    NodeId::all(world.scenario().nodes.into()).map(|node| world.application(node).applied).sum()
+}
+
+#[test]
+fn a_random_run_violates_nothing_and_says_why_it_makes_no_progress() {
+    const LONG_US: u64 = 12_000_000;
+    let mut causes: Vec<Cause> = Vec::new();
+    for protocol in registry::ALL {
+        let seeds = if protocol.problem == Problem::Broadcast { 20 } else { 60 };
+        for seed in 0..seeds {
+            let scenario = Arc::new(hostile(protocol, seed));
+            let options = Options { trace: true, properties: true };
+            let mut world = World::new(scenario.clone(), Arc::default(), options).unwrap();
+            // The time since which the same things have been pending without a delivery or a step of the script.
+            let (mut since, mut before, mut next_look) = (0, (0, 0, Vec::new()), 0);
+            while world.step() {
+                if world.now() < next_look {
+                    continue;
+                }
+                next_look = world.now() + 700_000;
+                let mut pending = Vec::new();
+                for property in world.properties(None) {
+                    match property.status {
+                        Status::Violated { why, .. } => panic!("{why}: {}", scenario.to_json()),
+                        Status::Pending { why } if !why.contains("lack of a proposal") => pending.push(property.name),
+                        _ => {}
+                    }
+                }
+                let state = (applied(&world), world.next_step(), pending);
+                if state != before || state.2.is_empty() {
+                    (since, before) = (world.now(), state);
+                } else if world.now() - since > LONG_US {
+                    let diagnosis = diagnose(&world);
+                    let cause =
+                        diagnosis.unwrap_or_else(|| panic!("at {} µs: {}", world.now(), scenario.to_json())).kind;
+                    assert_ne!(cause, Cause::NoProgress, "at {} µs: {}", world.now(), scenario.to_json());
+                    causes.push(cause);
+                }
+            }
+        }
+    }
+    for cause in [Cause::SlowDisks, Cause::ShortTimeouts, Cause::LeftOut, Cause::NoQuorum] {
+        assert!(causes.contains(&cause), "no run has the cause {cause:?}");
+    }
+}
+
+#[test]
+fn the_swarm_varies_disks_timeouts_and_idle_clusters() {
+    for protocol in registry::ALL {
+        let mut varied = [0; 3];
+        for seed in 0..40 {
+            let (plain, scenario) =
+                (swarm::generate(protocol, "correct", seed), swarm::generate_varied(protocol, "correct", seed));
+            assert_eq!(Scenario::from_json(scenario.to_json()).err(), None, "a failure is printed as a file");
+            varied[0] += u32::from(scenario.disk != plain.disk);
+            varied[1] += u32::from(scenario.settings != plain.settings || protocol.timing == TimingModel::Synchronous);
+            varied[2] += u32::from(scenario.script != plain.script);
+            assert_eq!(swarm::judge(&scenario).unwrap().failure, None, "{}", scenario.to_json());
+        }
+        assert!(varied.iter().all(|count| *count >= 10), "{}: {varied:?}", protocol.id);
+    }
+}
+
+#[test]
+fn a_run_of_the_swarm_that_is_cut_short_is_inconclusive() {
+    let mut scenario = super::scenario("raft", partially(), json!([propose(0, 0)]), json!({}));
+    assert_eq!(swarm::examine(&scenario).unwrap().inconclusive, None);
+    scenario.stop.events = Some(8);
+    let examined = swarm::examine(&scenario).unwrap();
+    assert_eq!((examined.result.failure, examined.inconclusive), (None, Some("Validity")));
+}
+
+/// One client does not reach the primary. Another one has its command delivered, and does not get the answer.
+#[test]
+fn the_swarm_demands_nothing_for_a_client_that_is_cut_off() {
+    let scenario = swarm::generate_varied(registry::find("vr").unwrap(), "correct", 608);
+    assert_eq!(swarm::judge(&scenario).unwrap().failure, None);
+}
+
+#[test]
+fn messages_that_are_still_on_their_way_are_no_fault_of_the_protocol() {
+    for protocol in registry::ALL.iter().filter(|protocol| protocol.timing != TimingModel::Synchronous) {
+        let slow = (0..3).map(|node| json!({ "at_ms": 100, "do": "slow", "node": node, "by_ms": 100_000 }));
+        let script = slow.chain([propose(1500, 1)]).collect();
+        let (_, why) = stall(&run(protocol.id, partially(), script, json!({ "stop": { "at_ms": 45_000 } })));
+        assert!(why.contains("slow"), "{}: {why}", protocol.id);
+    }
+}
+
+#[test]
+fn clocks_that_are_set_back_are_no_fault_of_the_protocol() {
+    let skew = (0..3).map(|node| json!({ "at_ms": 40_000, "do": "skew", "node": node, "by_ms": -30_000 }));
+    let script =
+        skew.chain([json!({ "at_ms": 40_100, "do": "crash", "node": "leader" }), propose(41_000, 0)]).collect();
+    let session = run("raft", partially(), script, json!({ "stop": { "at_ms": 60_000 } }));
+    assert_eq!(stall(&session).0, Cause::LongDelays);
+}
+
+#[test]
+fn a_missing_answer_comes_with_the_reason_why_it_is_missing() {
+    let late = json!({ "at_ms": 0, "do": "destabilize", "share": 1, "min_ms": 50_000, "max_ms": 60_000 });
+    let (cause, why) = stall(&run("raft", partially(), json!([late, propose(1500, 1)]), json!({})));
+    assert!(cause == Cause::SilentQuorum && why.ends_with("Before GST, messages can be late or lost."), "{why}");
+}

@@ -1,0 +1,44 @@
+//! The page gives the reason of a stall that the picture does not show, and never takes unknown for yes.
+
+use crate::known_cases::{assert_says, view};
+use consensus_engine::scenario::{Recording, Scenario};
+use consensus_engine::session::Session;
+use serde_json::{Value, json};
+
+fn run(file: &str) -> Session {
+    Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
+}
+
+fn case(name: &str) -> Session {
+    let path = format!("{}/../engine/tests/testdata/verdicts/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    run(&std::fs::read_to_string(path).unwrap())
+}
+
+#[test]
+fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
+    let unsaid = ["guarantee is broken"];
+    let view = assert_says(&mut case("slow-disk"), &["The disks are too slow for the timeouts"], &unsaid);
+    assert_eq!(view.properties.broken[0].breach, "the disks are too slow for the timeouts");
+    assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &unsaid);
+    assert_says(&mut case("deaf-primary"), &["known gap of VR"], &unsaid);
+    assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &unsaid);
+}
+
+#[test]
+fn the_guarantees_say_that_a_search_has_given_up() {
+    let propose = |at_ms: u64, value: &str| json!({ "at_ms": at_ms, "do": "propose", "node": 0, "value": value });
+    let mut script: Vec<Value> = (0..40).map(|number| propose(1000, &format!("write w{number}"))).collect();
+    script.extend([
+        propose(2000, "write x"),
+        json!({ "at_ms": 3000, "do": "crash", "node": 0 }),
+        json!({ "at_ms": 3100, "do": "restart", "node": 0, "disk": "lost" }),
+        propose(5000, "cas x y"),
+    ]);
+    let file = json!({
+        "version": 1, "protocol": "raft", "nodes": 1, "network": { "model": "synchronous" }, "script": script,
+        "clients": { "state_machine": "register" }, "stop": { "at_ms": 6000 }
+    });
+    let view = view(&mut run(&file.to_string()));
+    let line = view.properties.lines.iter().find(|line| line.name == "Linearizability").unwrap();
+    assert!(line.status == "inconclusive" && line.why.as_ref().unwrap().contains("bound"), "{line:?}");
+}
