@@ -9,6 +9,8 @@ use super::options::Order;
 use indexmap::IndexMap;
 use serde_json::Value as Json;
 
+const BILLION: i128 = 1_000_000_000;
+
 /// A time in any unit: its whole part, and its billionths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Time(i64, u32);
@@ -18,8 +20,8 @@ impl Time {
     pub fn of(json: &Json) -> Option<Time> {
         match json {
             Json::Number(number) => number.as_i64().map(|whole| Time(whole, 0)).or_else(|| {
-                let number = number.as_f64().filter(|number| number.abs() < 9e18)?;
-                Some(Time(number.floor() as i64, ((number - number.floor()) * 1e9) as u32))
+                let billionths: i128 = format!("{:.9}", number.as_f64()?).replace('.', "").parse().ok()?;
+                Some(Time(billionths.div_euclid(BILLION).try_into().ok()?, billionths.rem_euclid(BILLION) as u32))
             }),
             Json::String(text) => Time::of_date(text).or_else(|| Time::of(&Json::Number(text.parse().ok()?))),
             _ => None,
