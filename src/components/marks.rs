@@ -132,7 +132,7 @@ struct RowsProps {
 /// The progress of the marking, and then the table.
 #[component]
 fn Rows(RowsProps { table, assignment, claim }: &RowsProps) -> Html {
-    let marking = use_mut_ref(|| Marking::new(assignment, &table));
+    let marking = use_mut_ref(|| Marking::new(assignment, table));
     let update = use_force_update();
     let advance = {
         let (table, challenge, claim) = (table.clone(), assignment.challenge().cloned(), claim.clone());
