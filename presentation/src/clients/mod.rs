@@ -181,6 +181,7 @@ impl Clients {
         };
         let answers = match conflict {
             _ if !replicates => Answers::NoData,
+            None if world.monitor().is_inconclusive() => Answers::TooHard,
             None => Answers::Possible,
             Some(_) => Answers::Impossible(Conflict::of(&told(core), told(order), &operations)),
         };
@@ -352,6 +353,27 @@ mod tests {
             assert!(name.starts_with(&operation.client));
             assert_eq!(place.is_some(), operation.outcome == Outcome::Confirmed);
         }
+    }
+
+    #[test]
+    fn a_run_whose_search_has_given_up_is_not_called_linearizable() {
+        use serde_json::json;
+        let propose = |at_ms: u64, value: &str| json!({ "at_ms": at_ms, "do": "propose", "node": 0, "value": value });
+        let mut script: Vec<_> = (0..40).map(|number| propose(1000, &format!("write w{number}"))).collect();
+        script.push(propose(2000, "write x"));
+        script.push(json!({ "at_ms": 3000, "do": "crash", "node": 0 }));
+        script.push(json!({ "at_ms": 3100, "do": "restart", "node": 0, "disk": "lost" }));
+        script.push(propose(5000, "cas x y"));
+        let file = json!({
+            "version": 1, "protocol": "raft", "nodes": 1, "seed": 1, "script": script, "stop": { "at_ms": 10_000 },
+            "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 10 },
+            "clients": { "state_machine": "register" },
+        });
+        let scenario = consensus_engine::scenario::Scenario::from_json(file.to_string()).unwrap();
+        let mut session = Session::new(scenario).unwrap();
+        session.run();
+        let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());
+        assert_eq!(clients.answers, Answers::TooHard);
     }
 
     #[test]
