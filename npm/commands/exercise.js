@@ -3,7 +3,7 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { mark, readClass } from "../programs/class.js";
 import { csv, printable, printVerdict } from "../programs/output.js";
-import { exerciseFile, naming, readWith, shippedExercises, startWorkbench, verdictOf } from "../programs/workbench.js";
+import { exerciseFile, naming, readWith, shippedExercises, startWorkbench, watchedVerdictOf } from "../programs/workbench.js";
 
 export const about = "Grade a programming exercise, for one program or for a class";
 
@@ -46,7 +46,7 @@ export async function run(words) {
     return 0;
   }
   if (values.submissions === undefined) {
-    return printVerdict(verdictOf(workbench, readWith(programs[0], workbench.readSubmission), { exercise }), values.json);
+    return printVerdict(watchedVerdictOf(workbench, readWith(programs[0], workbench.readSubmission), { exercise }), values.json);
   }
   gradeClass(workbench, exercise, values.submissions, values);
   return 0;
@@ -59,6 +59,12 @@ export async function run(words) {
 function comment(text) {
   const lines = text.split(/\r\n|[\r\n\u2028\u2029]/).flatMap((line) => line.match(/\S.{0,99}(?= |$)|\S+/g) ?? [""]);
   return lines.map((line) => `// ${line}`.trimEnd()).join("\n");
+}
+
+/** @param {import("../programs/class.js").Mark} marked */
+function remarksOn({ passed, reason, notes, verdict }) {
+  if (!passed) return [reason, ...notes];
+  return verdict?.incomplete ? ["not every test ran to its end", ...notes] : notes;
 }
 
 /**
@@ -80,7 +86,7 @@ function gradeClass(workbench, exercise, path, format) {
   const marks = rows.map((row, done) => {
     if (!asText && process.stderr.isTTY) process.stderr.write(`${done} of ${rows.length} marked\r`);
     const marked = mark(workbench, exercise, row);
-    if (asText) print([marked.name, marked.status, ...(marked.passed ? [] : [marked.reason]), ...marked.notes]);
+    if (asText) print([marked.name, marked.status, ...remarksOn(marked)]);
     return marked;
   });
   if (!asText && process.stderr.isTTY) process.stderr.clearLine(0);

@@ -1,9 +1,9 @@
 // `consensus-playground test`.
 import { parseArgs } from "node:util";
 import { printVerdict } from "../programs/output.js";
-import { readWith, startWorkbench, verdictOf } from "../programs/workbench.js";
+import { readWith, startWorkbench, watchedVerdictOf } from "../programs/workbench.js";
 
-export const about = "Test a protocol in JavaScript against its own promises, with random faults and the checker";
+export const about = "Test a protocol in JavaScript against its own promises, with random faults, the checker and random walks";
 
 export const usage = `Usage: consensus-playground test <PROGRAM> [--nodes N] [--json]
 
@@ -20,5 +20,5 @@ export async function run(words) {
   if (positionals.length !== 1) throw new Error("test expects one program, as in: consensus-playground test mine.js");
   const workbench = await startWorkbench();
   const code = readWith(positionals[0], workbench.readSubmission);
-  return printVerdict(verdictOf(workbench, code, { nodes: Number(values.nodes) }), values.json);
+  return printVerdict(watchedVerdictOf(workbench, code, { nodes: Number(values.nodes) }), values.json);
 }

@@ -1,5 +1,6 @@
 // The engine with its interpreter, and the programs and exercises that a command line names.
 import { existsSync, readFileSync } from "node:fs";
+import process from "node:process";
 import { engine, load, read, SITE } from "../files.js";
 
 /**
@@ -12,6 +13,8 @@ import { engine, load, read, SITE } from "../files.js";
  * @property {number} [line]
  * @property {string} [link]
  * @property {string[]} [steps]
+ * @property {number} [wrongStep]
+ * @property {boolean} [incomplete]
  */
 
 /** Starts the engine and the interpreter, and returns the engine's functions. */
@@ -64,16 +67,38 @@ export function naming(name, work) {
   }
 }
 
+/** The time between two lines of progress, ms. */
+const PROGRESS_MS = 200;
+
 /**
  * Runs a trial to its end.
  * @param {any} workbench
  * @param {string} code
  * @param {object} options
+ * @param {(sentence: string) => void} [tell] Is told how far the trial has come.
  * @returns {Verdict}
  */
-export function verdictOf(workbench, code, options) {
+export function verdictOf(workbench, code, options, tell) {
   const trial = new workbench.Trial(code, options);
-  const verdict = trial.advance(Infinity);
+  let verdict;
+  while (!(verdict = trial.advance(PROGRESS_MS))) tell?.(trial.progress.sentence);
   trial.free();
+  return verdict;
+}
+
+/**
+ * Runs a trial to its end, with a line of progress if a terminal shows the errors.
+ * @param {any} workbench
+ * @param {string} code
+ * @param {object} options
+ */
+export function watchedVerdictOf(workbench, code, options) {
+  const tell = (/** @type {string} */ sentence) => {
+    if (!process.stderr.isTTY) return;
+    process.stderr.clearLine(0);
+    process.stderr.write(`${sentence}\r`);
+  };
+  const verdict = verdictOf(workbench, code, options, tell);
+  tell("");
   return verdict;
 }

@@ -8,7 +8,7 @@ use crate::state::{Bench, State};
 use consensus_engine::session::Session;
 use consensus_presentation::details::node::Variable;
 use consensus_presentation::details::words::CHANGED;
-use consensus_presentation::workbench::steps::{Step, Steps};
+use consensus_presentation::workbench::steps::{Step, StepDetail, Steps};
 use consensus_presentation::workbench::{self, words};
 use serde_json::json;
 use web_sys::{Element, HtmlElement};
@@ -83,7 +83,7 @@ struct StepListProps {
 fn StepList(properties: &StepListProps) -> Html {
     let playback = use_actions().playback;
     let list = use_node_ref();
-    let steps = playback.read(|session, _| Steps::of(session));
+    let (steps, details) = playback.read(|session, _| Steps::with_details(session));
     use_effect({
         let (list, told) = (list.clone(), playback.read(|session, _| moment(session, &steps, properties.playing)));
         move || {
@@ -91,16 +91,27 @@ fn StepList(properties: &StepListProps) -> Html {
             list.cast().iter().for_each(scroll_to_present);
         }
     });
-    let row = |(place, step): (usize, &Step)| {
+    let row = |(place, (step, detail)): (usize, (&Step, &StepDetail))| {
         let (playback, event, present) = (playback.clone(), step.event, steps.present == Some(place));
         let to_come = steps.present.is_none_or(|present| place > present);
         html! {
             <li key={event} class={classes!(step.fails.then_some("fails"), to_come.then_some("to-come"), step.number.is_none().then_some("part"))}>
                 <button type="button" aria-current={present.then_some("step")} onclick={move |_| playback.seek(event + 1)}>
                     <span class="number">{ step.number }</span>
-                    <span>{ &step.text }{ for step.commands.iter().map(|label| html! { <>{ " " }{ value(label, "confirmed") }</> }) }</span>
+                    <span>
+                        { &step.text }{ for step.commands.iter().map(|label| html! { <>{ " " }{ value(label, "confirmed") }</> }) }
+                        if step.fails {
+                            <span class="hidden">{ words::WENT_WRONG }</span>
+                        }
+                    </span>
                     <code translate="no">{ step.handler.as_deref() }</code>
                 </button>
+                if !detail.message.is_empty() {
+                    <p class="message" translate="no"><i>{ words::MESSAGE }</i>{ detail.message.join(", ") }</p>
+                }
+                if let Some(changes) = &detail.changes {
+                    <p class="changes">{ changes }</p>
+                }
                 { for step.logs.iter().map(|line| html! { <p class="logged" translate="no"><i>{ words::LOGGED }</i>{ line }</p> }) }
                 if present && !properties.playing {
                     { variables(words::MEMORY, &steps.memory) }
@@ -109,7 +120,7 @@ fn StepList(properties: &StepListProps) -> Html {
             </li>
         }
     };
-    html! { <ol class="bench-steps" aria-label={words::STEPS} ref={list}>{ for steps.rows.iter().enumerate().map(row) }</ol> }
+    html! { <ol class="bench-steps" aria-label={words::STEPS} ref={list}>{ for steps.rows.iter().zip(&details).enumerate().map(row) }</ol> }
 }
 
 fn variables(title: &'static str, variables: &[Variable]) -> Html {

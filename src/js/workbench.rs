@@ -18,17 +18,19 @@ export interface ProgramDescription {
 }
 export interface ProgramActivity {
   node: number; handler: "start" | "onMessage" | "onTimer" | "onRequest" | "onRead"; logs: string[]; failure?: ProgramFailure;
+  message?: string[]; changes?: string[]; brokenRule?: { name: string; sentence: string };
 }
 export type ExerciseFile = string | Uint8Array | ArrayBuffer | object;
 export interface ExerciseSummary {
   id: string; title: string; task: string; starter: string; hints: string[]; problem: ProgramProblem; promises: string[];
 }
 export interface ProgramSubmissions { rows: { name: string; line: number; codes: string[]; error?: string }[]; notices: string[] }
-export type TrialStage = "load" | "first" | "runs" | "random" | "minimize" | "search";
+export type TrialStage = "load" | "first" | "runs" | "random" | "minimize" | "search" | "walks";
 export interface TrialOptions { exercise?: ExerciseFile; what?: "grade" | "faults" | "check"; first?: string; nodes?: number }
-export interface TrialProgress { stage: TrialStage; runs: number; events: number; states: number; sentence: string }
+export interface TrialProgress { stage: TrialStage; runs: number; events: number; states: number; walks?: number; sentence: string }
 export interface TrialVerdict {
   passed: boolean; sentence: string; checked: string[]; runs: number; events: number; states: number;
+  walks?: number; incomplete?: boolean; wrongStep?: number;
   stage?: TrialStage; property?: string; line?: number; link?: string; event?: number; shortest?: boolean; steps?: string[];
 }
 "#;
@@ -144,7 +146,7 @@ pub fn read_submissions(
     Ok(parsed(&json!({ "rows": rows.into_iter().map(row).collect::<Value>(), "notices": notices })))
 }
 
-/// The fixed runs, the random runs and the searches that test a program.
+/// The fixed runs, the random runs, the searches and the random walks that test a program.
 #[wasm_bindgen]
 pub struct Trial(workbench::Trial);
 
@@ -193,7 +195,7 @@ impl Trial {
         let progress = self.0.progress();
         parsed(&json!({
             "stage": progress.stage.word(), "runs": progress.runs, "events": progress.events, "states": progress.states,
-            "sentence": progress.sentence(),
+            "walks": progress.walks, "sentence": progress.sentence(),
         }))
     }
 }
@@ -206,6 +208,11 @@ impl Run {
         let world = self.session.world();
         let Some(activity) = workbench::activity(world) else { return JsValue::UNDEFINED };
         let json = json!({ "node": activity.node.0, "handler": activity.handler, "logs": activity.logs });
+        let unless_empty = |lines: Vec<String>| (!lines.is_empty()).then(|| Value::from(lines));
+        let json =
+            with(with(json, "message", unless_empty(activity.message)), "changes", unless_empty(activity.changes));
+        let rule = workbench::broken_rule(world).map(|(name, sentence)| json!({ "name": name, "sentence": sentence }));
+        let json = with(json, "brokenRule", rule);
         parsed(&with(json, "failure", world.failure().map(failure_json)))
     }
 }

@@ -1,9 +1,11 @@
 //! One run of a trial, and what is wrong with it.
 
+use crate::cluster::{Nodes, broken_rule};
 use crate::goal::unmet_goal;
+use crate::progress::missing_progress;
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::properties::Status;
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
 
@@ -14,9 +16,41 @@ pub const SCRIPT: &str = "Script";
 /// Stands for a bound on events or work.
 pub const EFFORT: &str = "Effort";
 
+/// What a failure depends on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// Its last step violates safety, breaks a rule, or fails. The times of its steps do not matter.
+    Safety,
+    /// A deadline has passed.
+    Progress,
+    /// The script or a bound.
+    Other,
+}
+
+/// Returns whether a run has violated safety, broken a rule, or failed.
+pub fn is_unsafe(world: &World) -> bool {
+    world.monitor().violated().is_some()
+        || world.failure().is_some()
+        || Nodes::of(world).is_some_and(|nodes| nodes.breach.is_some())
+}
+
+/// Returns the property or rule that an unsafe run has violated, a sentence, and the line of a failure.
+pub fn unsafety(world: &World) -> Option<(&'static str, String, Option<u32>)> {
+    let violated = world.owed_properties().into_iter().find_map(|property| match property.status {
+        Status::Violated { why, .. } if !property.liveness => {
+            Some((property.name, format!("{} is violated: {why}", property.name), None))
+        }
+        _ => None,
+    });
+    violated
+        .or_else(|| world.failure().map(|failure| (NO_FAILURE, failure.sentence, failure.line)))
+        .or_else(|| broken_rule(world).map(|(rule, sentence)| (rule, sentence, None)))
+}
+
 /// What is wrong with a run.
 #[derive(Clone)]
 pub struct Finding {
+    pub kind: Kind,
     /// The property, or the name that stands for another kind of failure.
     pub property: &'static str,
     pub sentence: String,
@@ -45,14 +79,16 @@ impl Attempt {
         Ok(Attempt { world: Session::start(recording.clone())?, recording, most_events, pause_at })
     }
 
-    /// Returns the scenario.
-    pub fn scenario(&self) -> &Scenario {
-        &self.recording.scenario
+    /// Plays a whole run, and judges it.
+    pub fn finish(recording: Recording, most_events: u64) -> Option<Finding> {
+        let mut attempt = Attempt::new(recording, most_events, None).ok()?;
+        while attempt.step() {}
+        attempt.finding()
     }
 
     /// Executes one event. Returns `false` if the run is over.
     pub fn step(&mut self) -> bool {
-        if self.world.monitor().violated().is_some() {
+        if is_unsafe(&self.world) {
             return false;
         }
         let Some(step) = self.pause_at else { return self.world.step() };
@@ -68,19 +104,8 @@ impl Attempt {
     /// Judges a run that is over.
     pub fn finding(&self) -> Option<Finding> {
         let world = &self.world;
-        let violated = |liveness: bool| {
-            world.owed_properties().into_iter().find_map(|property| match property.status {
-                Status::Violated { why, .. } if property.liveness == liveness => {
-                    Some(self.found(property.name, format!("{} is violated: {why}", property.name)))
-                }
-                _ => None,
-            })
-        };
-        if let Some(finding) = violated(false) {
-            return Some(finding);
-        }
-        if let Some(failure) = world.failure() {
-            return Some(Finding { line: failure.line, ..self.found(NO_FAILURE, failure.sentence) });
+        if let Some((property, sentence, line)) = unsafety(world) {
+            return Some(Finding { kind: Kind::Safety, line, ..self.found(property, sentence) });
         }
         if u64::from(world.events()) >= self.most_events {
             let (most, ms) = (self.most_events, world.now() / 1000);
@@ -91,7 +116,8 @@ impl Attempt {
         }
         // The number of the step means nothing to a student.
         let reason = |sentence: &str| sentence.split_once(": ").map_or(sentence, |(_, reason)| reason).to_owned();
-        violated(true).or_else(|| match world.ended()? {
+        let late = |(property, sentence)| Finding { kind: Kind::Progress, ..self.found(property, sentence) };
+        missing_progress(world).map(late).or_else(|| match world.ended()? {
             EndReason::Unmet(_) => Some(self.found(GOAL, unmet_goal(world)?)),
             EndReason::Refused(why) => Some(self.found(SCRIPT, format!("The run cannot go on: {}", reason(why)))),
             _ => None,
@@ -103,6 +129,7 @@ impl Attempt {
         let events = self.world.events();
         let cursor = (self.world.ended().is_none() || self.world.failure().is_some()).then_some(events.into());
         Finding {
+            kind: Kind::Other,
             property,
             sentence,
             line: None,

@@ -34,7 +34,7 @@ pub struct Code {
 #[derive(Clone, Copy, Hash)]
 pub enum Input<'a> {
     Start(&'a Disk),
-    Message(&'a State, NodeId, &'a Message),
+    Message(&'a State, NodeId, &'a Arc<Message>),
     Timer(&'a State, u8),
     Request(&'a State, Command),
     Read(&'a State, Command),

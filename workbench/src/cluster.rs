@@ -5,37 +5,42 @@ use crate::command::{self, Show};
 use crate::data::{Disk, Message, State};
 use crate::handler::{self, Act, Budget, Handled, Sent};
 use crate::names::intern;
-use crate::reply::Outcome;
+use crate::reply::{Action, Outcome};
+use crate::rules::{Breach, Entry, Judge, Log, Logs, Step};
 use crate::{interpreter, limits};
 use consensus_engine::erased::cluster::{self, Cluster};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{
-    Chooser, Contents, Effect, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
+    Chooser, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
 };
 use consensus_engine::simulation::World;
 use slab::Slab;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What a node's handler did in one event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Activity {
-    /// The node.
+/// The last handler that ran.
+#[derive(Clone)]
+pub struct LastCall {
     pub node: NodeId,
-    /// The name of the handler: `start`, `onMessage`, `onTimer`, `onRequest` or `onRead`.
-    pub handler: &'static str,
-    /// The lines that it has logged.
-    pub logs: Vec<String>,
+    pub reply: Arc<Reply>,
+    /// The state before it; at a restart, the state before the crash.
+    pub before: Option<Arc<State>>,
+    pub message: Option<Arc<Message>>,
 }
 
-/// Returns what happened in the last event of `world`, or `None` unless a program's handler ran in it. The world must keep a
-/// trace.
-pub fn activity(world: &World) -> Option<Activity> {
-    world.trace().events.last().filter(|event| event.runs_handler())?;
-    let (node, reply) = world.cluster().any().downcast_ref::<Nodes>()?.last.as_ref()?;
-    let logs = reply.logs.iter().map(|line| command::with_values(line, &|value| world.values().show(value)));
-    Some(Activity { node: *node, handler: reply.handler, logs: logs.collect() })
+/// Returns the first local rule that a run has broken, and a sentence about it without a full stop.
+pub fn broken_rule(world: &World) -> Option<(&'static str, String)> {
+    let Breach { rule, why } = Nodes::of(world)?.breach.as_deref()?;
+    let why = command::with_values(why, &|value| world.values().show(value));
+    Some((rule.name(), format!("The rule “{}” is broken: {why}", rule.name())))
+}
+
+/// Returns whether `node` runs a program whose `show` returns a log; for a crashed node, whether it would after a restart.
+pub fn shows_log(world: &World, node: NodeId) -> bool {
+    Nodes::of(world).is_some_and(|nodes| {
+        let member = &nodes.members[node.index()];
+        member.state.clone().or_else(|| nodes.restarted(node, &member.disk)).is_some_and(|state| state.view.has_log)
+    })
 }
 
 /// One node.
@@ -43,6 +48,8 @@ pub fn activity(world: &World) -> Option<Activity> {
 pub struct Member {
     /// `None` while it is down.
     pub state: Option<Arc<State>>,
+    /// While it is down: its state before the crash.
+    crashed_with: Option<Arc<State>>,
     disk: Arc<Disk>,
     /// The disk after each pending write.
     writes: VecDeque<Arc<Disk>>,
@@ -63,31 +70,77 @@ pub struct Nodes {
     code: &'static Code,
     pub members: Vec<Member>,
     pub messages: Slab<Sent>,
-    /// The last handler that ran.
-    last: Option<(NodeId, Arc<Reply>)>,
+    pub last: Option<LastCall>,
+    /// The judge of the local rules, for as long as they apply.
+    judge: Option<Judge>,
+    /// The first rule that was broken. The run goes on, so that its consequences can be seen.
+    pub breach: Option<Arc<Breach>>,
     /// The fuel of all handlers so far.
-    fuel: u64,
+    pub fuel: u64,
     failure: Option<ProgramFailure>,
 }
 
 impl Nodes {
     /// Creates `nodes` nodes, none of them started.
     pub fn new(code: &'static Code, nodes: usize) -> Nodes {
+        let rules = &code.description.rules;
         Nodes {
             code,
             members: vec![Member::default(); nodes],
             messages: Slab::new(),
             last: None,
+            judge: (!rules.is_empty()).then(|| Judge::new(rules, &code.description)),
+            breach: None,
             fuel: 0,
             failure: None,
         }
+    }
+
+    /// Returns the nodes of a run, unless its protocol is a built-in one.
+    pub fn of(world: &World) -> Option<&Nodes> {
+        world.cluster().any().downcast_ref()
+    }
+
+    /// Returns the state with which `node` would start from `disk`.
+    fn restarted(&self, node: NodeId, disk: &Disk) -> Option<Arc<State>> {
+        let call = Call { nodes: self.members.len(), me: node, input: Input::Start(disk) };
+        if let Outcome::Done(state, _) = &call.reply(self.code, &[]).outcome { Some(state.clone()) } else { None }
+    }
+
+    /// Judges the handler `call` by the local rules. `from` is the sender of its message.
+    fn judge(&mut self, call: &LastCall, from: Option<NodeId>) {
+        let Outcome::Done(state, actions) = &call.reply.outcome else { return };
+        let Some(mut judge) = self.judge.take() else { return };
+        let empty = Log::default();
+        let before = call.before.as_ref().filter(|_| call.reply.handler != "start");
+        let stores = |message: &Arc<Message>| self.code.description.stores(message.kind);
+        let mut step = Step {
+            node: call.node,
+            before: before.map_or(&empty, |state| &state.view.log),
+            after: &state.view.log,
+            proposer: from.filter(|_| call.message.as_ref().is_some_and(stores)),
+            accepted: Vec::new(),
+            delivered: Vec::new(),
+        };
+        for action in actions {
+            match *action {
+                Action::Other(Effect::Observe(Fact::Accepts { ballot, command, .. })) => {
+                    step.accepted.push((ballot, command))
+                }
+                Action::Other(Effect::Deliver { command, .. }) => step.delivered.push(command),
+                _ => {}
+            }
+        }
+        self.breach = judge.judge(&step, self).map(Arc::new);
+        self.judge = self.breach.is_none().then_some(judge);
     }
 
     fn state(&self, node: NodeId) -> Option<&State> {
         self.members[node.index()].state.as_deref()
     }
 
-    fn message(&self, slot: u32) -> &Message {
+    /// Returns the message in `slot`.
+    pub fn message(&self, slot: u32) -> &Message {
         &self.messages[slot as usize].message
     }
 
@@ -123,6 +176,22 @@ impl Nodes {
     }
 }
 
+impl Logs for Nodes {
+    fn nodes(&self) -> usize {
+        self.members.len()
+    }
+
+    fn shown(&mut self, node: NodeId) -> Log {
+        self.state(node).map(|state| state.view.log.clone()).unwrap_or_default()
+    }
+
+    /// Counts pending writes as done: a rule is judged when a handler runs, and its effects wait for them.
+    fn durable(&mut self, node: NodeId) -> Vec<Entry> {
+        let state = self.restarted(node, self.members[node.index()].written_disk());
+        state.map(|state| state.view.log.entries.clone()).unwrap_or_default()
+    }
+}
+
 impl Cluster for Nodes {
     fn run(
         &mut self,
@@ -134,6 +203,7 @@ impl Cluster for Nodes {
     ) {
         let member = &self.members[node.index()];
         let state = member.state.clone().unwrap_or_else(|| Arc::new(State::empty()));
+        let earlier = member.state.clone().or_else(|| member.crashed_with.clone());
         let sent;
         let (input, budget) = match input {
             cluster::Input::Start => (Input::Start(&member.disk), Budget::FULL),
@@ -145,6 +215,10 @@ impl Cluster for Nodes {
             cluster::Input::Request(command) => (Input::Request(&state, command), Budget::FULL),
             cluster::Input::Read(command) => (Input::Read(&state, command), Budget::FULL),
         };
+        let (from, message) = match input {
+            Input::Message(_, from, message) => (Some(from), Some(message.clone())),
+            _ => (None, None),
+        };
         let call = Call { nodes: self.members.len(), me: node, input };
         let before = call::work();
         let Handled { reply, mut result } = handler::run(self.code, call, member.written_disk(), budget, chooser);
@@ -152,13 +226,17 @@ impl Cluster for Nodes {
         if let (Ok(_), Some(sentence)) = (&result, self.exceeded_limit()) {
             result = Err(handler::fails_in(node, &reply, interpreter::failure(sentence)));
         }
-        self.last = Some((node, reply));
         let (state, acts) = result.unwrap_or_else(|failure| {
             self.failure = Some(failure);
             (state, Vec::new())
         });
         self.members[node.index()].state = Some(state);
         out.extend(acts.into_iter().map(|act| self.effect(node, act)));
+        let last = LastCall { node, reply, before: earlier, message };
+        if self.failure.is_none() {
+            self.judge(&last, from);
+        }
+        self.last = Some(last);
     }
 
     fn written(&mut self, node: NodeId) {
@@ -168,11 +246,13 @@ impl Cluster for Nodes {
 
     fn crash(&mut self, node: NodeId) {
         let member = &mut self.members[node.index()];
-        *member = Member { disk: member.disk.clone(), ..Member::default() };
+        *member = Member { disk: member.disk.clone(), crashed_with: member.state.take(), ..Member::default() };
     }
 
     fn wipe(&mut self, node: NodeId) {
         self.members[node.index()].disk = Arc::default();
+        // The rules rest on disks that keep what was written.
+        self.judge = None;
     }
 
     fn duplicate(&mut self, slot: u32) -> u32 {
@@ -216,8 +296,7 @@ impl Cluster for Nodes {
     }
 
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry> {
-        let call = Call { nodes: self.members.len(), me: node, input: Input::Start(&self.members[node.index()].disk) };
-        let Outcome::Done(state, _) = &call.reply(self.code, &[]).outcome else { return Vec::new() };
+        let Some(state) = self.restarted(node, &self.members[node.index()].disk) else { return Vec::new() };
         (position + 1..).map_while(|position| state.view.entry(position)).collect()
     }
 

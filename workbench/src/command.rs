@@ -10,8 +10,11 @@ const NOOP: &str = "noop";
 /// Returns the text of a value.
 pub type Show<'a> = &'a dyn Fn(Value) -> String;
 
-/// Returns the string of a client's command.
+/// Returns the string of a command.
 pub fn write(command: Command) -> String {
+    if command.is_noop() {
+        return NOOP.to_owned();
+    }
     format!("{PREFIX}{}.{}.{}", command.client.0, command.serial, command.value.0)
 }
 

@@ -2,6 +2,7 @@
 
 use crate::limits;
 use crate::names::shortened;
+use crate::rules::{RULES, Rule};
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Name::{self, *};
 use consensus_engine::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
@@ -30,7 +31,7 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("catch-up", Purpose::CatchUp),
 ];
 
-const CONTRACT: &[&str] = &["problem", "promises", "restarts", "needs", "deadline_ms"];
+const CONTRACT: &[&str] = &["problem", "promises", "restarts", "needs", "deadline_ms", "rules"];
 
 /// The default time after the last fault within which progress is owed.
 const DEADLINE_MS: u64 = 5_000;
@@ -42,6 +43,8 @@ pub struct Description {
     /// By kind of message: its purpose, and whether it serves learning only.
     pub uses: Vec<(Purpose, bool)>,
     pub timers: Vec<&'static str>,
+    /// The local rules. Only a contract from outside the program has some.
+    pub rules: Vec<Rule>,
 }
 
 impl Description {
@@ -49,10 +52,10 @@ impl Description {
     pub fn read(json: &Value, contract: Option<&Value>) -> Result<Description, String> {
         let root = Path::Root("the protocol");
         let declared = Object::raw(json, &root)?;
-        let mut info = match contract {
-            Some(json) => read_contract(&Object::open(json, &Path::Field(&root, "contract"), "a contract", CONTRACT)?)?,
-            None => read_contract(&declared)?,
-        };
+        let path = Path::Field(&root, "contract");
+        let contract = contract.map(|json| Object::open(json, &path, "a contract", CONTRACT)).transpose()?;
+        let mut info = read_contract(contract.as_ref().unwrap_or(&declared))?;
+        let rules = contract.map_or(Ok(Vec::new()), |contract| rules(&contract, info.problem))?;
         let text = |field| {
             let text = declared.given(field, "a string", Value::as_str)?.filter(|text| !text.trim().is_empty());
             Ok::<_, String>(text.map(|text| &*shortened(text, limits::NAME_CHARS).leak()))
@@ -60,7 +63,8 @@ impl Description {
         info.title = text("title")?.unwrap_or(info.title);
         info.epoch_word = text("epoch")?;
         let timers = names(&declared, "timers", limits::TIMERS)?.into_iter().map(|name| &*name.to_owned().leak());
-        let mut description = Description { info, kinds: Vec::new(), uses: Vec::new(), timers: timers.collect() };
+        let mut description =
+            Description { info, kinds: Vec::new(), uses: Vec::new(), timers: timers.collect(), rules };
         let expected = format!("an object with at most {} kinds of messages", limits::MESSAGE_KINDS);
         let messages = declared.given("messages", expected, |json| {
             json.as_object().filter(|kinds| kinds.len() <= limits::MESSAGE_KINDS)
@@ -87,6 +91,11 @@ impl Description {
             heartbeat: flag("heartbeat")?.unwrap_or(purpose == Purpose::Alive),
         });
         Ok(())
+    }
+
+    /// Returns whether messages of this kind ask a node to store a value.
+    pub fn stores(&self, kind: u8) -> bool {
+        self.uses[usize::from(kind)].0 == Purpose::Store
     }
 
     /// Returns the names of the kinds of messages.
@@ -135,6 +144,21 @@ fn read_contract(object: &Object<'_>) -> Result<ProtocolInfo, String> {
         liveness_bound: (deadline_ms.unwrap_or(DEADLINE_MS), 0),
         promises: promises(object, problem)?.leak(),
     })
+}
+
+/// Reads the local rules. One that says nothing about this problem is refused.
+fn rules(object: &Object<'_>, problem: Problem) -> Result<Vec<Rule>, String> {
+    let fits =
+        |rule| problem == if rule == Rule::DecisionsAreChosen { Problem::Consensus } else { Problem::Replication };
+    let known: Vec<(&str, Rule)> = RULES.iter().copied().filter(|(_, rule)| fits(*rule)).collect();
+    let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
+    let expected = match names[..] {
+        [] => "an empty array, because this problem has no rules".to_owned(),
+        _ => format!("an array with some of {}", list(&names)),
+    };
+    let rules =
+        object.given("rules", expected, |json| json.as_array()?.iter().map(|name| pick(name, &known)).collect());
+    rules.map(Option::unwrap_or_default)
 }
 
 /// Reads the promises. A property that no run of this problem judges is refused, because it would always seem to hold.

@@ -14,7 +14,7 @@ use serde_json::{Map, Value, json};
 
 const FIELDS: &[&str] = &[
     "$schema", "version", "id", "title", "task", "starter", "hints", "contract", "timers", "messages", "scenario",
-    "runs", "random", "searches", "events", "work",
+    "runs", "random", "searches", "walks", "events", "work",
 ];
 
 /// An exercise. `docs/exercise-format.md` describes its file.
@@ -69,7 +69,7 @@ impl Exercise {
             idle: program::idle(declared, object.required("contract", "an object with a problem", Some)?)?,
             json: json.clone(),
         };
-        if stages::passes_runs(Plan::read(&json, exercise.idle.protocol)?) {
+        if stages::passes_runs(Plan::read(&json, exercise.idle)?) {
             return Err(
                 "a program that does nothing would pass; promise a liveness property and add requests, or add a \
                         goal or an expect step"

@@ -60,6 +60,11 @@ impl Exploration {
         Exploration::new(planned, self.world.clone()).ok()
     }
 
+    /// Returns whether it has seen all states within its bounds.
+    pub fn is_complete(&self) -> bool {
+        self.search.progress().ended == Some(StopReason::Exhausted)
+    }
+
     /// Says what a search without a counterexample has covered.
     pub fn sentence(&self, answer: &Answer) -> String {
         let (scenario, progress) = (&answer.scenario, answer.progress);

@@ -8,17 +8,22 @@
 //! - `interpreter`: the interface to the host; `description`: what a program declares; `program`: loading it;
 //! - `data`, `command`, `view`: states, disks, messages and commands, and what a state shows;
 //! - `call`, `reply`, `handler`: one call of the interpreter, its validation, and one handler within its limits;
-//! - `cluster`, `handlers`: the program in a run, and in a search.
+//! - `cluster`, `handlers`: the program in a run, and in a search; `activity`: what a handler did;
+//! - `rules`: local rules, which a contract can add to its promises.
 //!
 //! Grading:
 //! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `storm`: random faults;
-//! - `attempt`: one run and its judgement; `exploration`: one search; `stages`: all of them in order;
+//! - `attempt`: one run and its judgement; `exploration`: one search; `walks`: the random walks;
+//! - `stages`: all of them in order;
+//! - `schedule`, `shortening`: a failing run as moves, and with fewer of them;
+//! - `goal`, `progress`, `transcript`: a failure in words;
 //! - `trial`, `verdict`: the interface, and the result;
 //! - [`submission`]: the code in a file or in the table of a class.
 
 // One program and one seed must give one trace on every machine.
 #![deny(clippy::disallowed_types, clippy::float_arithmetic)]
 
+mod activity;
 mod attempt;
 mod call;
 mod cluster;
@@ -35,19 +40,28 @@ pub mod limits;
 mod names;
 mod plan;
 mod program;
+mod progress;
 mod reply;
+mod rules;
+mod schedule;
+mod shortening;
 mod stages;
 mod storm;
 pub mod submission;
+mod transcript;
 mod trial;
 mod verdict;
 mod view;
+mod walks;
 
-pub use cluster::{Activity, activity};
+pub use activity::{Activity, activity};
+pub use cluster::{broken_rule, shows_log};
 pub use exercise::Exercise;
-pub use goal::unmet_goal;
+pub use goal::{event_that_lost_goal, unmet_goal};
 pub use interpreter::Interpreter;
 pub use program::{Loaded, allow, install, is_allowed, load};
+pub use progress::missing_progress;
 pub use stages::Scope;
+pub use transcript::{count_steps, is_step};
 pub use trial::{Progress, Trial, TrialOptions, opening};
 pub use verdict::{Failure, Stage, Verdict};

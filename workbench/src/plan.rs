@@ -1,6 +1,8 @@
-//! The runs and searches that test one program: those of an exercise, or the usual ones for its problem.
+//! The runs, searches and walks that test one program: those of an exercise, or the usual ones for its problem.
 
+use crate::program::Loaded;
 use crate::storm::Storms;
+use crate::walks::PlannedWalks;
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{LivenessCondition, Problem};
@@ -35,23 +37,25 @@ pub struct Plan {
     pub runs: Vec<Scenario>,
     pub storms: Option<Storms>,
     pub searches: Vec<PlannedSearch>,
+    pub walks: Option<PlannedWalks>,
     /// The bound on the events of each run.
     pub events: u64,
-    /// The bound on the fuel of all runs together, and of each search.
+    /// The bound on the fuel of all runs together, of each search, and of all walks together.
     pub work: u64,
 }
 
 impl Plan {
     /// Reads the plan in the file of an exercise. An error is one sentence that begins with the path of the field.
-    pub fn read(json: &Value, protocol: &'static AnyProtocol) -> Result<Plan, String> {
+    pub fn read(json: &Value, program: Loaded) -> Result<Plan, String> {
         let root = Path::Root("the exercise");
         let object = Object::raw(json, &root)?;
-        let base = Base { json: object.required("scenario", "a scenario", Some)?, protocol };
+        let base = Base { json: object.required("scenario", "a scenario", Some)?, protocol: program.protocol };
         let mut plan = Plan {
             scenario: base.with(Some(base.json), &object.path_of("scenario"))?,
             runs: Vec::new(),
             storms: None,
             searches: Vec::new(),
+            walks: None,
             events: object.integer("events", "a number", 1, bounds::EVENTS)?.unwrap_or(EVENTS),
             work: object.integer("work", "millions of units", 1, 1_000_000)?.unwrap_or(WORK) * 1_000_000,
         };
@@ -66,11 +70,16 @@ impl Plan {
         for (at, json) in elements(&object, "searches")?.iter().enumerate() {
             plan.searches.push(search(json, &Path::Index(&object.path_of("searches"), at), &base)?);
         }
+        if let Some(json) = object.get("walks") {
+            plan.walks =
+                Some(PlannedWalks::read(json, &object.path_of("walks"), &plan.scenario, program.description())?);
+        }
         Ok(plan)
     }
 
     /// Returns the plan for a program without an exercise.
-    pub fn usual(protocol: &'static AnyProtocol, nodes: u8) -> Result<Plan, String> {
+    pub fn usual(program: Loaded, nodes: u8) -> Result<Plan, String> {
+        let protocol = program.protocol;
         let last = nodes.saturating_sub(1);
         let second = if protocol.problem == Problem::Broadcast { 0 } else { last };
         let script = format!(
@@ -101,11 +110,11 @@ impl Plan {
                     "faults": ["crash", "pause", "partition", "cut", "drop", "duplicate", "delay"],
                     "scenario": {{"disk": {{"max_us": 20000}},
                         "network": {{"model": "partially-synchronous", "gst_ms": 2000, "loss": 0.1, "duplication": 0.1}}}}}},
-                "searches": [{}], "events": {}}}"#,
+                "searches": [{}], "walks": {{"count": 200}}, "events": {}}}"#,
             searches.join(","),
             EVENTS * u64::from(nodes.max(3) / 3).pow(2),
         );
-        Plan::read(&consensus_engine::scenario::json::parse(text.as_bytes())?, protocol)
+        Plan::read(&consensus_engine::scenario::json::parse(text.as_bytes())?, program)
     }
 }
 

@@ -29,6 +29,10 @@ pub struct Loaded {
 }
 
 impl Loaded {
+    pub(crate) fn description(&self) -> &'static Description {
+        &self.code.description
+    }
+
     /// Returns `{title, problem, promises, messages, timers, warnings}`.
     pub fn to_json(&self) -> Value {
         let description = &self.code.description;

@@ -1,14 +1,17 @@
-//! The stages of a trial, step by step: the run that failed last time, the fixed runs, the random runs, and the searches.
+//! The stages of a trial, step by step: the run that failed last time, the fixed runs, the random runs, the searches and the
+//! random walks. A failure is shortened before it becomes the verdict.
 
-use crate::attempt::{Attempt, EFFORT, Finding, GOAL, SCRIPT};
+use crate::attempt::{Attempt, EFFORT, Finding, SCRIPT};
 use crate::call;
 use crate::exploration::Exploration;
 use crate::plan::Plan;
+use crate::shortening::{self, Shortening};
+use crate::transcript;
 use crate::verdict::{Failure, Stage, Verdict};
-use consensus_engine::checker::answer::Answer;
+use consensus_engine::checker::cluster::Counterexample;
+use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
-use consensus_engine::scenario::{Recording, Verb, link};
-use consensus_engine::swarm::Minimizer;
+use consensus_engine::scenario::{Recording, link};
 
 /// The parts of a plan that a trial runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,7 +21,7 @@ pub enum Scope {
     Grade,
     /// The fixed and the random runs.
     Faults,
-    /// The searches.
+    /// The searches and the random walks.
     Check,
 }
 
@@ -36,7 +39,16 @@ pub fn fail<'a>(verdict: &'a mut Verdict, stage: Stage, property: &'static str, 
         Some(rest) => format!("The {rest}{end}"),
         None => format!("{sentence}{end}"),
     };
-    let failure = Failure { stage, property, line: None, link: None, event: None, shortest: false, steps: Vec::new() };
+    let failure = Failure {
+        stage,
+        property,
+        line: None,
+        link: None,
+        event: None,
+        shortest: false,
+        steps: Vec::new(),
+        wrong_step: None,
+    };
     verdict.failure.insert(failure)
 }
 
@@ -45,12 +57,16 @@ fn fail_with<'a>(verdict: &'a mut Verdict, stage: Stage, finding: &Finding) -> &
     let failure = fail(verdict, stage, finding.property, &finding.sentence);
     (failure.line, failure.event, failure.link) =
         (finding.line, Some(finding.events), link::encode(&finding.recording).ok());
+    (failure.steps, failure.wrong_step) = transcript::of(finding);
     failure
 }
 
 enum Task {
     Run(Box<Attempt>),
     Search(Box<Exploration>),
+    Walks(Box<Walks>),
+    /// The failure of this stage is shortened.
+    Shorten(Stage, Box<Shortening>),
 }
 
 impl Task {
@@ -67,12 +83,10 @@ pub struct Running {
     /// The number of tasks of this stage that have begun.
     begun: usize,
     task: Option<Task>,
-    /// The fuel of the runs so far, of the minimising, or of the present search.
+    /// The fuel of the runs so far, of the shortening, of the present search, or of the walks.
     work: u64,
     /// The number of steps that end the faults of the present random run.
     kept: usize,
-    /// The smallest failing random run so far.
-    smallest: Option<(Minimizer, Finding)>,
 }
 
 impl Running {
@@ -80,19 +94,10 @@ impl Running {
     pub fn new(mut plan: Plan, scope: Scope, first: Option<Attempt>) -> Running {
         match scope {
             Scope::Grade => {}
-            Scope::Faults => plan.searches.clear(),
+            Scope::Faults => (plan.searches, plan.walks) = (Vec::new(), None),
             Scope::Check => (plan.runs, plan.storms) = (Vec::new(), None),
         }
-        Running {
-            plan,
-            scope,
-            stage: Stage::First,
-            begun: 0,
-            task: first.map(Task::run),
-            work: 0,
-            kept: 0,
-            smallest: None,
-        }
+        Running { plan, scope, stage: Stage::First, begun: 0, task: first.map(Task::run), work: 0, kept: 0 }
     }
 
     /// Returns the number of distinct states of the present search.
@@ -100,7 +105,7 @@ impl Running {
         if let Some(Task::Search(search)) = &self.task { search.states() } else { 0 }
     }
 
-    /// Executes one event, expands one state, or goes from one run or search to the next.
+    /// Executes one event, expands one state, takes one step of a walk, or goes from one task to the next.
     pub fn step(&mut self, verdict: &mut Verdict) -> bool {
         let before = call::work();
         let within_bound = self.work < self.plan.work;
@@ -113,6 +118,18 @@ impl Running {
             }
             Some(Task::Search(search)) => {
                 if within_bound && search.step() {
+                    Ok(true)
+                } else {
+                    self.end_task(verdict)
+                }
+            }
+            Some(Task::Walks(walks)) => {
+                let progress = walks.advance(1);
+                verdict.walks = progress.walks;
+                if within_bound && !progress.ended { Ok(true) } else { self.end_task(verdict) }
+            }
+            Some(Task::Shorten(_, shortening)) => {
+                if self.work < shortening::WORK && shortening.step() {
                     Ok(true)
                 } else {
                     self.end_task(verdict)
@@ -133,17 +150,16 @@ impl Running {
     /// Begins the next run or search of the stage, or else the next stage.
     fn begin_task(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
         let mut pause_at = None;
-        let scenario = match (self.stage, &mut self.smallest) {
-            (Stage::Runs, _) => self.plan.runs.get(self.begun).cloned(),
-            (Stage::Random, _) => {
+        let scenario = match self.stage {
+            Stage::Runs => self.plan.runs.get(self.begun).cloned(),
+            Stage::Random => {
                 self.plan.storms.as_ref().filter(|storms| (self.begun as u64) < storms.seeds).map(|storms| {
                     let (scenario, kept) = storms.generate(self.begun as u64 + 1);
                     self.kept = kept;
                     scenario
                 })
             }
-            (Stage::Minimize, Some((minimizer, _))) => minimizer.candidate().filter(|_| self.work < self.plan.work),
-            (Stage::Search, _) => {
+            Stage::Search => {
                 let Some(planned) = self.plan.searches.get(self.begun) else { return Ok(self.end_stage(verdict)) };
                 (self.work, pause_at) = (0, planned.after_steps);
                 if pause_at.is_none() {
@@ -152,6 +168,12 @@ impl Running {
                     return Ok(true);
                 }
                 Some(planned.scenario.clone())
+            }
+            Stage::Walks if self.begun == 0 => {
+                (self.work, self.begun) = (0, 1);
+                let walks = self.plan.walks.as_ref().map(|walks| walks.begin()).transpose()?;
+                self.task = walks.map(|walks| Task::Walks(Box::new(walks)));
+                return Ok(true);
             }
             _ => None,
         };
@@ -177,20 +199,16 @@ impl Running {
                 verdict.checked.extend(self.plan.storms.as_ref().map(|storms| storms.sentence()));
                 self.enter(Stage::Search);
             }
-            Stage::Minimize => {
-                if let Some((_, finding)) = &self.smallest {
-                    fail_with(verdict, Stage::Random, finding);
-                }
-                return false;
-            }
-            Stage::Search => {
+            Stage::Search => self.enter(Stage::Walks),
+            Stage::Walks | Stage::Minimize => {
                 let result = match self.scope {
                     _ if verdict.checked.is_empty() => "Nothing was tried: the exercise has no such test.",
                     Scope::Grade => "Passed.",
                     Scope::Faults => "No run has failed.",
                     Scope::Check => "No search has found a failure.",
                 };
-                verdict.sentence = format!("{result} {}", verdict.checked.join(" ")).trim_end().to_owned();
+                let limit = if verdict.incomplete { " Not every test ran to its end." } else { "" };
+                verdict.sentence = format!("{result}{limit} {}", verdict.checked.join(" ")).trim_end().to_owned();
                 return false;
             }
         }
@@ -201,6 +219,16 @@ impl Running {
         match self.task.take() {
             Some(Task::Run(attempt)) => self.end_run(*attempt, verdict),
             Some(Task::Search(search)) => Ok(self.end_search(&search, verdict)),
+            Some(Task::Walks(walks)) => Ok(self.end_walks(&walks, verdict)),
+            Some(Task::Shorten(stage, shortening)) => {
+                let mut finding = shortening.finding;
+                let title = &finding.recording.scenario.title;
+                if stage == Stage::Runs && !title.is_empty() {
+                    finding.sentence = format!("In the run “{title}”: {}", finding.sentence);
+                }
+                fail_with(verdict, stage, &finding);
+                Ok(false)
+            }
             None => Ok(true),
         }
     }
@@ -210,40 +238,46 @@ impl Running {
             let sentence = "The runs need more work than is allowed; keep states and messages small, and loops short";
             (self.work >= self.plan.work).then(|| attempt.found(EFFORT, sentence.to_owned()))
         });
-        if let Some((minimizer, smallest)) = &mut self.smallest {
-            let same = finding.filter(|finding| (finding.property, finding.line) == (smallest.property, smallest.line));
-            minimizer.record(same.as_ref().map(|finding| finding.recording.scenario.clone()));
-            *smallest = same.unwrap_or_else(|| smallest.clone());
-            return Ok(true);
-        }
-        let Some(mut finding) = finding else {
+        let Some(finding) = finding else {
             if self.stage == Stage::Search {
                 let planned = self.plan.searches[self.begun - 1].clone();
                 self.task = Some(Task::Search(Box::new(Exploration::new(planned, Some(attempt.world))?)));
             }
             return Ok(true);
         };
-        let title = &attempt.scenario().title;
-        match self.stage {
-            // The old steps do not fit the edited program, or it no longer claims to survive a restart.
-            Stage::First if finding.property == SCRIPT || attempt.world.ledger().is_broken(Assumption::CrashStop) => {
-                return Ok(true);
-            }
-            // A run without its requests would miss a goal as well, so only other failures are minimised.
-            Stage::Random if ![GOAL, SCRIPT, EFFORT].contains(&finding.property) => {
-                let mut scenario = attempt.scenario().clone();
-                scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-                (self.smallest, self.work) = (Some((Minimizer::new(scenario, self.kept), finding)), 0);
-                self.enter(Stage::Minimize);
-                return Ok(true);
-            }
-            Stage::Runs if !title.is_empty() => {
-                finding.sentence = format!("In the run “{title}”: {}", finding.sentence)
-            }
-            _ => {}
+        if self.stage != Stage::First {
+            self.shorten(finding, &attempt);
+            return Ok(true);
         }
-        fail_with(verdict, self.stage, &finding);
-        Ok(false)
+        // The old steps do not fit the edited program, or it no longer claims to survive a restart.
+        let is_outdated = finding.property == SCRIPT || attempt.world.ledger().is_broken(Assumption::CrashStop);
+        if !is_outdated {
+            fail_with(verdict, Stage::First, &finding);
+        }
+        Ok(is_outdated)
+    }
+
+    fn shorten(&mut self, finding: Finding, attempt: &Attempt) {
+        let kept = (self.stage == Stage::Random).then_some(self.kept);
+        let shortening = Shortening::new(finding, &attempt.world, kept, self.plan.events);
+        (self.task, self.work) = (Some(Task::Shorten(self.stage, Box::new(shortening))), 0);
+        self.enter(Stage::Minimize);
+    }
+
+    fn end_walks(&mut self, walks: &Walks, verdict: &mut Verdict) -> bool {
+        let outcome = walks.outcome();
+        let found = outcome.finding.as_ref();
+        if let Some((finding, attempt)) = found.and_then(|found| replay(&found.counterexample)) {
+            self.shorten(finding, &attempt);
+        } else if let Some(found) = found.filter(|found| !found.local) {
+            let sentence = format!("A walk finds that {}, but its steps cannot be shown as a run", outcome.verdict());
+            fail(verdict, Stage::Walks, found.counterexample.property, &sentence).steps = found.steps();
+            return false;
+        } else if let Some(planned) = &self.plan.walks {
+            verdict.checked.push(planned.sentence(&outcome));
+            verdict.incomplete |= !planned.are_complete(&outcome);
+        }
+        true
     }
 
     fn end_search(&mut self, search: &Exploration, verdict: &mut Verdict) -> bool {
@@ -255,26 +289,31 @@ impl Running {
         }
         let Some(counterexample) = &answer.counterexample else {
             verdict.checked.push(search.sentence(&answer));
+            verdict.incomplete |= !search.is_complete();
             return true;
         };
-        let failure = match replay(&answer) {
-            Some(finding) => fail_with(verdict, Stage::Search, &finding),
+        let failure = match replay(counterexample) {
+            Some((finding, attempt)) if !search.finds_shortest() => {
+                self.shorten(finding, &attempt);
+                return true;
+            }
+            Some((finding, _)) => fail_with(verdict, Stage::Search, &finding),
             None => {
                 let sentence =
                     format!("The search finds that {}, but its steps cannot be shown as a run", answer.verdict());
-                fail(verdict, Stage::Search, counterexample.property, &sentence)
+                let failure = fail(verdict, Stage::Search, counterexample.property, &sentence);
+                failure.steps = counterexample.trace.iter().map(|step| answer.words(step)).collect();
+                failure
             }
         };
         failure.shortest = search.finds_shortest();
-        failure.steps = counterexample.trace.iter().map(|step| answer.words(step)).collect();
         false
     }
 }
 
 /// Plays the run of a counterexample, and judges it like any other run.
-fn replay(answer: &Answer) -> Option<Finding> {
-    let run = answer.counterexample.as_ref()?.run.as_ref().ok()?;
-    let mut attempt = Attempt::new(run.recording(), u64::MAX, None).ok()?;
+fn replay(counterexample: &Counterexample) -> Option<(Finding, Attempt)> {
+    let mut attempt = Attempt::new(counterexample.run.as_ref().ok()?.recording(), u64::MAX, None).ok()?;
     while attempt.step() {}
-    attempt.finding()
+    Some((attempt.finding()?, attempt))
 }

@@ -1,11 +1,12 @@
 //! A trial of a program: its options, its progress, and its verdict.
 //!
-//! It advances in steps of one event or one state, and counts nothing but those and fuel. So its verdict depends neither on
+//! It advances in steps of one event, one state or one step of a walk, and counts nothing but those and fuel. So its verdict depends neither on
 //! the machine nor on how the caller slices it.
 
 use crate::attempt::Attempt;
 use crate::exercise::{self, Exercise};
 use crate::plan::Plan;
+use crate::program::Loaded;
 use crate::stages::{Running, Scope, fail};
 use crate::verdict::{Stage, Verdict};
 use consensus_engine::erased::AnyProtocol;
@@ -40,6 +41,8 @@ pub struct Progress {
     pub events: u64,
     /// The number of distinct states of all searches.
     pub states: u64,
+    /// The number of random walks that have ended.
+    pub walks: u64,
 }
 
 impl Progress {
@@ -48,7 +51,8 @@ impl Progress {
         match self.stage {
             Stage::Load | Stage::First => "Trying the run that failed last.".to_owned(),
             Stage::Runs | Stage::Random => format!("Trying run {}.", self.runs.max(1)),
-            Stage::Minimize => "A run has failed. Removing the faults that it does not need.".to_owned(),
+            Stage::Minimize => "A run has failed. Shortening it.".to_owned(),
+            Stage::Walks => format!("Taking random walks: {} so far.", self.walks),
             Stage::Search => format!("Searching: {} states so far.", self.states),
         }
     }
@@ -65,16 +69,16 @@ impl Trial {
     /// Loads `code` and [allows](crate::allow) it. A program that cannot be loaded has its verdict at once. An error is one
     /// sentence about the options.
     pub fn new(code: &str, options: TrialOptions<'_>) -> Result<Trial, String> {
-        let protocol = match exercise::load(code, options.exercise) {
-            Ok(loaded) => loaded.protocol,
+        let loaded = match exercise::load(code, options.exercise) {
+            Ok(loaded) => loaded,
             Err(ProgramFailure { sentence, line }) => {
                 let mut verdict = Verdict::default();
                 fail(&mut verdict, Stage::Load, NO_FAILURE, &sentence).line = line;
                 return Ok(Trial { running: None, verdict });
             }
         };
-        let plan = plan(protocol, options.exercise, options.nodes)?;
-        let first = options.first.and_then(|link| again(link, protocol, plan.events));
+        let plan = plan(loaded, options.exercise, options.nodes)?;
+        let first = options.first.and_then(|link| again(link, loaded.protocol, plan.events));
         let running = Running::new(plan, options.scope, first);
         Ok(Trial { running: Some(running), verdict: Verdict::default() })
     }
@@ -92,31 +96,31 @@ impl Trial {
 
     /// Returns how far the trial has come.
     pub fn progress(&self) -> Progress {
-        let Verdict { runs, events, states, .. } = self.verdict;
+        let Verdict { runs, events, states, walks, .. } = self.verdict;
         match &self.running {
-            Some(running) => Progress { stage: running.stage, runs, events, states: states + running.states() },
+            Some(running) => Progress { stage: running.stage, runs, events, states: states + running.states(), walks },
             None => Progress {
                 stage: self.verdict.failure.as_ref().map_or(Stage::Search, |failure| failure.stage),
                 runs,
                 events,
                 states,
+                walks,
             },
         }
     }
 }
 
-fn plan(protocol: &'static AnyProtocol, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, String> {
-    exercise
-        .map_or_else(|| Plan::usual(protocol, nodes.unwrap_or(NODES)), |exercise| Plan::read(&exercise.json, protocol))
+fn plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, String> {
+    exercise.map_or_else(|| Plan::usual(loaded, nodes.unwrap_or(NODES)), |exercise| Plan::read(&exercise.json, loaded))
 }
 
 /// Returns the run that shows `code` first: that of the link or scenario file `like` if it fits the program, or else the
 /// scenario of the exercise, or else the usual one for the problem. An error is one sentence.
 pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, String> {
-    let protocol = exercise::load(code, exercise).map_err(|failure| failure.sentence)?.protocol;
-    let recording = match like.and_then(|like| edited(like, protocol)) {
+    let loaded = exercise::load(code, exercise).map_err(|failure| failure.sentence)?;
+    let recording = match like.and_then(|like| edited(like, loaded.protocol)) {
         Some(recording) => recording,
-        None => Recording::new(plan(protocol, exercise, None)?.scenario),
+        None => Recording::new(plan(loaded, exercise, None)?.scenario),
     };
     Ok(Recording { cursor: Some(0), ..recording })
 }

@@ -14,16 +14,18 @@ pub enum Stage {
     Runs,
     /// The random runs.
     Random,
-    /// A random run has failed, and is made smaller.
+    /// A run has failed, and is shortened.
     Minimize,
     /// The searches.
     Search,
+    /// The random walks.
+    Walks,
 }
 
 impl Stage {
     /// Returns the word in JSON.
     pub fn word(self) -> &'static str {
-        ["load", "first", "runs", "random", "minimize", "search"][self as usize]
+        ["load", "first", "runs", "random", "minimize", "search", "walks"][self as usize]
     }
 }
 
@@ -33,7 +35,7 @@ impl Stage {
 pub struct Failure {
     /// The part of the trial that has found it.
     pub stage: Stage,
-    /// The violated property, or "No failure", "Goal", "Script" or "Effort".
+    /// The violated property, the broken rule, or "No failure", "Goal", "Script" or "Effort".
     pub property: &'static str,
     /// The line of the code at which the program has failed, if it is known.
     pub line: Option<u32>,
@@ -43,8 +45,10 @@ pub struct Failure {
     pub event: Option<u32>,
     /// Whether a breadth-first search from the start has found it, so that its bounds allow no shorter one.
     pub shortest: bool,
-    /// The steps that a search has found, in words.
+    /// The steps of the run in words, with the fields of its messages.
     pub steps: Vec<String>,
+    /// The number of the step at which things went wrong, from 1. A lack of progress has no such step.
+    pub wrong_step: Option<u32>,
 }
 
 /// The result of a trial. It is the same on every machine.
@@ -63,6 +67,10 @@ pub struct Verdict {
     pub events: u64,
     /// The number of distinct states of all searches.
     pub states: u64,
+    /// The number of random walks.
+    pub walks: u64,
+    /// Whether a search or the walks gave up before their end. `checked` says how far they came.
+    pub incomplete: bool,
 }
 
 impl Verdict {
@@ -75,12 +83,12 @@ impl Verdict {
     pub fn to_json(&self) -> Value {
         let mut json = json!({
             "passed": self.passed(), "sentence": self.sentence, "checked": self.checked, "runs": self.runs,
-            "events": self.events, "states": self.states,
+            "events": self.events, "states": self.states, "walks": self.walks, "incomplete": self.incomplete,
         });
-        if let Some(Failure { stage, property, line, link, event, shortest, steps }) = &self.failure {
+        if let Some(Failure { stage, property, line, link, event, shortest, steps, wrong_step }) = &self.failure {
             let more = json!({
                 "stage": stage.word(), "property": property, "line": line, "link": link, "event": event,
-                "shortest": shortest, "steps": steps,
+                "shortest": shortest, "steps": steps, "wrongStep": wrong_step,
             });
             for (name, value) in more.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
                 json[name] = value.clone();

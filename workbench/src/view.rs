@@ -1,6 +1,7 @@
 //! What `show` returns for a state. The facts about leaders and logs follow from its changes, so a program states none.
 
 use crate::names::intern;
+use crate::rules::Log;
 use crate::{command, limits};
 use consensus_engine::protocol::{Command, Fact, LogEntry, NodeId, NodeRole, NodeSummary};
 use consensus_engine::scenario::fields::{Object, array};
@@ -15,10 +16,11 @@ pub const A_COMMAND: &str = "a command that onRequest was given, or \"noop\"";
 pub struct View {
     role: Option<&'static str>,
     pub kind: NodeRole,
-    epoch: u64,
+    pub epoch: u64,
     leader: Option<NodeId>,
-    log: Vec<(u64, Command)>,
-    committed: u64,
+    pub log: Log,
+    /// Whether `show` has returned a log, be it empty.
+    pub has_log: bool,
 }
 
 impl View {
@@ -54,12 +56,14 @@ impl View {
             },
             epoch: object.integer("epoch", "an integer", 0, limits::EPOCH)?.unwrap_or(0),
             leader,
-            // A node that has deleted committed entries violates a property, which says more than a refusal here.
-            committed: object
-                .integer("committed", "a position", 0, limits::POSITION)?
-                .unwrap_or(0)
-                .min(log.len() as u64),
-            log,
+            log: Log {
+                // A node that has deleted committed entries violates a property, which says more than a refusal here.
+                committed: log
+                    .len()
+                    .min(object.integer("committed", "a position", 0, limits::POSITION)?.unwrap_or(0) as usize),
+                entries: log,
+            },
+            has_log: object.get("log").is_some(),
         })
     }
 
@@ -75,15 +79,15 @@ impl View {
             leads,
             epoch: self.epoch,
             first: 1,
-            last: self.log.len() as u64,
-            committed: self.committed,
+            last: self.log.entries.len() as u64,
+            committed: self.log.committed as u64,
             leader: self.leader,
         }
     }
 
     /// Returns the entry at `position`, from 1.
     pub fn entry(&self, position: u64) -> Option<LogEntry> {
-        let (epoch, command) = *self.log.get(usize::try_from(position.checked_sub(1)?).ok()?)?;
+        let (epoch, command) = *self.log.entries.get(usize::try_from(position.checked_sub(1)?).ok()?)?;
         Some(LogEntry { epoch, command })
     }
 
@@ -98,17 +102,17 @@ impl View {
         if starts || self.epoch != before.epoch {
             facts.push(Fact::Epoch { epoch: self.epoch });
         }
-        let common = before.log.iter().zip(&self.log).take_while(|(old, new)| old == new).count();
-        if common < before.log.len() {
+        let common = before.log.entries.iter().zip(&self.log.entries).take_while(|(old, new)| old == new).count();
+        if common < before.log.entries.len() {
             facts.push(Fact::Truncates { from: common as u64 + 1 });
         }
-        let appended = (1..).zip(&self.log).skip(common);
+        let appended = (1..).zip(&self.log.entries).skip(common);
         facts.extend(appended.map(|(position, &(epoch, command))| Fact::Appends { position, epoch, command }));
         if changes_lead {
             facts.extend(self.leads().map(|epoch| Fact::Leads { epoch }));
         }
-        if self.committed > before.committed {
-            facts.push(Fact::Commits { position: self.committed });
+        if self.log.committed > before.log.committed {
+            facts.push(Fact::Commits { position: self.log.committed as u64 });
         }
         facts
     }

@@ -12,7 +12,8 @@ import { file, load } from "../files.js";
  * @property {string} [property]
  * @property {number} [line]
  * @property {string} [link] Replays the failure.
- * @property {string[]} [steps] The steps that a search has found.
+ * @property {string[]} [steps] The steps of the failure, in words.
+ * @property {boolean} [incomplete] Whether a search or the walks gave up.
  * @property {boolean} [shortest]
  *
  * @typedef {{exercise?: Uint8Array, what: "grade" | "faults" | "check", first?: string, nodes?: number}} TrialOptions

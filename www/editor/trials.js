@@ -151,7 +151,9 @@ export class Trials {
     const solves = what === "grade" && !this.#source.guest;
     if (solves) update(this.#exercise.key, { pass: { code, sentence: verdict.checked.join(" ") } });
     const earlier = { title: words.EARLIER_TITLES[what] };
-    this.#tell({ ...words.PASSED[what], notes: verdict.checked, offers: solves ? this.#owner.onward() : [], code, earlier });
+    const { title, lead } = words.PASSED[what];
+    const outcome = { title, lead: verdict.incomplete ? words.INCOMPLETE : lead };
+    this.#tell({ ...outcome, notes: verdict.checked, offers: solves ? this.#owner.onward() : [], code, earlier });
     if (this.running !== code) this.#start(code, false);
   }
 
@@ -290,12 +292,12 @@ export class Trials {
 
   /**
    * Tells the failure at which the stage stands.
-   * @param {Pick<Verdict, "sentence" | "line" | "property" | "shortest" | "stage">} failure
+   * @param {Pick<Verdict, "sentence" | "line" | "property" | "stage">} failure
    * @param {string} code
    * @param {string} link
    * @param {string[]} notes
    */
-  #tellFailure({ sentence, line, property, shortest, stage }, code, link, notes) {
+  #tellFailure({ sentence, line, property, stage }, code, link, notes) {
     const steps = this.#page.steps();
     const play = () => (this.#page.open(link), this.#page.replay(), reveal(STAGE));
     /** @type {NonNullable<Account["offers"]>} */
@@ -305,7 +307,8 @@ export class Trials {
     const title = words.fails(this.#source.guest ? "guest" : "own", steps, violates);
     const earlier = { title: words.fails("earlier", steps, violates) };
     const told = { code, account: { title, lead: sentence, notes, offers, code, earlier } };
-    if (!shortest && stage !== "search" && steps > 1) offers.push([words.SHORTEN, () => this.#shorten(told, steps)]);
+    // A trial has shortened every failure that it found itself.
+    if ((stage === undefined || stage === "first") && steps > 1) offers.push([words.SHORTEN, () => this.#shorten(told, steps)]);
     this.#told = told;
     this.#tell(told.account);
   }

@@ -2,7 +2,7 @@
 
 export const FREE = {
   title: "Write your own protocol",
-  task: "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, to find one that breaks a promise.",
+  task: "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, and longer random ones, to find one that breaks a promise.",
 };
 
 // The code.
@@ -76,6 +76,8 @@ export const PASSED = {
   faults: { title: "No run with random faults failed.", lead: "These runs are a sample. Check also tries the rare orders of events." },
   check: { title: "The check found no failing run.", lead: "That holds within these bounds. Progress is tested by Try random faults." },
 };
+/** Replaces the lead of a pass if a search or the walks gave up. */
+export const INCOMPLETE = "No run failed, but not every test ran to its end. The notes say how far each one came.";
 /** The titles of these verdicts once the code has been edited. */
 export const EARLIER_TITLES = {
   grade: "An earlier version passed the exercise.",

@@ -28,7 +28,7 @@ pub(crate) fn account(situation: Situation<'_>, picture: &Picture) -> Account {
         _ => leads.into_iter().chain([LogClaim::Committed(world.frontier())]).map(Claim::from).collect(),
     };
     Account { title, ..Account::default() }
-        .stressing(super::missing_progress(world).map(Verdict::Because))
+        .stressing(super::breach(world).or_else(|| super::missing_progress(world)).map(Verdict::Because))
         .saying(situation.absences())
         .saying(situation.cut())
         .suggesting((!world.network().whole()).then(|| Suggestion::verb(Verb::Heal)))

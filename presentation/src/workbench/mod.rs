@@ -7,11 +7,10 @@ pub mod words;
 
 use crate::stage::violation::BrokenGuarantee;
 use consensus_engine::erased::program::JAVASCRIPT;
-use consensus_engine::properties::Status;
 use consensus_engine::protocol::ProtocolInfo;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
-use consensus_workbench::unmet_goal;
+use consensus_workbench::{broken_rule, unmet_goal};
 
 /// Returns whether a protocol was written in JavaScript.
 pub fn is_script(protocol: &ProtocolInfo) -> bool {
@@ -28,17 +27,19 @@ pub fn may_be_leaderless(world: &World) -> bool {
     is_script(world.scenario().protocol) && world.leaderships().is_empty()
 }
 
-/// Says which promise a run has broken, or which goal it has missed.
+/// Says which promise or rule a run has broken, or which goal it has missed.
 pub fn violation(world: &World) -> Option<String> {
     let broken = BrokenGuarantee::of(world).map(|broken| words::violation(broken.name, &broken.why));
-    broken.or_else(|| missing_progress(world)).or_else(|| Some(unmet_goal(world)? + "."))
+    broken.or_else(|| breach(world)).or_else(|| missing_progress(world)).or_else(|| Some(unmet_goal(world)? + "."))
+}
+
+/// Says which local rule a run has broken.
+fn breach(world: &World) -> Option<String> {
+    Some(broken_rule(world)?.1 + ".")
 }
 
 /// Says which progress a run that has ended still owes.
 fn missing_progress(world: &World) -> Option<String> {
     world.ended().filter(|_| world.failure().is_none())?;
-    world.owed_properties().into_iter().find_map(|property| match property.status {
-        Status::Violated { why, .. } if property.liveness => Some(words::violation(property.name, &why)),
-        _ => None,
-    })
+    Some(consensus_workbench::missing_progress(world)?.1 + ".")
 }

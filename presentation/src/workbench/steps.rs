@@ -10,6 +10,7 @@ use crate::english::upper;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_workbench::{broken_rule, event_that_lost_goal, is_step};
 
 /// A run of at most this many events is listed in full.
 const SHORT: u32 = 150;
@@ -33,8 +34,18 @@ pub struct Step {
     pub handler: Option<String>,
     /// What the handler gave to `ctx.log`.
     pub logs: Vec<String>,
-    /// Whether it breaks a guarantee, or the program fails in it.
+    /// Whether it breaks a guarantee or a rule, loses a goal, or the program fails in it.
     pub fails: bool,
+}
+
+/// What a row says in addition.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct StepDetail {
+    /// The fields of the message that has arrived: `term: 2`.
+    pub message: Vec<String>,
+    /// What the node has reported or lost, as a sentence.
+    pub changes: Option<String>,
 }
 
 /// The steps around the cursor.
@@ -51,50 +62,55 @@ pub struct Steps {
 impl Steps {
     /// Returns the steps around the cursor, as far as they are computed.
     pub fn of(session: &Session) -> Steps {
+        Steps::with_details(session).0
+    }
+
+    /// Returns the steps around the cursor, and the details of each row.
+    pub fn with_details(session: &Session) -> (Steps, Vec<StepDetail>) {
+        let lost_goal = event_that_lost_goal(session.head());
         let (cursor, end) = (session.world().events(), session.head().events());
         let (from, to) = if end <= SHORT { (0, end) } else { (cursor.saturating_sub(BEFORE), end.min(cursor + AFTER)) };
         let mut world = session.at(from);
         let mut taken = count(&world);
-        let mut rows = Vec::new();
+        let (mut rows, mut details) = (Vec::new(), Vec::new());
         while world.events() < to {
             let failed = has_failed(&world);
             let writing = world.up().iter().filter(|node| world.writing(*node)).collect();
             if !world.step() {
                 break;
             }
-            rows.extend(Step::last(&world, &mut taken, !failed && has_failed(&world), writing));
+            let fails = !failed && has_failed(&world) || lost_goal == Some(world.events() - 1);
+            if let Some((row, detail)) = Step::last(&world, &mut taken, fails, writing) {
+                rows.push(row);
+                details.push(detail);
+            }
         }
         let present = rows.iter().rposition(|row| row.event < cursor);
         let node = present.map(|place| NodeDetail::of(session, rows[place].node, &mut WorldBefore::default()));
         let (memory, disk) = node.map(|node| (node.volatile, node.durable)).unwrap_or_default();
-        Steps { rows, present, memory, disk }
+        (Steps { rows, present, memory, disk }, details)
     }
 }
 
 /// Returns the number of steps so far.
 pub fn count(world: &World) -> u32 {
-    world.trace().events.iter().filter(|event| is_step(event)).count() as u32
-}
-
-fn is_step(event: &Event) -> bool {
-    match event.kind {
-        EventKind::Start => event.aux == 1,
-        EventKind::Arrive => event.node != event.peer,
-        EventKind::Write | EventKind::TakeOver | EventKind::Rule => false,
-        _ => true,
-    }
+    consensus_workbench::count_steps(world)
 }
 
 fn has_failed(world: &World) -> bool {
-    world.monitor().violated().is_some() || world.failure().is_some()
+    world.monitor().violated().is_some() || world.failure().is_some() || broken_rule(world).is_some()
 }
 
 impl Step {
     /// Returns the row of the last event, unless there is nothing to say about it. `taken` counts the steps. The disks of the
     /// nodes in `writing` were busy before the event.
-    fn last(world: &World, taken: &mut u32, fails: bool, writing: NodeSet) -> Option<Step> {
+    fn last(world: &World, taken: &mut u32, fails: bool, writing: NodeSet) -> Option<(Step, StepDetail)> {
         let (event, number) = (*world.trace().events.last()?, world.events() - 1);
         let activity = event.runs_handler().then(|| consensus_workbench::activity(world)).flatten();
+        let detail = activity.as_ref().map_or_else(StepDetail::default, |it| StepDetail {
+            message: it.message.clone(),
+            changes: (!it.changes.is_empty()).then(|| format!("{} {}.", it.node, it.changes.join(" and "))),
+        });
         let (handler, logs) = activity.map_or((None, Vec::new()), |it| (Some(it.handler.to_string()), it.logs));
         let (effect, commands) = effect(world, &event, number);
         let counted = is_step(&event);
@@ -113,7 +129,7 @@ impl Step {
             let (text, colour) = names.of(command);
             Label { text, colour: colour.unwrap_or(0) }
         };
-        Some(Step {
+        let row = Step {
             event: number,
             number: counted.then_some(*taken),
             node: event.node,
@@ -122,7 +138,8 @@ impl Step {
             handler,
             logs,
             fails,
-        })
+        };
+        Some((row, detail))
     }
 }
 

@@ -28,6 +28,13 @@ fn a_mistake_is_named_with_its_path() {
         ("/scenario/nodes", json!(0), "scenario.nodes: expected a number"),
         ("/runs/0", json!({ "script": [{ "do": "crash", "node": 3 }] }), "runs[0].script[0].node"),
         ("/runs/0", json!(5), "runs[0]: expected an object"),
+        ("/walks/count", json!(0), "walks.count: expected a number from 1"),
+        ("/walks", json!({ "count": 1, "nodes": [5, 3] }), "walks.nodes: expected the least and the most nodes"),
+        (
+            "/contract",
+            json!({ "problem": "consensus", "rules": ["Commits are durable"] }),
+            "contract.rules: expected an array with some of Decisions are chosen",
+        ),
         ("/random/faults", json!(["flood"]), "random.faults: expected an array with some of crash"),
         (
             "/searches/0/bounds",
@@ -76,6 +83,7 @@ fn every_field_is_documented_and_in_the_schema() {
         ("", &file),
         ("/contract", &scenario["properties"]["contract"]),
         ("/random", &file["properties"]["random"]),
+        ("/walks", &file["properties"]["walks"]),
         ("/searches/0", &file["properties"]["searches"]["items"]),
     ] {
         let sentence = refusal(|file| file.pointer_mut(pointer).unwrap()["unknown"] = json!(1));

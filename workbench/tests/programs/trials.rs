@@ -37,6 +37,7 @@ fn a_pass_states_its_seeds_and_bounds() {
     for part in [
         "Fixed runs: 1.",
         "seeds 1 to 100",
+        "200 random walks of up to 100 steps on 3 nodes",
         "crashes: 1 · Ask timeouts of a node: 0",
         &format!("all {} states", verdict.states),
     ] {
@@ -44,7 +45,39 @@ fn a_pass_states_its_seeds_and_bounds() {
     }
     let mut file = exercise();
     file["searches"][0]["bounds"]["states"] = json!(10);
-    assert!(graded(&dictator_with("none"), &file, Scope::Check).sentence.contains("in the first 10 states"));
+    let cut_short = graded(&dictator_with("none"), &file, Scope::Grade);
+    assert_eq!((verdict.incomplete, cut_short.incomplete), (false, true));
+    assert!(cut_short.sentence.starts_with("Passed. Not every test ran to its end."), "{}", cut_short.sentence);
+    assert!(cut_short.sentence.contains("in the first 10 states"));
+}
+
+#[test]
+fn walks_find_a_failure_and_mark_its_last_step() {
+    fake::set_up();
+    let mut file = exercise();
+    file["searches"] = json!([]);
+    let verdict = graded(&dictator_with("late"), &file, Scope::Check);
+    let failure = verdict.failure.as_ref().expect("a failure");
+    assert_eq!((failure.stage, failure.property), (Stage::Walks, "Agreement"));
+    assert!(failure.steps.len() <= 8 && failure.wrong_step == Some(failure.steps.len() as u32), "{failure:?}");
+    replayed(&verdict);
+}
+
+#[test]
+fn walks_that_run_out_of_work_say_so() {
+    fake::set_up();
+    let mut file = exercise();
+    (file["searches"], file["work"]) = (json!([]), json!(1));
+    let verdict = graded(&dictator_with("none"), &file, Scope::Check);
+    assert!(verdict.passed() && verdict.incomplete && verdict.walks < 200, "{verdict:?}");
+    assert!(verdict.sentence.contains("The walks gave up at the limit of work"), "{}", verdict.sentence);
+}
+
+#[test]
+fn a_program_without_an_exercise_is_walked_by_a_check_only() {
+    fake::set_up();
+    let walks = |scope| verdict(&dictator_with("none"), TrialOptions { scope, ..TrialOptions::default() }).walks;
+    assert_eq!((walks(Scope::Check), walks(Scope::Faults)), (200, 0));
 }
 
 #[test]
@@ -54,7 +87,7 @@ fn the_search_finds_a_shortest_run_whatever_the_program_promises() {
     (program["promises"], program["restarts"]) = (json!([]), json!(false));
     let verdict = graded(&program, &exercise(), Scope::Check);
     let failure = verdict.failure.as_ref().expect("a failure");
-    assert_eq!((failure.property, failure.shortest, failure.steps.len()), ("Agreement", true, 5), "{failure:?}");
+    assert_eq!((failure.property, failure.shortest, failure.steps.len()), ("Agreement", true, 7), "{failure:?}");
     replayed(&verdict);
 }
 

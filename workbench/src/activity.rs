@@ -1,0 +1,81 @@
+//! What a program's handler did in one event.
+
+use crate::cluster::{LastCall, Nodes};
+use crate::command;
+use crate::names::shortened;
+use crate::reply::{Action, Outcome};
+use crate::rules::Entry;
+use consensus_engine::protocol::{Effect, Fact, NodeId};
+use consensus_engine::simulation::World;
+
+/// The characters that are kept of a field of a message.
+const FIELD_CHARS: usize = 200;
+/// The entries that one change names.
+const NAMED: usize = 6;
+
+/// What a node's handler did in one event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Activity {
+    /// The node.
+    pub node: NodeId,
+    /// The name of the handler: `start`, `onMessage`, `onTimer`, `onRequest` or `onRead`.
+    pub handler: &'static str,
+    /// The lines that it has logged.
+    pub logs: Vec<String>,
+    /// The fields of the message that it was given, apart from `type`: `term: 2`.
+    pub message: Vec<String>,
+    /// What it has reported, and what the node has lost, each without its subject: `accepts x in ballot 4`.
+    pub changes: Vec<String>,
+}
+
+/// Returns what happened in the last event of `world`, or `None` unless a program's handler ran in it. The world must keep a
+/// trace.
+pub fn activity(world: &World) -> Option<Activity> {
+    world.trace().events.last().filter(|event| event.runs_handler())?;
+    let call = Nodes::of(world)?.last.as_ref()?;
+    let value = |value| world.values().show(value);
+    let shown = |line: &String| command::with_values(line, &value);
+    let fields = call.message.iter().flat_map(|message| message.fields(&value));
+    Some(Activity {
+        node: call.node,
+        handler: call.reply.handler,
+        logs: call.reply.logs.iter().map(shown).collect(),
+        message: fields.map(|(name, text)| format!("{name}: {}", shortened(&text, FIELD_CHARS))).collect(),
+        changes: changes(call, world.scenario().protocol.epoch_word()).iter().map(shown).collect(),
+    })
+}
+
+fn changes(call: &LastCall, word: &str) -> Vec<String> {
+    let Outcome::Done(state, actions) = &call.reply.outcome else { return Vec::new() };
+    let mut changes = Vec::new();
+    if let Some(before) = &call.before {
+        let (before, after, restarts) = (&before.view, &state.view, call.reply.handler == "start");
+        let kept = before.log.entries.iter().zip(&after.log.entries).take_while(|(old, new)| old == new).count();
+        if kept < before.log.entries.len() {
+            let verb = if restarts { "has lost" } else { "removes" };
+            changes.push(format!("{verb} {} from its log", commands(&before.log.entries[kept..])));
+        }
+        if after.epoch < before.epoch {
+            changes.push(format!("falls back from {word} {} to {word} {}", before.epoch, after.epoch));
+        }
+    }
+    changes.extend(actions.iter().filter_map(|action| match *action {
+        Action::Other(Effect::Observe(Fact::Proposes { ballot, command, .. })) => {
+            Some(format!("proposes {} in ballot {ballot}", command::write(command)))
+        }
+        Action::Other(Effect::Observe(Fact::Accepts { ballot, command, .. })) => {
+            Some(format!("accepts {} in ballot {ballot}", command::write(command)))
+        }
+        Action::Other(Effect::Observe(Fact::Commits { position })) => {
+            Some(format!("commits up to position {position}"))
+        }
+        _ => None,
+    }));
+    changes
+}
+
+fn commands(entries: &[Entry]) -> String {
+    let named = entries.iter().take(NAMED).map(|(_, command)| command::write(*command));
+    named.chain((entries.len() > NAMED).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+}

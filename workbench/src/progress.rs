@@ -1,0 +1,43 @@
+//! The sentence about progress that a run owes at its end.
+
+use crate::cluster::Nodes;
+use consensus_engine::properties::Status;
+use consensus_engine::protocol::NodeId;
+use consensus_engine::simulation::World;
+
+/// Returns the first violated property that demands progress, and a sentence about it without a full stop.
+pub fn missing_progress(world: &World) -> Option<(&'static str, String)> {
+    let (name, why) = world.owed_properties().into_iter().find_map(|property| match property.status {
+        Status::Violated { why, .. } if property.liveness => Some((property.name, why)),
+        _ => None,
+    })?;
+    let why = why.trim_end_matches('.');
+    let sentence = match uncommitted(world) {
+        Some(cause) => {
+            format!("Entries are never committed: {cause}. So the progress that {name} demands is missing: {why}")
+        }
+        None => format!("{name} is violated: {why}"),
+    };
+    Some((name, sentence))
+}
+
+/// Describes a leader that has had its time, and has only uncommitted entries of earlier epochs at the end of its log.
+fn uncommitted(world: &World) -> Option<String> {
+    let (nodes, protocol) = (Nodes::of(world)?, world.scenario().protocol);
+    let leaders = NodeId::all(nodes.members.len()).filter_map(|node| world.leadership(node));
+    let leader = leaders.max_by_key(|leadership| leadership.epoch)?;
+    let log = &nodes.members[leader.node.index()].state.as_ref()?.view.log;
+    let waiting = &log.entries[log.committed..];
+    let led_ms = (world.now() - leader.from) / 1000;
+    let are_old = !waiting.is_empty() && waiting.iter().all(|(epoch, _)| *epoch < leader.epoch);
+    (are_old && led_ms >= protocol.liveness_bound.0 / 2).then(|| {
+        let word = protocol.epoch_word();
+        format!(
+            "{} has led {word} {} for {led_ms} ms, but has committed nothing from position {} on, where its log has \
+             only entries of earlier {word}s",
+            leader.node,
+            leader.epoch,
+            log.committed + 1
+        )
+    })
+}

@@ -1,0 +1,152 @@
+//! Shortens a failing run before it is shown, one candidate at a time.
+//!
+//! A run that violates safety needs no times, so single steps are removed from it. A run that lacks progress needs its times,
+//! so a random one only loses faults and clients. A run that misses a goal ends where the goal is lost.
+
+use crate::attempt::{Attempt, Finding, GOAL, Kind, is_unsafe, unsafety};
+use crate::cluster::Nodes;
+use crate::goal::lost_at;
+use crate::rules::RULES;
+use crate::schedule::{self, Player, Schedule};
+use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};
+use consensus_engine::simulation::World;
+use consensus_engine::swarm::Minimizer;
+
+/// Up to this many moves are removed at every place. Longer stretches do not overlap.
+const FINE: usize = 4;
+
+/// The bound on the fuel for shortening a failure: about 150,000 small handlers.
+pub const WORK: u64 = 4_000_000_000;
+
+/// The shortening of one failure.
+pub struct Shortening {
+    /// The shortest failure so far.
+    pub finding: Finding,
+    method: Method,
+    /// The bound on the events of a run.
+    events: u64,
+}
+
+enum Method {
+    Moves(Removal),
+    Faults(Minimizer, Option<Box<Attempt>>),
+    Done,
+}
+
+/// The next candidate lacks `length` moves from the move `from` on.
+struct Removal {
+    moves: Schedule,
+    from: usize,
+    length: usize,
+    /// The number of moves when the present round of short stretches began.
+    before_round: usize,
+}
+
+impl Shortening {
+    /// Begins with the failure of the run `world`. If that is a random run, the last `kept` steps of its script end its faults.
+    pub fn new(finding: Finding, world: &World, kept: Option<usize>, events: u64) -> Shortening {
+        let mut shortening = Shortening { finding, method: Method::Done, events };
+        // A flood of messages takes seconds, and the bound would allow only a few candidates.
+        if Nodes::of(world).is_some_and(|nodes| nodes.fuel > WORK / 8) {
+            return shortening;
+        }
+        let kind = shortening.finding.kind;
+        let moves = (kind == Kind::Safety).then(|| schedule::of(world)).flatten();
+        if let Some(moves) = moves.and_then(|moves| shortening.try_moves(&moves, usize::MAX)) {
+            let (length, before_round) = ((moves.len() / 2).max(FINE), usize::MAX);
+            shortening.method = Method::Moves(Removal { moves, from: 0, length, before_round });
+        } else if let (Some(kept), Kind::Safety | Kind::Progress) = (kept, kind) {
+            let mut scenario = Scenario::clone(world.scenario());
+            scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
+            shortening.method = Method::Faults(Minimizer::new(scenario, kept), None);
+        } else if let Some(finding) = until_goal_is_lost(world, events) {
+            shortening.finding = finding;
+        }
+        shortening
+    }
+
+    /// Tries one list of moves, or executes one event. Returns `false` if nothing is left to try.
+    pub fn step(&mut self) -> bool {
+        self.method = match std::mem::replace(&mut self.method, Method::Done) {
+            Method::Moves(removal) => self.remove_moves(removal),
+            Method::Faults(minimizer, attempt) => self.remove_faults(minimizer, attempt),
+            Method::Done => Method::Done,
+        };
+        !matches!(self.method, Method::Done)
+    }
+
+    fn remove_moves(&mut self, mut removal: Removal) -> Method {
+        let Removal { moves, from, length, before_round } = &mut removal;
+        if *from >= moves.len() {
+            *from = 0;
+            *length = match *length {
+                1 if moves.len() == *before_round => return Method::Done,
+                1 => {
+                    *before_round = moves.len();
+                    FINE
+                }
+                ..=FINE => *length - 1,
+                _ => (*length / 2).max(FINE),
+            };
+            return Method::Moves(removal);
+        }
+        let mut candidate = moves.clone();
+        candidate.drain(*from..moves.len().min(*from + *length));
+        match self.try_moves(&candidate, moves.len()) {
+            Some(fewer) => *moves = fewer,
+            None => *from += if *length > FINE { *length } else { 1 },
+        }
+        Method::Moves(removal)
+    }
+
+    /// Plays `moves`. If fewer than `most` of them fail in the same way, takes their failure and returns them.
+    fn try_moves(&mut self, moves: &Schedule, most: usize) -> Option<Schedule> {
+        let player = Player::play(&self.finding.recording.scenario, moves, is_unsafe)?;
+        let (property, _, line) = unsafety(player.world())?;
+        if player.played.len() >= most || !self.is_same(property, line) {
+            return None;
+        }
+        let finding = Attempt::finish(Recording::new(player.scenario()), self.events)?;
+        self.finding = Some(finding).filter(|finding| self.is_same(finding.property, finding.line))?;
+        Some(player.played)
+    }
+
+    /// Returns whether a failure may replace the present one. A broken rule may replace a violation, because it comes earlier.
+    fn is_same(&self, property: &str, line: Option<u32>) -> bool {
+        let is_rule = |property: &str| RULES.iter().any(|(name, _)| *name == property);
+        let present = &self.finding;
+        (property, line) == (present.property, present.line)
+            || is_rule(property) && !is_rule(present.property) && present.line.is_none()
+    }
+
+    fn remove_faults(&mut self, mut minimizer: Minimizer, attempt: Option<Box<Attempt>>) -> Method {
+        let Some(mut attempt) = attempt else {
+            let next = minimizer.candidate().and_then(|it| Attempt::new(Recording::new(it), self.events, None).ok());
+            return next.map_or(Method::Done, |attempt| Method::Faults(minimizer, Some(Box::new(attempt))));
+        };
+        if attempt.step() {
+            return Method::Faults(minimizer, Some(attempt));
+        }
+        let present = (self.finding.property, self.finding.line);
+        let same = attempt.finding().filter(|finding| (finding.property, finding.line) == present);
+        minimizer.record(same.as_ref().map(|finding| finding.recording.scenario.clone()));
+        if let Some(finding) = same {
+            self.finding = finding;
+        }
+        Method::Faults(minimizer, None)
+    }
+}
+
+/// Returns the failure of the same run if its `expect` step comes in the millisecond after the goal is lost.
+fn until_goal_is_lost(world: &World, events: u64) -> Option<Finding> {
+    let (condition, past) = lost_at(world)?;
+    let Condition::Over { from_us, .. } = condition else { return None };
+    let at_us = (past.now().max(from_us) / 1000 + 1) * 1000;
+    let mut scenario = Scenario::clone(world.scenario());
+    let due = scenario.script.iter().take_while(|step| step.at_us.is_none_or(|at| at < at_us)).count();
+    scenario.script.truncate(due);
+    scenario.script.push(Step { at_us: Some(at_us), verb: Verb::Expect { condition }, optional: false });
+    scenario.stop = Stop { at_us: Some(at_us), ..scenario.stop };
+    let finding = Attempt::finish(Recording::new(scenario), events)?;
+    (finding.property == GOAL && finding.events < world.events()).then_some(finding)
+}
