@@ -33,6 +33,25 @@ test("a failure has the engine's verdict, and `run` replays its link", () => {
   assert.deepEqual([replayed.status, JSON.parse(replayed.stdout)], [3, engine.Run.open(verdict.link).report()]);
 });
 
+test("a failure is printed with its steps, and the wrong one is marked", () => {
+  const { stdout } = command("exercise", "broadcast", "wrong.js");
+  assert.match(stdout, /^✕ +(\d+)\. n\d receives Data from n\d \{command: [^}]+\}; n\d delivers .*\nThings go wrong in step \1 /m);
+});
+
+test("a long run is printed without its repeated steps", () => {
+  write("idle.js", wrongSolution("raft-log", MISTAKES["raft-log"].find(({ name }) => name.startsWith("never commits"))));
+  const { stdout } = command("exercise", "raft-log", "idle.js");
+  assert.match(stdout, /^ +\d+\. n2 restarts$[^]*^\d+ steps are left out/m);
+  assert.ok(stdout.split("\n").length < 110);
+});
+
+test("a pass whose search gave up says so", () => {
+  const lab = JSON.parse(exercise);
+  lab.searches[0].bounds.states = 5;
+  write("short.json", JSON.stringify(lab));
+  assert.match(command("exercise", "short.json", "right.js").stdout, /^Passed\.\nNot every test ran to its end\.\n[^]*cut short/);
+});
+
 test("`run` plays a scenario file to its end, and tells a failing handler", () => {
   const script = [{ do: "propose", node: 0, value: "x" }];
   const scenario = { version: 1, protocol: "javascript", nodes: 2, network: { model: "partially-synchronous" }, script, stop: { at_ms: 900 } };

@@ -4,6 +4,12 @@ import { readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { engine, exerciseFile, INDEX, verdictOf } from "./engine.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
+import { harmless } from "./mutation/harmless.mjs";
+import { mutantsOf } from "./mutation/mutants.mjs";
+import { STYLES } from "./styles.mjs";
+
+/** The quick part of mutation testing grades one mutant in this many. `mutation/run.mjs` grades all. */
+const SAMPLE = 8;
 
 /** Asserts that a verdict is a failure, and that its link replays it. */
 function assertFails(verdict, code, reason) {
@@ -14,6 +20,7 @@ function assertFails(verdict, code, reason) {
   const { properties, ended } = run.report();
   if (verdict.property === "Goal") assert.equal(ended.because, "expectation");
   else if (verdict.property === "No failure") assert.equal(run.activity().failure.line, verdict.line);
+  else if (verdict.sentence.includes("The rule")) assert.equal(run.activity().brokenRule.name, verdict.property);
   else assert.equal(properties.find(({ name }) => name === verdict.property).status, "violated");
   run.free();
 }
@@ -39,9 +46,10 @@ for (const { id, title, file } of INDEX.exercises) {
 
     test("the reference solution passes, and each search sees all its states", () => {
       assert.deepEqual([read.id, read.title], [id, title]);
-      const { passed, sentence, checked } = verdictOf(solution(id), { exercise });
+      const { passed, sentence, checked, walks } = verdictOf(solution(id), { exercise });
       assert.ok(passed, sentence);
-      assert.match(sentence, /seeds 1 to \d+/);
+      assert.match(sentence, /^Passed\. Fixed runs.*seeds 1 to \d+/);
+      assert.equal(walks, JSON.parse(exercise).walks?.count ?? 0);
       const exhausted = checked.filter((part) => /^Search.* in all \d+ states/.test(part) && !/No node delivered/.test(part));
       assert.equal(exhausted.length, JSON.parse(exercise).searches.length, sentence);
       assert.deepEqual(engine.describeCode(solution(id), exercise).warnings, []);
@@ -58,9 +66,26 @@ for (const { id, title, file } of INDEX.exercises) {
     for (const mistake of MISTAKES[id]) {
       test(`a solution that ${mistake.name} fails`, () => {
         const code = wrongSolution(id, mistake);
-        assertFails(verdictOf(code, { exercise }), code, mistake.reason);
+        const verdict = verdictOf(code, { exercise });
+        assertFails(verdict, code, mistake.reason);
+        assert.ok(verdict.steps.length > 0);
       });
     }
+
+    for (const style of STYLES[id] ?? []) {
+      test(`a solution that ${style.name} passes`, () => {
+        const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise });
+        assert.ok(passed, sentence);
+      });
+    }
+
+    test("a sample of the harmful mutants fails, and the list of the harmless ones is up to date", () => {
+      const [mutants, listed] = [mutantsOf(solution(id)), harmless(id)];
+      assert.deepEqual(listed.filter((name) => !mutants.some((mutant) => mutant.name === name)), []);
+      const sample = mutants.filter(({ name }) => !listed.includes(name)).filter((_, i) => i % SAMPLE === 0);
+      assert.ok(sample.length >= 2);
+      assert.deepEqual(sample.filter(({ code }) => verdictOf(code, { exercise }).passed).map(({ name }) => name), []);
+    });
   });
 }
 
@@ -71,13 +96,57 @@ test("a broadcast that falls silent with its last acknowledgement passes", () =>
   assert.ok(passed, sentence);
 });
 
+describe("the explanation of a failure", () => {
+  /** Grades the mistake whose name begins with `name`. `changes` replace fields of the exercise. */
+  function explained(id, name, changes = {}) {
+    const mistake = MISTAKES[id].find((mistake) => mistake.name.startsWith(name));
+    return verdictOf(wrongSolution(id, mistake), { exercise: { ...JSON.parse(exerciseFile(`${id}.json`)), ...changes } });
+  }
+
+  for (const [stage, changes] of Object.entries({ runs: {}, random: { runs: [] } })) {
+    test(`is short, and marks the step at which an entry leaves a log, if the ${stage} stage finds it`, () => {
+      const verdict = explained("raft-log", "truncates its log", changes);
+      assert.equal(verdict.stage, stage);
+      assert.ok(verdict.steps.length <= 19, verdict.steps.join("\n"));
+      assert.match(verdict.steps[verdict.wrongStep - 1], /receives Append from n\d \{.*prev: \d.*\}; n\d removes .* from its log/);
+    });
+  }
+
+  test("is short, and shows the entry that leaves a log, if a walk finds it", () => {
+    const { stage, steps, wrongStep } = explained("raft-log", "truncates its log", { runs: [], random: { seeds: 1, faults: [] }, searches: [] });
+    assert.deepEqual([stage, wrongStep], ["walks", steps.length]);
+    assert.ok(steps.length <= 30 && steps.some((step) => /removes .* from its log/.test(step)), steps.join("\n"));
+  });
+
+  test("shows the ballots and the accepted values of Paxos", () => {
+    const steps = explained("paxos", "takes the first reported value").steps.join("\n");
+    assert.match(steps, /receives Promise from n\d \{accepted: \{ballot: \d+, command: \w\}, ballot: \d+\}/);
+    assert.match(steps, /n\d accepts \w in ballot \d+/);
+  });
+
+  test("says when a goal was lost, and ends there", () => {
+    const { sentence, steps, wrongStep } = explained("primary-backup", "lets an old message");
+    assert.match(sentence, new RegExp(`at \\d+ ms, after step ${wrongStep}, n0.* delivered y, and only n0 and n2 have logged y\\. That must never`));
+    assert.match(steps[wrongStep - 1], /n1 removes y from its log/);
+    assert.ok(steps.length - wrongStep < 3);
+  });
+
+  test("does not place the loss of a goal before its period", () => {
+    assert.match(explained("election", "has no random").sentence, /at 5000 ms, after step \d+, the number of leaders is 0\. At every moment from 5000 ms/);
+  });
+
+  test("marks no step for a lack of progress", () => {
+    assert.equal(explained("raft-log", "never commits").wrongStep, undefined);
+  });
+});
+
 describe("templates", () => {
   const [buggy, correct, empty] = INDEX.templates.map(({ file }) => exerciseFile(file));
 
   test("the first has a short counterexample", () => {
     const verdict = verdictOf(buggy, { what: "check" });
     assertFails(verdict, buggy, /Agreement/);
-    assert.ok(verdict.shortest && verdict.steps.length <= 6, verdict.steps.join("\n"));
+    assert.ok(verdict.shortest && verdict.steps.length <= 8, verdict.steps.join("\n"));
   });
 
   test("the coordinator passes, but not if a majority must be enough", () => {

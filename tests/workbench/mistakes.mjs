@@ -1,16 +1,17 @@
-// Typical wrong solutions. Each is the reference solution of its exercise with a few edits.
+// Typical wrong solutions. Each is a correct one with a few edits: the file `base`, or else the reference solution.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { PHASES, REFUSALS, SINGLE_ENTRIES } from "./styles.mjs";
 
 /** Returns the reference solution of an exercise. */
 export const solution = (id) => readFileSync(new URL(`solutions/${id}.js`, import.meta.url), "utf8");
 
-/** Returns the code of a wrong solution. */
-export function wrongSolution(id, { edits }) {
+/** Returns the code of a mistake, or of a style. */
+export function wrongSolution(id, { base = id, edits }) {
   return edits.reduce((code, [right, wrong]) => {
-    assert.ok(code.includes(right), `the solution of ${id} lacks ${right}`);
+    assert.ok(code.includes(right), `the solution ${base} lacks ${right}`);
     return code.replace(right, () => wrong);
-  }, solution(id));
+  }, solution(base));
 }
 
 const REARM = 'if (state.unacknowledged.length > 0) ctx.setTimer("Resend", RESEND_MS);';
@@ -19,6 +20,7 @@ const HIGHEST = "message.accepted?.ballot > round.best.ballot";
 const PERSIST_ACCEPTED = "ctx.persist({ promised: ballot, accepted: state.accepted });";
 const SEND_ACCEPTED = 'ctx.send(from, { type: "Accepted", ballot, command });';
 const PERSIST_THEN_SYNC = "ctx.persist({ log: state.log });\n      sync(state, ctx);";
+const OWN_TERM = "copies >= ctx.majority && termAt(state, n) === state.term";
 const NO_NOOP = ['append(state, "noop", ctx);', "state.match[ctx.me] = state.log.length;\n  replicateToAll(state, ctx);"];
 
 /** By exercise: each mistake, and a pattern for the sentence of its verdict. */
@@ -152,6 +154,27 @@ export const MISTAKES = {
         [PERSIST_ACCEPTED, SEND_ACCEPTED + PERSIST_ACCEPTED],
       ],
     },
+    {
+      name: "takes half of the nodes for a majority",
+      base: PHASES,
+      reason: /half of four nodes.*Agreement/,
+      edits: ["promises", "acks"].map((list) => [`${list}.length >= ctx.majority`, `${list}.length >= ctx.nodes.length / 2`]),
+    },
+    {
+      name: "counts an acceptance of an earlier ballot",
+      base: PHASES,
+      reason: /no majority has accepted it in one ballot/,
+      edits: [['"accept" || m.ballot !== state.ballot', '"accept"']],
+    },
+    {
+      name: "keeps the promises of an earlier ballot",
+      base: PHASES,
+      reason: /Agreement/,
+      edits: [
+        [" || state.promises.includes(from)) return;\n      state", ") return;\n      if (!state.promises.includes(from)) state"],
+        ["  state.promises = [];\n", ""],
+      ],
+    },
     { name: "never asks for a missed decision", reason: /Termination/, edits: [['ctx.send(ctx.others, { type: "Ask" });', ""]] },
   ],
   "raft-log": [
@@ -163,13 +186,12 @@ export const MISTAKES = {
     { name: "votes for a stale log", reason: /Leader Completeness/, edits: [["!upToDate || ", ""]] },
     {
       name: "lets a late message shorten the log",
-      // The leader never again sends what the follower has acknowledged.
-      reason: /Agreement/,
+      reason: /overtakes an earlier one.*Committed entries stay/,
       edits: [["if (differs) {", "if (differs || previous + entries.length < state.log.length) {"]],
     },
     {
       name: "keeps a follower's entries in memory only",
-      reason: /restart.*Leader Completeness/,
+      reason: /Commits are durable/,
       edits: [["...entries];\n    ctx.persist({ log: state.log });", "...entries];"]],
     },
     {
@@ -182,6 +204,49 @@ export const MISTAKES = {
       reason: /Election Safety/,
       edits: [["votedFor = null, log = [] } = disk;", "log = [] } = disk, votedFor = null;"]],
     },
-    { name: "never commits what an earlier leader left", reason: /Agreement/, edits: [NO_NOOP] },
+    { name: "never commits what an earlier leader left", reason: /Entries are never committed.*earlier terms/, edits: [NO_NOOP] },
+    {
+      name: "sends single entries, and commits those of earlier terms",
+      base: REFUSALS,
+      reason: /Figure 8.*Leader Completeness/,
+      edits: [...SINGLE_ENTRIES, [OWN_TERM, "copies >= ctx.majority"]],
+    },
+    {
+      name: "obeys a leader of an earlier term",
+      base: REFUSALS,
+      reason: /deposed leader.*removes/,
+      edits: [["if (m.term < state.term) return ctx.send(from, refusal);", ""]],
+    },
+    {
+      name: "keeps a leader's entries in memory only",
+      base: REFUSALS,
+      reason: /commits .* would have it after a restart/,
+      edits: [["command });\n    ctx.persist({ log: state.log });", "command });"]],
+    },
+    {
+      name: "counts a vote of an earlier term",
+      base: REFUSALS,
+      reason: /earlier term.*Election Safety/,
+      edits: [['"candidate" || m.term !== state.term', '"candidate"']],
+    },
+    { name: "takes two copies for a majority", base: REFUSALS, reason: /of the 5 nodes only/, edits: [["copies >= ctx.majority", "copies >= 2"]] },
+    {
+      name: "counts the copies of its earlier leadership",
+      base: REFUSALS,
+      reason: /entries were replaced.*Commits are durable/,
+      edits: [["state.match = ctx.nodes", "if (state.match.length === 0) state.match = ctx.nodes"]],
+    },
+    {
+      name: "answers reads from the leader's own state",
+      base: REFUSALS,
+      reason: /reads at a deposed leader.*Linearizability/,
+      edits: [["  onTimer(", '  onRead: (state, command, ctx) => (state.role === "leader" ? ctx.answer(command) : ctx.redirect(command)),\n  onTimer(']],
+    },
+    {
+      name: "truncates its log at every Append",
+      base: REFUSALS,
+      reason: /Committed entries stay.*removes/,
+      edits: [["let changed = false;", "let changed = true;\n  state.log.length = m.prev;"]],
+    },
   ],
 };

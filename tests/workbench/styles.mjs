@@ -1,0 +1,102 @@
+// Correct solutions in other styles than the reference solutions. Each is a file, perhaps with a few edits.
+
+export const REFUSALS = "styles/raft-log-refusals";
+export const PHASES = "styles/paxos-phases";
+
+/** Makes the leader of REFUSALS send one entry at a time. */
+export const SINGLE_ENTRIES = [
+  ["state.log.slice(prev);", "state.log.slice(prev, prev + 1);"],
+  [
+    "state.next[from] = state.match[from] + 1;",
+    `const moved = state.next[from] <= state.match[from];
+  state.next[from] = state.match[from] + 1;
+  if (moved && state.next[from] <= state.log.length) replicate(state, from, ctx);`,
+  ],
+];
+
+const ACCEPTS = 'ctx.observe({ type: "Accepts", ballot: m.ballot, command: m.command });';
+
+/** By exercise. */
+export const STYLES = {
+  election: [
+    {
+      name: "asks before it enters a term, and shows a term only while it leads",
+      edits: [
+        ['Heartbeat: "alive" }', 'Heartbeat: "alive", Probe: "ask-to-lead", Willing: "support" }'],
+        [
+          'Object.assign(state, { role: "candidate"',
+          `ctx.send(ctx.others, { type: "Probe", term: state.term });
+    awaitLeader(ctx);
+  },
+
+  onMessage(state, from, message, ctx) {
+    if (message.type === "Probe") ctx.send(from, { type: "Willing", term: Math.max(state.term, message.term) });
+    if (message.type !== "Willing" || message.term !== state.term || state.role === "leader") return handle(state, from, message, ctx);
+    Object.assign(state, { role: "candidate"`,
+        ],
+        [
+          "  onMessage(state, from, message, ctx) {\n    if (message.term < state.term) return;",
+          `  show: ({ role, term }) => (role === "leader" ? { role, epoch: term } : {}),
+});
+
+function handle(state, from, message, ctx) {
+    if (message.term < state.term) return;`,
+        ],
+        ["  },\n\n  show(state) {\n    return { role: state.role, epoch: state.term };\n  },\n});", "}"],
+      ],
+    },
+  ],
+  paxos: [
+    { name: "keeps its ballot on the disk", base: PHASES, edits: [] },
+    { name: "reports no acceptance", base: PHASES, edits: [[ACCEPTS, ""]] },
+    {
+      name: "accepts its own proposal without a message or a report",
+      base: PHASES,
+      edits: [
+        [
+          'ctx.send(ctx.nodes, { type: "Accept", ballot: state.ballot, command: state.value });',
+          `if (state.ballot >= state.promised) {
+          Object.assign(state, { promised: state.ballot, accepted: { ballot: state.ballot, command: state.value }, acks: [ctx.me] });
+          ctx.persist({ promised: state.promised, accepted: state.accepted });
+        }
+        ctx.send(ctx.others, { type: "Accept", ballot: state.ballot, command: state.value });`,
+        ],
+      ],
+    },
+    {
+      name: "tells every node of each acceptance, and learns from half of the nodes",
+      base: PHASES,
+      edits: [
+        ['ctx.send(from, { type: "Accepted"', 'ctx.send(ctx.nodes, { type: "Accepted"'],
+        ["acks: [], decided", "acks: [], heard: {}, decided"],
+        [
+          'if (state.phase !== "accept" || m.ballot',
+          `const heard = (state.heard[m.ballot] ??= []);
+      if (!heard.includes(from)) heard.push(from);
+      if (heard.length >= ctx.nodes.length / 2) decide(state, m.command, ctx);
+      if (state.phase !== "accept" || m.ballot`,
+        ],
+      ],
+    },
+  ],
+  "raft-log": [
+    { name: "refuses aloud, and goes back one entry at a time", base: REFUSALS, edits: [] },
+    { name: "sends one entry at a time", base: REFUSALS, edits: SINGLE_ENTRIES },
+    { name: "sends its whole log, and persists its commit index", base: "styles/raft-log-whole-log", edits: [] },
+    {
+      name: "sends before it writes, does not wait for answers, starts again from position 1, and commits on half of the nodes",
+      base: REFUSALS,
+      edits: [
+        [
+          "ctx.persist({ log: state.log });\n    for (const peer of ctx.others) replicate(state, peer, ctx);",
+          "for (const peer of ctx.others) replicate(state, peer, ctx);\n    ctx.persist({ log: state.log });",
+        ],
+        ["commit: state.committed });", "commit: state.committed });\n  state.next[peer] = state.log.length + 1;"],
+        ["\n  state.next[from] = state.match[from] + 1;", ""],
+        [" || m.prev !== state.next[from] - 1) return;", ") return;"],
+        ["Math.max(1, state.next[from] - 1)", "state.match[from] + 1"],
+        ["copies >= ctx.majority", "copies >= ctx.nodes.length / 2"],
+      ],
+    },
+  ],
+};
