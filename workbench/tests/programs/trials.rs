@@ -106,6 +106,7 @@ fn a_learning_reduction_that_does_not_fit_is_dropped() {
 fn a_search_can_begin_after_fixed_steps() {
     fake::set_up();
     let mut file = exercise();
+    file.as_object_mut().unwrap().remove("walks");
     file["searches"][0]["after_steps"] = json!(2);
     file["searches"][0]["scenario"] = json!({
         "network": { "model": "asynchronous", "scheduler": "manual" },
