@@ -124,6 +124,11 @@ impl Attempt {
         })
     }
 
+    /// Returns a property that the run may or may not have kept, because its monitor has given up.
+    pub fn inconclusive(&self) -> Option<&'static str> {
+        Some(self.world.owed_properties().into_iter().find(|property| property.is_inconclusive())?.name)
+    }
+
     /// Returns a finding about the run up to its present event.
     pub fn found(&self, property: &'static str, sentence: String) -> Finding {
         let events = self.world.events();

@@ -239,6 +239,11 @@ impl Running {
             (self.work >= self.plan.work).then(|| attempt.found(EFFORT, sentence.to_owned()))
         });
         let Some(finding) = finding else {
+            if let Some(property) = attempt.inconclusive().filter(|_| self.stage != Stage::First) {
+                let title = &attempt.world.scenario().title;
+                verdict.checked.push(format!("In the run “{title}”, the test of {property} gave up at its bound."));
+                verdict.incomplete = true;
+            }
             if self.stage == Stage::Search {
                 let planned = self.plan.searches[self.begun - 1].clone();
                 self.task = Some(Task::Search(Box::new(Exploration::new(planned, Some(attempt.world))?)));

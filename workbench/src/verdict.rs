@@ -69,7 +69,7 @@ pub struct Verdict {
     pub states: u64,
     /// The number of random walks.
     pub walks: u64,
-    /// Whether a search or the walks gave up before their end. `checked` says how far they came.
+    /// Whether a search, a monitor or the walks gave up before their end. `checked` says how far they came.
     pub incomplete: bool,
 }
 
