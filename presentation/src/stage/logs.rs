@@ -319,7 +319,9 @@ struct Known<'a> {
     world: &'a World,
     /// `None` while it is down.
     summary: Option<NodeSummary>,
-    /// While it is down: what is on its disk behind the commands that it has executed.
+    /// The commands up to this position are taken from its deliveries. A program that shows a log is drawn from that alone.
+    executed: u64,
+    /// While it is down: what is on its disk behind those commands.
     on_disk: Vec<LogEntry>,
 }
 
@@ -331,26 +333,32 @@ impl<'a> Known<'a> {
         if down && world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority {
             return None;
         }
-        let on_disk = if down { world.cluster().on_disk(id, world.application(id).position) } else { Vec::new() };
-        Some(Known { id, world, summary, on_disk })
+        let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
+        let on_disk = if down { world.cluster().on_disk(id, executed) } else { Vec::new() };
+        Some(Known { id, world, summary, executed, on_disk })
     }
 
     /// Returns the last position in the node's log.
     fn last(&self) -> u64 {
-        let delivered = self.world.application(self.id).position;
-        let on_disk = delivered + self.on_disk.len() as u64;
-        self.summary.as_ref().map_or(on_disk, |summary| summary.last.max(delivered))
+        let on_disk = self.executed + self.on_disk.len() as u64;
+        self.summary.as_ref().map_or(on_disk, |summary| summary.last.max(self.executed))
     }
 
     /// Returns the last position that the node knows to be committed.
     fn confirmed(&self) -> u64 {
-        let delivered = self.world.application(self.id).position;
+        let in_log = |position: &u64| self.delivered(*position) == self.command(*position);
+        let beyond = (self.executed + 1..=self.world.application(self.id).position).take_while(in_log);
+        let delivered = beyond.last().unwrap_or(self.executed);
         self.summary.as_ref().map_or(delivered, |summary| summary.committed.min(summary.last).max(delivered))
     }
 
     /// Returns how many commands of clients it has. One that was sent again counts once.
     fn commands(&self) -> u64 {
         let mut application = self.world.application(self.id).clone();
+        if self.executed < application.position {
+            let commands = (1..=self.last()).filter_map(|position| self.command(position));
+            return commands.filter(|command| !command.is_noop()).collect::<IndexSet<_>>().len() as u64;
+        }
         for position in application.position + 1..=self.last() {
             if let Some(command) = self.command(position) {
                 let known = application.knows(command);
@@ -367,7 +375,9 @@ impl<'a> Known<'a> {
 
     /// Returns the command at a position of the node's log.
     fn command(&self, position: u64) -> Option<Command> {
-        self.delivered(position).or_else(|| self.entry(position).map(|entry| entry.command))
+        self.delivered(position)
+            .filter(|_| position <= self.executed)
+            .or_else(|| self.entry(position).map(|entry| entry.command))
     }
 
     /// Returns the node's last command up to `until` that is the one `committed` at its position.
@@ -394,7 +404,7 @@ impl<'a> Known<'a> {
     /// Returns the entry at a position of its log, or of its disk while it is down.
     fn entry(&self, position: u64) -> Option<LogEntry> {
         let on_disk = || {
-            let behind = position.checked_sub(self.world.application(self.id).position + 1)?;
+            let behind = position.checked_sub(self.executed + 1)?;
             self.on_disk.get(behind as usize).copied()
         };
         self.world.cluster().log_entry(self.id, position).or_else(on_disk)
