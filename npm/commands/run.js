@@ -24,7 +24,8 @@ export async function run(words) {
   if (values["to-end"]) played.runToEnd();
 
   const report = played.report();
-  const failure = played.activity()?.failure;
+  const activity = played.activity();
+  const failure = activity?.failure ?? activity?.brokenRule;
   console.log(JSON.stringify(report, null, 2));
   if (failure) console.error(printable(failure.sentence));
   if (failure || report.properties.some((/** @type {{status: string}} */ { status }) => status === "violated")) return 3;

@@ -23,7 +23,7 @@ import { naming, readWith, verdictOf } from "./workbench.js";
 const EXTENSIONS = [".js", ".mjs", ".json", ".txt", ".html"];
 const MOST_FILES = 10;
 /** The parts of a trial, in their order. */
-const STAGES = ["load", "runs", "random", "search"];
+const STAGES = ["load", "runs", "random", "search", "walks"];
 
 /**
  * Reads the submissions without running them. Returns them, and the notices about a table.
