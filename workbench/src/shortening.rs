@@ -29,7 +29,7 @@ pub struct Shortening {
 
 enum Method {
     Moves(Removal),
-    Faults(Minimizer, Option<Box<Attempt>>),
+    Faults(Box<Minimizer>, Option<Box<Attempt>>),
     Done,
 }
 
@@ -58,7 +58,7 @@ impl Shortening {
         } else if let (Some(kept), Kind::Safety | Kind::Progress) = (kept, kind) {
             let mut scenario = Scenario::clone(world.scenario());
             scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-            shortening.method = Method::Faults(Minimizer::new(scenario, kept), None);
+            shortening.method = Method::Faults(Box::new(Minimizer::new(scenario, kept)), None);
         } else if let Some(finding) = until_goal_is_lost(world, events) {
             shortening.finding = finding;
         }
@@ -119,7 +119,7 @@ impl Shortening {
             || is_rule(property) && !is_rule(present.property) && present.line.is_none()
     }
 
-    fn remove_faults(&mut self, mut minimizer: Minimizer, attempt: Option<Box<Attempt>>) -> Method {
+    fn remove_faults(&mut self, mut minimizer: Box<Minimizer>, attempt: Option<Box<Attempt>>) -> Method {
         let Some(mut attempt) = attempt else {
             let next = minimizer.candidate().and_then(|it| Attempt::new(Recording::new(it), self.events, None).ok());
             return next.map_or(Method::Done, |attempt| Method::Faults(minimizer, Some(Box::new(attempt))));
