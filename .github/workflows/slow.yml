@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [packages, other-browsers, fresh-seeds, ignored, deny]
+        stage: [packages, other-browsers, fresh-seeds, ignored, mutants, deny]
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up

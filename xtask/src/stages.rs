@@ -73,6 +73,7 @@ const SLOW: &[Stage] = &[
         // Some of them need gigabytes.
         run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
     },
+    Stage { name: "mutants", beside: false, needs: Tool::FOR_PAGE, run: mutants },
     Stage { name: "deny", beside: false, needs: &[Tool::CargoDeny], run: deny },
 ];
 
@@ -145,6 +146,12 @@ fn fresh_seeds() -> Result<()> {
         .env("PROPTEST_RNG_SEED", &seed)
         .env("FUZZ_SEED", &seed)
         .env("FUZZ_INPUTS", "1000000"))
+}
+
+/// Grades every mutant of the reference solutions. One that passes must be listed as harmless.
+fn mutants() -> Result<()> {
+    page::build(Optimise::Yes)?;
+    run(command("node").arg("tests/workbench/mutation/run.mjs"))
 }
 
 /// The licences and advisories of all dependencies.
