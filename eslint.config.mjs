@@ -39,7 +39,7 @@ export default [
   { files: ["www/site/**"], languageOptions: { globals: { BUILD: false, CHECKSUMS: false, POLICY: false, STORED_AT_ONCE: false } } },
   // Protocols run in the interpreter. Their handlers name all parameters, for the reader.
   {
-    files: ["www/exercises/**", "tests/workbench/solutions/**"],
+    files: ["www/exercises/**", "tests/workbench/solutions/**", "tests/workbench/from-lines/**"],
     languageOptions: { globals: { protocol: false } },
     rules: { "no-unused-vars": ["error", { args: "none" }] },
   },

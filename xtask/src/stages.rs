@@ -131,7 +131,8 @@ fn javascript() -> Result<()> {
 
 /// Protocols in JavaScript under Node, with the built site: the interpreter, the exercises, the guide and the npm commands.
 fn workbench() -> Result<()> {
-    let tests = ["exercises", "command", "guide", "interpreter"].map(|name| format!("tests/workbench/{name}.test.mjs"));
+    let tests = ["exercises", "from-lines", "command", "guide", "interpreter"];
+    let tests = tests.map(|name| format!("tests/workbench/{name}.test.mjs"));
     run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
 }
 

@@ -1,0 +1,47 @@
+// The displayed algorithms are safe as they are written: programs whose author saw only their lines pass the random walks.
+// `WALKS=2000 node --test tests/workbench/from-lines.test.mjs` takes more walks.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, test } from "node:test";
+import { engine, verdictOf } from "./engine.mjs";
+
+const WALKS = Number(process.env.WALKS ?? 100);
+
+/** Returns an exercise with the program's own promises: a run without faults that must get on, and the walks. */
+function exerciseFor(code, links) {
+  const { problem, promises } = engine.describeCode(code);
+  const decides = problem === "consensus";
+  const goal = decides ? { node: "any", decided: "x" } : { commands_delivered: { at_least: 1 } };
+  const requests = decides ? [{ at_ms: 100, do: "propose", node: 0, value: "x" }] : [];
+  const clients = decides ? {} : { clients: { count: 2, operations: 3, asks_all: true } };
+  const scenario = { nodes: 3, network: { model: "partially-synchronous", links }, ...clients, stop: { at_ms: 7000 } };
+  return JSON.stringify({
+    ...{ version: 1, id: "from-lines", title: "From the lines", task: "Implement the lines.", starter: "" },
+    contract: { problem, promises },
+    scenario,
+    runs: [{ script: [...requests, { at_ms: 7000, do: "expect", that: goal }] }],
+    walks: { count: WALKS, steps: 400, nodes: [3, 5] },
+  });
+}
+
+// Zab closes a channel when messages overtake each other, so only ordered links let its walks get far.
+for (const [id, links] of [
+  ...["paxos", "multi-paxos", "raft", "vr", "zab"].map((id) => [id, "any-order"]),
+  ["zab", "in-order"],
+]) {
+  describe(`${id} on links in ${links}`, () => {
+    const code = readFileSync(new URL(`from-lines/${id}.js`, import.meta.url), "utf8");
+
+    test("no walk violates safety", () => {
+      const { passed, sentence, walks } = verdictOf(code, { exercise: exerciseFor(code, links) });
+      assert.ok(passed, sentence);
+      assert.equal(walks, WALKS, sentence);
+    });
+
+    test("the walks get far enough to show that two nodes are too few for a quorum", () => {
+      const broken = code.replaceAll("ctx.majority", "2");
+      const { stage, sentence } = verdictOf(broken, { exercise: exerciseFor(code, links) });
+      assert.equal(stage, "walks", sentence);
+    });
+  });
+}
