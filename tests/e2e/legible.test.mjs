@@ -63,7 +63,8 @@ async function show({ link, hash }) {
   while (page.dataset.hash !== hash) await frame();
   for (let before, calm = 0; calm < 2; before = page.innerHTML) {
     await frame();
-    calm = page.innerHTML === before ? calm + 1 : 0;
+    // The rows are measured again in a timer, which a busy browser runs only after several frames.
+    calm = page.innerHTML === before && window.dueTimers.size === 0 ? calm + 1 : 0;
   }
   document.getAnimations().forEach((animation) => animation.finish());
 }
