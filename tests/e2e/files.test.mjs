@@ -69,15 +69,15 @@ test("a class is marked against the challenge that its links name, or the one th
 test("names keep their letters, unreadable rows stand apart, and the saved marks are text", () =>
   visit("", async (page) => {
     const link = `https://example.org/?challenge=unseat-a-leader${run}`;
-    await upload(page, Buffer.from(`Homework 5\nName,ID,Link\nJosé,4711,${link}\n=1+1,4712,${link.slice(0, -9)}\n`, "latin1"));
+    await upload(page, Buffer.from(`Homework 5\nName,ID,Link\nJosé,1,${link}\n=1+1,2,${link.slice(0, -9)}\n`, "latin1"));
     await says(page.locator(".lead"), /^1 of 2 have solved it\. 1 answer could not be read/);
-    await says(page.locator(".marks"), /José, 4711\s+yes\s+=1\+1, 4712\s+unreadable\s+the link is damaged/);
+    await says(page.locator(".marks"), /José, 1\s+yes\s+=1\+1, 2\s+unreadable\s+the link is damaged/);
     await says(page.locator(".notices"), /Line 1 is left out: “Homework 5”/);
     await assertAccessible(page);
     const saved = page.waitForEvent("download");
     await button(page, "Save as a table (CSV)").click();
     const csv = readFileSync(await (await saved).path(), "utf8");
-    assert.match(csv, /^\uFEFF"Name","ID","Solved","Why not","Notes"\r\n"José","4711","yes","",""\r\n"'=1\+1","4712","unreadable"/);
+    assert.match(csv, /^\uFEFF"Name","ID","Solved","Why not","Notes"\r\n"José","1","yes","",""\r\n"'=1\+1","2","unreadable"/);
   }));
 
 test("a long marking shows its progress and can be cancelled", () =>

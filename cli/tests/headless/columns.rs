@@ -255,3 +255,9 @@ fn a_column_that_the_table_lacks_is_refused() {
     assert_eq!(refusal(table, &["--id-column", "4"]), lacking);
     assert!(refusal(table, &["--answer-column", "link"]).starts_with("“link” could be “Link A” or “Link B”"));
 }
+
+#[test]
+fn small_ids_behind_the_name_tell_namesakes_apart() {
+    assert_eq!(summary(&marked("Name,ID,Link\nAl,17,RIGHT\nAl,42,WRONG", &[])), "Al, 17: met; Al, 42: not-met");
+    assert_eq!(summary(&marked("Name,ID,Link\nAl,1,RIGHT\nAl,2,WRONG", &[])), "Al, 1: met; Al, 2: not-met");
+}

@@ -105,6 +105,8 @@ impl Column {
             let is_small = label.len() <= COUNTER_DIGITS && !label.starts_with('0') && !heading.is_empty();
             label.parse::<usize>().is_ok_and(|number| is_small || number == row + 1)
         };
+        // A form's counter comes first. Under a heading further to the right, small numbers are IDs.
+        let may_count = words.may_count() && (place == 0 || heading.is_empty());
         let links = count(&Cell::has_link);
         let first_run = cells.iter().find_map(|cell| cell.run());
         let has_first_run = |row: &Row| {
@@ -123,7 +125,7 @@ impl Column {
             labels: labels.len(),
             different,
             has_ids: count(&Cell::looks_like_id) * 2 > labels.len(),
-            is_counter: words.may_count() && different == labels.len() && labels.iter().enumerate().all(counts),
+            is_counter: may_count && different == labels.len() && labels.iter().enumerate().all(counts),
             has_one_link: links > 1 && rows.iter().all(has_first_run),
         }
     }
