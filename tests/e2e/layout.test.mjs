@@ -1,7 +1,7 @@
 // What is on the screen: a link keeps it, and a small phone has room for it.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, choose, details, goTo, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
+import { assertQuiet, button, choose, details, drawn, goTo, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -68,5 +68,23 @@ test("at 390 by 740, all rows show a committed entry after a crash of the leader
     assert.deepEqual(rows, Array(5).fill({ inSight: true, committed: true }));
   }
   assertQuiet(page);
+  await page.context().close();
+});
+
+test("the rows fit their room after a size that came and went between two frames", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  await page.evaluate(async () => {
+    const { style } = document.querySelector(".board");
+    const resize = (height) => (style.minHeight = style.maxHeight = `${height}px`);
+    await new Promise(requestAnimationFrame);
+    resize(300);
+    // This timer runs after the observer has reported, and before the page's own.
+    setTimeout(resize, 0, 480);
+    await new Promise((done) => setTimeout(() => setTimeout(done, 0), 0));
+    resize(300);
+  });
+  await drawn(page);
+  const [rows, room] = await Promise.all([".rows > :last-child", ".board"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(rows.y + rows.height <= room.y + room.height, `the rows end ${rows.y + rows.height - room.y} px down`);
   await page.context().close();
 });

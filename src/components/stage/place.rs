@@ -18,14 +18,18 @@ pub fn use_room(node: &NodeRef) -> Option<Room> {
     use_effect_with((), move |()| {
         let element = node.cast::<Element>();
         let measure = move || {
-            if let Some(element) = node.cast::<Element>().filter(|element| element.client_width() > 0) {
-                let (width, height) = (element.client_width().into(), element.client_height().into());
-                setter.set(Some(Room::new(width, height, dom::font_size(&element).max(10.0))));
-            }
+            let element = node.cast::<Element>().filter(|element| element.client_width() > 0)?;
+            let (width, height) = (element.client_width().into(), element.client_height().into());
+            Some(Room::new(width, height, dom::font_size(&element).max(10.0)))
         };
-        measure();
-        // A new layout may change the element's height, which an observer must not do while it reports.
-        let report = Closure::<dyn FnMut()>::new(move || drop(Timeout::new(0, measure.clone()).forget()));
+        setter.set(measure());
+        // A new layout may change the element's height, which an observer must not do while it reports. So the layout waits,
+        // but the measurement does not: a size that comes and goes between two frames is never reported.
+        let report = Closure::<dyn FnMut()>::new(move || {
+            if let (Some(room), setter) = (measure(), setter.clone()) {
+                Timeout::new(0, move || setter.set(Some(room))).forget();
+            }
+        });
         let observer = ResizeObserver::new(report.as_ref().unchecked_ref()).ok();
         observer.iter().zip(&element).for_each(|(observer, element)| observer.observe(element));
         move || {
