@@ -66,3 +66,9 @@ pub fn joined(words: &[String]) -> String {
         [most @ .., last] => format!("{} and {last}", most.join(", ")),
     }
 }
+
+/// Returns a list with commas, and then the same with fewer and fewer of its items: "a, b, c", "a, b, …", "a, …".
+pub(crate) fn shortened_lists(items: &[&str]) -> Vec<String> {
+    let first = |count: usize| items[..count].join(", ") + if count < items.len() { ", …" } else { "" };
+    (1..=items.len()).rev().map(first).collect()
+}

@@ -6,7 +6,7 @@ mod spacetime;
 mod surface;
 
 pub use flights::{Flights, Shared};
-pub use spacetime::{LEFT, STEP, SpaceTime, TOP, Viewport};
+pub use spacetime::{LEFT, OPENING_US, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 
 use crate::dom;

@@ -2,7 +2,7 @@
 
 use super::{Paint, Palette, Scene, Surface};
 use consensus_presentation::geometry::Point;
-use consensus_presentation::spacetime::history::{FAR_US, History, Window};
+use consensus_presentation::spacetime::history::{FAR_US, History, Window, following};
 use consensus_presentation::spacetime::shapes::{Align, Form, Ink, Shape, Style};
 use std::cell::{Cell, RefCell};
 use std::f64::consts::TAU;
@@ -10,6 +10,9 @@ use std::rc::Rc;
 use web_sys::Element;
 
 pub use consensus_presentation::spacetime::history::STEP;
+
+/// The width at first, µs: the last few rounds.
+pub const OPENING_US: u64 = 600_000;
 
 /// The visible part of the run, and the event that is examined. The painter shares it with the component that has the
 /// buttons. Lengths are in µs, or if each event is one step, in thousandths of a step.
@@ -70,12 +73,14 @@ pub struct SpaceTime {
     stage: Element,
     viewport: Rc<Viewport>,
     history: History,
+    /// The width that the painter has chosen, and the time and the width of the canvas for which it has.
+    fitted: (u64, Option<(u64, f64)>),
 }
 
 impl SpaceTime {
     /// Creates a painter for a canvas on a stage whose rows it continues.
     pub fn new(surface: Surface, stage: Element, viewport: Rc<Viewport>) -> SpaceTime {
-        SpaceTime { surface, stage, viewport, history: History::default() }
+        SpaceTime { surface, stage, viewport, history: History::default(), fitted: (OPENING_US, None) }
     }
 
     /// Returns the height of each node on the stage; `None` until all are there.
@@ -86,6 +91,22 @@ impl SpaceTime {
             Some(place.y() + place.height() / 2.0 - top)
         };
         (0..nodes).map(row).collect()
+    }
+
+    /// Narrows the window for a quick election while the run stands still, unless the visitor has chosen what to see.
+    fn fit(&mut self, scene: &Scene<'_>, window: &mut Window) {
+        let is_chosen =
+            window.steps || self.viewport.fixed.get().is_some() || ![OPENING_US, self.fitted.0].contains(&window.width);
+        let moment = Some((scene.shown, window.size.0));
+        if is_chosen || self.fitted.1 == moment || scene.telling.beat.is_some() && scene.telling.progress < 1.0 {
+            return;
+        }
+        window.width = OPENING_US;
+        if !scene.telling.playing {
+            window.width = self.history.fitting_width(scene.session, window);
+        }
+        self.fitted = (window.width, moment);
+        self.viewport.width.set(window.width);
     }
 
     /// Paints shapes of one style in one stroke, because strokes are slow.
@@ -157,13 +178,14 @@ impl Paint for SpaceTime {
         let Some(rows) = self.surface.clear().then(|| self.rows(session.scenario().nodes)).flatten() else { return };
         let mut window = Window::default();
         (window.width, window.steps, window.shown) = (viewport.width.get(), viewport.steps.get(), scene.shown);
-        let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
-        // The present is at four fifths, which leaves room for messages in flight.
-        window.from = viewport.fixed.get().unwrap_or(present.saturating_sub(window.width / 5 * 4));
         (window.size, window.rows) = ((self.surface.width, self.surface.height), rows);
         window.pointer = viewport.pointer.get().map(|(x, y)| Point { x, y });
         (window.perspective, window.selected) = (scene.perspective, viewport.selected.get());
         (window.quorum, window.round) = (viewport.quorum_events.borrow().clone(), viewport.round.get());
+        self.fit(scene, &mut window);
+        let viewport = &self.viewport;
+        let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
+        window.from = viewport.fixed.get().unwrap_or(following(present, window.width));
         let (drawing, hover) = self.history.lay_out(session, &window);
         viewport.from.set(window.from);
         viewport.hover.set(hover);

@@ -6,7 +6,7 @@ use super::pan_zoom::{PanZoom, use_pan_zoom};
 use super::stage::Stage;
 use crate::actions::use_actions;
 use crate::canvas;
-use crate::canvas::{STEP, Surface, Viewport};
+use crate::canvas::{OPENING_US, STEP, Surface, Viewport};
 use crate::state::{Notice, Screen};
 use consensus_engine::protocol::Problem;
 use consensus_engine::session::Session;
@@ -26,8 +26,7 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// The width at first: the last few rounds, or sixty steps.
-const OPENING_US: u64 = 600_000;
+/// The width at first if each event is one step.
 const OPENING_STEPS: u64 = 60 * STEP;
 /// The smallest width that shows the time of each leader, µs.
 const FAR_US: u64 = 6_000_000;

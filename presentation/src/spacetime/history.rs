@@ -1,7 +1,7 @@
 //! The history: a window onto the space–time diagram of the whole run. Only the visible part is read, so the cost of a
 //! frame does not grow with the length of the run.
 
-use super::layout::{Axis, Frame, Label, lay_out};
+use super::layout::{Axis, Frame, Label, Layout, lay_out};
 use super::milestones::Milestones;
 use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height, point};
 use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title, Weight};
@@ -20,6 +20,9 @@ use std::ops::Range;
 pub const STEP: u64 = 1000;
 /// The longest window in which messages are drawn, µs.
 pub const FAR_US: u64 = 2_500_000;
+/// The shortest window that is chosen for an election, µs, and the number of beats that it must show.
+const NARROWEST_US: u64 = 60_000;
+const IN_SIGHT: usize = 4;
 /// The most visible events for which messages are drawn. More could not be told apart.
 const DENSE: u32 = 4000;
 /// The number of events that are read before the window, for a visitor who goes on to the left.
@@ -31,6 +34,11 @@ const KEPT: usize = 3 * DENSE as usize;
 /// The distance within which the pointer is on an event.
 const NEAR: f64 = 9.0;
 const FONT: Font = Font(13, false);
+
+/// Returns the left end of a window that follows the present. That is at four fifths, which leaves room for messages in flight.
+pub fn following(present: u64, width: u64) -> u64 {
+    present.saturating_sub(width / 5 * 4)
+}
 
 /// The visible part of a run, and what the visitor examines in it.
 #[derive(Clone, Debug, Default)]
@@ -92,6 +100,29 @@ pub struct History {
 impl History {
     /// Returns the diagram, and the event under the pointer.
     pub fn lay_out(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
+        let (layout, hover) = self.layout(session, window);
+        (layout.drawing, hover)
+    }
+
+    /// Returns the width for a window on the time before the present: that of `window`, or a smaller one if an election is
+    /// too quick for its labels. The last few beats stay in sight.
+    pub fn fitting_width(&mut self, session: &Session, window: &Window) -> u64 {
+        let ending_now = |width: u64| Window { from: following(window.shown, width), width, ..window.clone() };
+        let mut width = window.width;
+        while self.layout(session, &ending_now(width)).0.folded_votes > 0 && width / 3 * 2 >= NARROWEST_US {
+            let world = session.world();
+            let past = self.beats.1.iter().filter(|beat| beat.events.end <= world.events());
+            let first =
+                past.rev().take(IN_SIGHT).last().map(|beat| world.trace().events[beat.events.start as usize].at);
+            if first.is_none_or(|first| first < following(window.shown, width / 3 * 2)) {
+                break;
+            }
+            width = width / 3 * 2;
+        }
+        width
+    }
+
+    fn layout(&mut self, session: &Session, window: &Window) -> (Layout, Option<u32>) {
         let (head, trace) = (session.head(), session.head().trace());
         let branch = (session.branch(), session.interventions().len());
         if self.branch != branch {
@@ -127,13 +158,13 @@ impl History {
             worded: true,
             far,
         };
-        let layout = lay_out(&stretch, &Label::all(&stretch), &frame);
-        let mut drawing = layout.drawing;
+        let mut layout = lay_out(&stretch, &Label::all(&stretch), &frame);
         let corner = point(2.0, area.bottom + 10.0 + line_height(FONT));
-        drawing.append(signs::legend(&layout.signs, head.scenario().protocol, corner, window.size.0 - 4.0, FONT).0);
+        let (legend, _) = signs::legend(&layout.signs, head.scenario().protocol, corner, window.size.0 - 4.0, FONT);
+        layout.drawing.append(legend);
         let hover = window.pointer.filter(|_| !far).and_then(|at| nearest(&frame, events, at));
-        highlight(&mut drawing, session, window, &frame, hover);
-        (drawing, hover)
+        highlight(&mut layout.drawing, session, window, &frame, hover);
+        (layout, hover)
     }
 
     /// Returns what is shown of `events`.
@@ -182,7 +213,9 @@ impl History {
         }
         if let Some(gst) = head.gst(head.now().max(window.shown)).filter(|gst| (1..=head.now()).contains(gst)) {
             let (event, node) = (trace.events.partition_point(|event| event.at < gst) as u32, NodeId(0));
-            stretch.headings.insert(0, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
+            // Violations, new leaders and faults get their room first.
+            let place = stretch.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
+            stretch.headings.insert(place, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
             stretch.marks.push(Mark { event, node, kind: MarkKind::Network, text: words::GST.into() });
         }
         stretch

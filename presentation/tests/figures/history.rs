@@ -225,3 +225,17 @@ fn words_keep_to_their_events_and_clear_of_the_present() {
     }
     assert!(elected >= 3, "{elected}");
 }
+
+#[test]
+fn the_window_narrows_for_a_quick_election_and_keeps_its_outcome() {
+    for id in ["zab", "vr"] {
+        let session = after_an_election(id);
+        let mut history = History::default();
+        let width = history.fitting_width(&session, &window(&session, 600_000, false, 880.0));
+        assert!(width < 600_000, "{id}");
+        let drawing = history.lay_out(&session, &window(&session, width, false, 880.0)).0;
+        assert!(words(&drawing).iter().any(|it| it.ends_with(" leads")), "{id}: {:?}", words(&drawing));
+    }
+    let calm = shipped("raft-first-run", 3000);
+    assert_eq!(History::default().fitting_width(&calm, &window(&calm, 600_000, false, 880.0)), 600_000);
+}

@@ -2,6 +2,7 @@
 
 use super::Draft;
 use super::labels::Rank;
+use crate::english::shortened_lists;
 use crate::geometry::Point;
 use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height, point};
 use indexmap::IndexSet;
@@ -26,9 +27,7 @@ pub struct Folded {
 fn names(messages: &[Folded]) -> Vec<String> {
     let mut ranked = messages.to_vec();
     ranked.sort_by_key(|message| message.rank);
-    let kinds = Vec::from_iter(ranked.iter().map(|message| message.kind).collect::<IndexSet<_>>());
-    let first = |count: usize| kinds[..count].join(", ") + if count < kinds.len() { ", …" } else { "" };
-    (1..=kinds.len()).rev().map(first).collect()
+    shortened_lists(&Vec::from_iter(ranked.iter().map(|message| message.kind).collect::<IndexSet<_>>()))
 }
 
 /// Returns the positions of the first and of the last message.
@@ -44,6 +43,7 @@ impl Draft<'_> {
 
     /// Draws the brackets. One that has no room for a name joins its nearest neighbour.
     pub(super) fn fold(&mut self, mut messages: Vec<Folded>) {
+        self.layout.folded_votes = messages.iter().filter(|message| message.rank == Rank::Election).count();
         messages.sort_by(|a, b| a.x.total_cmp(&b.x));
         let mut groups: Vec<Vec<Folded>> = messages.chunk_by(|a, b| b.x - a.x <= GAP).map(<[_]>::to_vec).collect();
         while groups.len() > 1

@@ -92,6 +92,8 @@ pub(crate) struct Layout {
     pub cramped: Vec<Cramped>,
     /// The number of signs and headings that have no room.
     pub left_out: usize,
+    /// The number of messages of elections that are folded into brackets.
+    pub folded_votes: usize,
 }
 
 /// The layout while it is made. Its layers are painted in this order.
