@@ -3,7 +3,7 @@
 use super::{Paint, Scene, Surface, signs};
 use consensus_presentation::geometry::Point;
 use consensus_presentation::stage::inboxes::Inboxes;
-use consensus_presentation::stage::layout::text::LINE;
+use consensus_presentation::stage::layout::LINE;
 use consensus_presentation::stage::layout::{End, Flow, Gutter, Way, WayKind};
 use consensus_presentation::stage::traffic::Traffic;
 use std::cell::{Cell, RefCell};

@@ -6,7 +6,7 @@ use consensus_presentation::beats::Fate;
 use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Sample, text};
+use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Sample, text_width};
 use consensus_presentation::stage::logs::Look;
 use consensus_presentation::stage::signs::Glyph;
 
@@ -92,7 +92,7 @@ fn inside(moment: &Moment<'_>) -> Checked {
 fn texts_fit(moment: &Moment<'_>) -> Checked {
     let (Layout { board, flow, .. }, font) = (&moment.layout, moment.room.font);
     let fits = |words: &str, bold: bool, room: f64| {
-        ensure(text::width(words, font, bold) <= room, || format!("“{words}” has {room} px"))
+        ensure(text_width(words, font, bold) <= room, || format!("“{words}” has {room} px"))
     };
     for label in &flow.labels {
         label.lines.iter().try_for_each(|line| fits(line, false, label.area.width))?;
@@ -106,7 +106,7 @@ fn texts_fit(moment: &Moment<'_>) -> Checked {
             let top = format!("{}{}", name.unwrap_or_default(), card.face.title);
             let lines =
                 if card.two_lines { vec![top, card.face.sender.clone()] } else { vec![top + &card.face.sender] };
-            lines.iter().try_for_each(|line| fits(line, false, card.area.width - 4.0))?;
+            lines.iter().chain([&card.face.kinds]).try_for_each(|line| fits(line, false, card.area.width - 4.0))?;
         }
     }
     Ok(())
@@ -139,6 +139,9 @@ fn reachable(moment: &Moment<'_>) -> Checked {
             None => card.face.title.starts_with(&card.messages.len().to_string()) || card.face.title == "99+",
         };
         ensure(told, || format!("{card:?} for {flight:?}"))?;
+        let (kinds, own) = (&card.face.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
+        let hides_a_kind = !kinds.is_empty() && !kinds.ends_with('…') && !kinds.split(", ").any(|kind| kind == own);
+        ensure(!hides_a_kind, || format!("{card:?} for {own}"))?;
     }
     Ok(())
 }

@@ -66,7 +66,7 @@ impl Moment<'_> {
     }
 
     /// Returns how much the moment has of each thing that the checks are about.
-    pub fn features(&self) -> [(&'static str, usize); 11] {
+    pub fn features(&self) -> [(&'static str, usize); 12] {
         let Layout { board, flow, .. } = &self.layout;
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
         let roomy = self.room.width > 55.0 * self.room.font && board.rows.len() <= 5 && cards().next().is_none();
@@ -80,6 +80,7 @@ impl Moment<'_> {
         [
             ("buttons that deliver", cards().filter(|_| self.content.inboxes.by_hand).count()),
             ("cards with a count", cards().filter(|card| card.messages.len() > 1).count()),
+            ("counts that name their kinds", cards().filter(|card| !card.face.kinds.is_empty()).count()),
             ("late cards", cards().filter(|card| card.late).count()),
             ("open inboxes", board.tray.iter().count()),
             ("walls", board.walls.len()),

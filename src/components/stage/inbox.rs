@@ -150,6 +150,9 @@ fn Card(CardProps { card, top, name, onclick, expanded }: &CardProps) -> Html {
                         <span>{ &face.title }</span>
                     }
                 </span>
+                if !face.kinds.is_empty() {
+                    <span aria-hidden="true">{ &face.kinds }</span>
+                }
                 if !face.sender.is_empty() {
                     <span class="sender" aria-hidden="true">{ &face.sender }</span>
                 }

@@ -7,10 +7,10 @@ use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
 use crate::geometry::{Point, Rect};
 use crate::stage::flights::flights;
-use crate::stage::layout::{Board, Card, End, Flow, Way, WayKind, text};
+use crate::stage::layout::{Board, Card, End, Flow, Way, WayKind};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::words as stage;
-use crate::text::Font;
+use crate::text::{Font, LINE};
 use consensus_engine::protocol::{NodeSet, ProtocolInfo};
 use consensus_engine::simulation::World;
 
@@ -68,7 +68,7 @@ pub fn draw(sheet: &mut Sheet, protocol: &ProtocolInfo, board: &Board, flow: &Fl
         }
     }
     for label in &flow.labels {
-        let (area, line) = (label.area, text::LINE * font);
+        let (area, line) = (label.area, LINE * font);
         draw_box(&mut sheet.svg, area, NO_PEN);
         for (number, words) in label.lines.iter().enumerate() {
             let middle = Point { x: area.middle().x, y: area.y + (number as f64 + 0.5) * line };
@@ -126,10 +126,11 @@ fn draw_sign(svg: &mut Svg, sign: &Sign, area: Rect, font: f64) {
 
 fn draw_card(svg: &mut Svg, card: &Card, font: f64) {
     draw_box(svg, card.area, if card.late { Pen(ALARM, 1.4, DASHED) } else { Pen(INK, 1.4, SOLID) });
-    let [sign, title, sender] = card.parts;
+    let [sign, title, kinds, sender] = card.parts;
     if let Some(own) = &card.face.sign {
         draw_sign(svg, own, sign, font);
     }
     svg.centred(at(title.middle()), &card.face.title, Font(font as i32, card.face.sign.is_none()), INK);
+    svg.centred(at(kinds.middle()), &card.face.kinds, Font(font as i32, false), INK);
     svg.centred(at(sender.middle()), &card.face.sender, Font(font as i32, false), SOFT);
 }

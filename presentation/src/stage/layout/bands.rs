@@ -3,12 +3,12 @@
 
 use super::board::{Content, Row};
 use super::sizes::{self, Room, Sizes};
-use super::text::{self, LINE};
 use crate::geometry::{Point, Rect};
 use crate::protocols::picture::Picture;
 use crate::stage::logs::{Holders, Line};
 use crate::stage::sides::SideNote;
 use crate::stage::words;
+use crate::text::{self, LINE};
 use consensus_engine::protocol::Problem;
 
 /// The width of one dot of a tally with its gap, as a multiple of the font's size.

@@ -6,13 +6,13 @@ use super::flow::BEAT_MARGIN;
 use super::legend::{Entry, Legend};
 use super::roles::{self, RoleLine};
 use super::sizes::{self, Room, Sizes};
-use super::text;
 use crate::geometry::{Point, Rect};
 use crate::protocols::picture::Picture;
 use crate::stage::cluster::Cluster;
 use crate::stage::inboxes::Inboxes;
 use crate::stage::logs::{Cell, Logs};
 use crate::stage::violation::{BrokenGuarantee, Disagreement};
+use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
 /// The greatest width of a name, as a multiple of its font's size. Longer ones are cut off.

@@ -1,19 +1,24 @@
 //! The inbox of a row: a queue of cards that points at its node. Messages that have no room become one card with a count.
 
 use super::sizes::FINGER;
-use super::text;
+use crate::english;
 use crate::geometry::Rect;
 use crate::stage::inboxes::{Inboxes, Waiting};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::words;
+use crate::text;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use indexmap::IndexMap;
 
-/// The least height of a card with two lines, and the greatest one of any card, as multiples of the font's size.
+/// The least heights of cards with two and with three lines, and the greatest one of any card, as multiples of the font's size.
 const TWO_LINES: f64 = 3.2;
+const THREE_LINES: f64 = 3.9;
 const HIGHEST: f64 = 4.6;
 /// The width of a sign without a name, and the greatest width of a name, as multiples of the font's size.
 const SIGN: f64 = 1.5;
 const LONGEST_NAME: f64 = 8.0;
+/// The width up to which a count grows to name the kinds of its messages, as a multiple of the font's size.
+const KINDS: f64 = 13.0;
 /// The gap between the parts of a card, px.
 const GAP: f64 = 4.0;
 /// The width of the arrow, and its width where it is the button that opens the inbox, px.
@@ -28,6 +33,8 @@ pub struct Face {
     pub sign: Option<Sign>,
     /// The words beside the sign, or the count.
     pub title: String,
+    /// Below a count, where there is room: the kinds of its messages.
+    pub kinds: String,
     /// The words that name the sender.
     pub sender: String,
 }
@@ -38,8 +45,8 @@ pub struct Face {
 pub struct Card {
     pub area: Rect,
     pub face: Face,
-    /// The places of its sign, its title and its sender.
-    pub(crate) parts: [Rect; 3],
+    /// The places of its sign, its title, its kinds and its sender.
+    pub(crate) parts: [Rect; 4],
     /// The messages for which it stands. A card with a sign stands for one.
     pub messages: Vec<u32>,
     pub late: bool,
@@ -79,6 +86,8 @@ struct Maker {
     font: f64,
     height: f64,
     least_width: f64,
+    /// The width that a count may take to name the kinds of its messages.
+    kinds_width: f64,
     /// The receiver, if the cards stand away from it and must name it.
     away_from: Option<NodeId>,
 }
@@ -93,9 +102,10 @@ impl Inbox {
         let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
         let touched = inboxes.by_hand && height >= FINGER;
         let away_from = inboxes.stand_back().then_some(node);
-        let maker = Maker { font, height, away_from, least_width: if touched { FINGER } else { 24.0 } };
         let arrow = if touched { OPENER } else { ARROW }.max(font);
         let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
+        let kinds_width = if height >= THREE_LINES * font { (arrow.x - room.x).min(KINDS * font).floor() } else { 0.0 };
+        let maker = Maker { font, height, away_from, kinds_width, least_width: if touched { FINGER } else { 24.0 } };
         let most = match () {
             () if touched => usize::MAX,
             () if height < 24.0 => 0,
@@ -160,14 +170,14 @@ impl Maker {
     }
 
     fn single(&self, message: &Waiting, detail: Detail) -> Card {
-        let short = |text: &str, bold: bool| text::shortened(text, self.font, bold, LONGEST_NAME * self.font);
+        let short = |text: &str, bold: bool| text::truncated(text, self.font, bold, LONGEST_NAME * self.font);
         let (glyph, value) = (message.sign.glyph, message.sign.name.as_deref().map(|name| short(name, true)));
         let mut title = Vec::new();
         match detail {
             Detail::Named if message.late => title.push(words::LATE.to_owned()),
             // A broadcast message is known by its contents.
             Detail::Named if glyph == Glyph::Command && message.kind.name == "Data" => {}
-            Detail::Named => title.push(text::shortened(message.kind.name, self.font, false, 14.0 * self.font)),
+            Detail::Named => title.push(text::truncated(message.kind.name, self.font, false, 14.0 * self.font)),
             _ if glyph == Glyph::Plain => title.push(short(message.kind.short, false)),
             _ => {}
         }
@@ -182,7 +192,7 @@ impl Maker {
             Some(node) => words::route(from, node),
             None => words::sender(from, detail == Detail::Short),
         };
-        self.card(Face { sign: Some(sign), title: title.join(" "), sender }, &[message], detail)
+        self.card(Face { sign: Some(sign), title: title.join(" "), kinds: String::new(), sender }, &[message], detail)
     }
 
     /// Returns the card with a count. `further`: other messages of the inbox have cards of their own.
@@ -201,7 +211,17 @@ impl Maker {
             (Detail::Short | Detail::Counted, _) => (count.to_string(), state.to_owned()),
             (Detail::Least, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
         };
-        self.card(Face { sign: None, title, sender }, messages, detail)
+        // Beside other cards, the room goes to them.
+        let fits = |kinds: &String| {
+            !further && text::width(kinds, self.font, false) + self.margins(detail) <= self.kinds_width
+        };
+        let kinds = english::shortened_lists(&most_frequent_first(messages)).into_iter().find(fits).unwrap_or_default();
+        self.card(Face { sign: None, title, kinds, sender }, messages, detail)
+    }
+
+    /// Returns the room that a card leaves on both sides of its words.
+    fn margins(&self, detail: Detail) -> f64 {
+        if matches!(detail, Detail::Named | Detail::Signed) { 1.1 * self.font } else { 0.5 * self.font - 2.5 }.max(4.0)
     }
 
     /// Returns a card that is as wide as its face.
@@ -215,20 +235,26 @@ impl Maker {
         let title = text::width(&face.title, font, face.sign.is_none());
         let top = beside(sign, title);
         let sender = text::width(&face.sender, font, false);
-        let margins =
-            if matches!(detail, Detail::Named | Detail::Signed) { 1.1 * font } else { 0.5 * font - 2.5 }.max(4.0);
-        let width = (if two_lines { top.max(sender) } else { beside(top, sender) } + margins).max(self.least_width);
+        let kinds = text::width(&face.kinds, font, false);
+        let width = if two_lines { top.max(kinds).max(sender) } else { beside(top, sender) };
+        let width = (width + self.margins(detail)).max(self.least_width);
         let part = |x: f64, middle: f64, width: f64| {
             Rect::new(x, middle * self.height - SIGN * font / 2.0, width, SIGN * font)
         };
         let left = (width - if two_lines { top } else { beside(top, sender) }) / 2.0;
         let (first, last) = match two_lines {
+            true if kinds > 0.0 => (0.21, part((width - sender) / 2.0, 0.79, sender)),
             true => (0.32, part((width - sender) / 2.0, 0.74, sender)),
             false => (0.5, part(width - left - sender, 0.5, sender)),
         };
         Card {
             area: Rect::new(0.0, 0.0, width.ceil(), self.height),
-            parts: [part(left, first, sign), part(left + top - title, first, title), last],
+            parts: [
+                part(left, first, sign),
+                part(left + top - title, first, title),
+                part((width - kinds) / 2.0, 0.5, kinds),
+                last,
+            ],
             face,
             messages: messages.iter().map(|message| message.id).collect(),
             late: messages.iter().all(|message| message.late),
@@ -236,4 +262,11 @@ impl Maker {
             two_lines,
         }
     }
+}
+
+/// Returns the names of the kinds of some messages.
+fn most_frequent_first(messages: &[&Waiting]) -> Vec<&'static str> {
+    let mut counts: IndexMap<&str, usize> = IndexMap::new();
+    messages.iter().for_each(|message| *counts.entry(message.kind.name).or_default() += 1);
+    counts.sorted_by(|_, one, _, other| other.cmp(one)).map(|(kind, _)| kind).collect()
 }

@@ -3,11 +3,11 @@
 use super::arc::Arc;
 use super::board::Gutter;
 use super::labels::{Label, Labeller};
-use super::text;
 use crate::geometry::{Point, Rect};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{DETAILED, Moving, Traffic};
 use crate::stage::words;
+use crate::text;
 use consensus_engine::protocol::NodeId;
 
 /// The part of the gutter that the ways of a beat leave to labels and inboxes.
@@ -207,7 +207,7 @@ impl Mark {
         let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
         // A name that cannot be read is left out. The colour still tells whose command it is.
         let name =
-            name.map(|name| if font < LEGIBLE { String::new() } else { text::shortened(&name, font, true, room) });
+            name.map(|name| if font < LEGIBLE { String::new() } else { text::truncated(&name, font, true, room) });
         let (width, height) = match sign.glyph {
             Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
             Glyph::Plain => (SMALL, SMALL),

@@ -2,9 +2,9 @@
 
 use super::board::Gutter;
 use super::flow::{End, Flow, Mark, WayKind};
-use super::text::{self, LINE};
 use crate::geometry::{Point, Rect};
 use crate::stage::traffic::Caption;
+use crate::text::{self, LINE};
 
 /// The gap between a label and its sign, px.
 const GAP: f64 = 5.0;
@@ -55,7 +55,7 @@ impl<'a> Labeller<'a> {
             shapes.extend(lines.filter(|lines| (1..=LINES).contains(&lines.len()) && shapes.last() != Some(lines)));
         }
         if shapes.is_empty() && !caption.text.is_empty() {
-            shapes.push(vec![text::shortened(&caption.text, font, false, 18.0 * font)]);
+            shapes.push(vec![text::truncated(&caption.text, font, false, 18.0 * font)]);
         }
         let ways = self.ways.take().unwrap_or_else(|| {
             let ways = flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..)));

@@ -2,11 +2,11 @@
 
 use super::board::{Content, Row};
 use super::sizes::{self, Room};
-use super::text;
 use crate::geometry::Rect;
 use crate::stage::logs::Look;
 use crate::stage::signs::Glyph;
 use crate::stage::words;
+use crate::text;
 use consensus_engine::protocol::Problem;
 
 /// The height of a line, the width of a sample with its gap, and the gap between entries, as multiples of the font's size.

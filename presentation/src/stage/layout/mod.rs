@@ -20,8 +20,8 @@ mod labels;
 mod legend;
 mod roles;
 mod sizes;
-pub mod text;
 
+pub use crate::text::{LINE, width as text_width};
 pub use arc::Arc;
 pub use bands::{CommitLine, Note, NoteKind};
 pub use board::{Board, Content, Gutter, Row};

@@ -2,7 +2,6 @@
 
 use super::board::Content;
 use super::sizes::Sizes;
-use super::text;
 use crate::geometry::Rect;
 use crate::learning;
 use crate::protocols::paxos;
@@ -10,6 +9,7 @@ use crate::protocols::picture::Picture;
 use crate::stage::cluster::Status;
 use crate::stage::logs::List;
 use crate::stage::words;
+use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
 /// The gap between two facts in one line, px.
@@ -76,14 +76,14 @@ pub(super) fn lines(content: &Content<'_>, id: NodeId, area: Rect, font: f64, si
         if sizes.compact || sizes.many {
             let fits = text::width(&fact, font, bold) <= left;
             if fits || kind == RoleKind::Status {
-                let text = text::shortened(&fact, font, bold, left);
+                let text = text::truncated(&fact, font, bold, left);
                 left -= text::width(&text, font, bold) + GAP;
                 lines.push(RoleLine { text, kind });
             }
             continue;
         }
         let wrapped = text::wrap(&fact, font, bold, area.width).filter(|wrapped| lines.len() + wrapped.len() <= most);
-        let wrapped = wrapped.unwrap_or_else(|| vec![text::shortened(&fact, font, bold, area.width)]);
+        let wrapped = wrapped.unwrap_or_else(|| vec![text::truncated(&fact, font, bold, area.width)]);
         let free = most - lines.len();
         lines.extend(wrapped.into_iter().take(free).map(|text| RoleLine { text, kind }));
     }

@@ -2,8 +2,8 @@
 //! they are when a headline gains a line.
 
 use super::board::Content;
-use super::text;
 use crate::protocols::picture::Picture;
+use crate::text;
 
 /// The most nodes for which rows are high enough for words.
 pub(super) const NAMED: usize = 9;
