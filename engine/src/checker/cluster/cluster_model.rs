@@ -71,6 +71,8 @@ pub struct ClusterModel {
     /// See [`TransitionCache::timers`].
     timers: u8,
     starts: Vec<State>,
+    /// The marks of the steps that have led to the starts. Every state has them.
+    start_marks: u64,
 }
 
 impl ClusterModel {
@@ -88,7 +90,13 @@ impl ClusterModel {
             writers: AtomicU32::new(0),
             unmatched_logs,
             starts,
+            start_marks: 0,
         }
+    }
+
+    /// Adds the marks of the steps that have led to the starts.
+    pub(super) fn with_marks(self, start_marks: u64) -> Self {
+        ClusterModel { start_marks, ..self }
     }
 
     /// Returns the results of handlers so far.
@@ -247,6 +255,7 @@ impl ClusterModel {
         let known = self.known_marks(&self.cache(), state);
         let failure = if self.failure != 0 && self.has_failed(state) { self.failure } else { 0 };
         failure
+            | self.start_marks
             | known.unwrap_or_else(|| {
                 let mut cache = self.cache_mut();
                 let logs_match = all_pairs(&state.members, |a, b| cache.find_match(a, b));

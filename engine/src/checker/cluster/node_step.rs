@@ -38,7 +38,7 @@ pub struct ArmedTimer {
 pub struct StepResult {
     /// The node after the step.
     pub member: Member,
-    /// The messages that it sent to others, each after its receiver.
+    /// The messages that it sent and has not handled itself, each after its receiver.
     pub sent: Vec<(NodeId, u32)>,
     /// The events that some property needs to know.
     pub history_events: Vec<HistoryEvent>,
@@ -214,12 +214,12 @@ pub(crate) fn once(
     chooser: &mut dyn Chooser,
     compacted: &[Entry],
 ) -> Option<StepResult> {
-    let mut step = StepExecution { most_own: MOST_OWN_MESSAGES, ..StepExecution::new(member, request, compacted) };
+    let mut step = StepExecution::new(member, request, compacted);
     step.run(handlers, chooser);
     step.own.is_empty().then(|| step.result(Vec::new()))
 }
 
-/// The highest number of its own messages that a node handles in [`once`].
+/// The highest number of its own messages that a node handles in one step.
 const MOST_OWN_MESSAGES: u32 = 1024;
 
 /// A step that is being executed.
@@ -253,7 +253,7 @@ impl<'a> StepExecution<'a> {
             sent: Vec::new(),
             history_events: Vec::new(),
             own: Default::default(),
-            most_own: u32::MAX,
+            most_own: MOST_OWN_MESSAGES,
             handled_own_message: false,
             visible: false,
             writes: 0,
@@ -287,7 +287,9 @@ impl<'a> StepExecution<'a> {
     }
 
     fn result(self, answers: Vec<(u32, u32)>) -> StepResult {
-        let StepExecution { member, sent, history_events, cut, .. } = self;
+        let StepExecution { member, mut sent, history_events, cut, own, .. } = self;
+        // The messages to itself that are left travel like any others.
+        sent.extend(own.into_iter().map(|message| (member.node, message)));
         StepResult { member, sent, history_events, answers, cut }
     }
 

@@ -88,11 +88,9 @@ impl ClusterModel {
         let history = cache.put_history(history);
         let members = NodeId::all(n).map(|node| cache.put_member(down(node))).collect();
         let mut start = State::new(members, history);
-        for node in 0..n {
-            step(&mut cache, &mut start, node, NodeEvent::Restart);
-        }
+        let marks = (0..n).fold(0, |marks, node| marks | step(&mut cache, &mut start, node, NodeEvent::Restart));
         limit(&mut cache, &start, question.bounds.epochs);
-        Ok(ClusterModel::new(cache, vec![start]))
+        Ok(ClusterModel::new(cache, vec![start]).with_marks(marks))
     }
 
     /// Creates the model of everything that may happen from the present state of a run on. Pending writes count as
@@ -124,9 +122,8 @@ impl ClusterModel {
         let mut start = State::new(members, history);
         let started =
             world.trace().events.iter().filter(|event| event.kind == EventKind::Start && event.aux == 0).count();
-        for node in started..n {
-            step(&mut cache, &mut start, node, NodeEvent::Restart);
-        }
+        let mut marks =
+            (started..n).fold(0, |marks, node| marks | step(&mut cache, &mut start, node, NodeEvent::Restart));
         for (PendingMessage { from, to, .. }, message) in envelopes.into_iter().zip(adopted.messages) {
             let envelope = cache.put_envelope(Envelope { from, to, message });
             // A message from a node to itself counts as delivered, unless the delivery has several results.
@@ -135,7 +132,7 @@ impl ClusterModel {
             let transitions = if own { cache.find(start.members[to.index()], event) } else { 0 };
             if own && cache.transitions(transitions).len() < 2 {
                 cache.handled_own_message = true;
-                step(&mut cache, &mut start, to.index(), event);
+                marks |= step(&mut cache, &mut start, to.index(), event);
                 continue;
             }
             cache.begins_with_own_message |= own;
@@ -148,7 +145,7 @@ impl ClusterModel {
             start.in_flight = start.in_flight.iter().copied().filter(live).collect();
         }
         limit(&mut cache, &start, question.bounds.epochs);
-        Ok(ClusterModel::new(cache, vec![start]))
+        Ok(ClusterModel::new(cache, vec![start]).with_marks(marks))
     }
 }
 
@@ -333,15 +330,16 @@ pub fn judges(info: &ProtocolInfo, name: Name) -> bool {
 /// The highest number of commands that clients may ask for in a search: each has one bit.
 pub const MAX_COMMANDS: u8 = 16;
 
-/// Takes a step of `node` before the search begins. If it has several results, it takes the first.
-fn step(cache: &mut TransitionCache, start: &mut State, node: usize, event: NodeEvent) {
+/// Takes a step of `node` before the search begins. If it has several results, it takes the first. Returns its marks.
+fn step(cache: &mut TransitionCache, start: &mut State, node: usize, event: NodeEvent) -> u64 {
     let transitions = cache.find(start.members[node], event);
-    let Some(transition) = cache.transitions(transitions).first().cloned() else { return };
+    let Some(transition) = cache.transitions(transitions).first().cloned() else { return 0 };
     start.members[node] = transition.member;
     cache.record(start.history, transition.history_events);
-    start.history =
-        cache.recorded(start.history, transition.history_events).map_or(start.history, |(history, _)| history);
+    let (history, marks) = cache.recorded(start.history, transition.history_events).unwrap_or((start.history, 0));
+    start.history = history;
     send(cache, start, &transition.envelopes);
+    marks
 }
 
 fn send(cache: &TransitionCache, start: &mut State, envelopes: &[u32]) {
