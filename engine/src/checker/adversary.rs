@@ -37,6 +37,8 @@ const MOST_STEPS: usize = 6;
 const MOST_RIVAL_STEPS: usize = 24;
 /// The highest number of steps of a majority that runs by itself.
 const MOST_MAJORITY_STEPS: usize = 160;
+/// The largest cluster in which every majority is tried.
+const MOST_NODES: usize = 7;
 /// The number of events for which a message may wait before its stage is planned completely. After twice as many, it is
 /// delivered before all others.
 const PATIENCE: u64 = 200;
@@ -178,6 +180,15 @@ struct Majority {
     newest: bool,
     /// Whether random choices get the last answer instead of the first.
     last: bool,
+}
+
+/// Why a majority that runs by itself has not decided.
+#[derive(Clone, Copy, PartialEq)]
+enum Undecided {
+    /// It runs out of messages again and again, whatever timers fire.
+    AtRest,
+    /// It has used up its steps.
+    CutShort,
 }
 
 /// The planning of one stage.
@@ -360,7 +371,7 @@ impl Planner<'_> {
         let n = config.members.len();
         let differing = self.differing.clone();
         for majority in differing.into_iter().chain(majorities(n)) {
-            let Some(decision) = self.run_majority(config, majority) else { continue };
+            let Ok(decision) = self.run_majority(config, majority) else { continue };
             let (other, earlier) = *first.get_or_insert((majority, decision));
             if earlier != decision {
                 self.differing = vec![other, majority];
@@ -371,20 +382,23 @@ impl Planner<'_> {
     }
 
     /// Returns the decision of a majority if no other node takes a step.
-    fn run_majority(&mut self, config: &Configuration, majority: Majority) -> Option<Decision> {
+    fn run_majority(&mut self, config: &Configuration, majority: Majority) -> Result<Decision, Undecided> {
         let mut config = config.clone();
         let (mut idle, mut steps) = (0, 0);
-        while steps < MOST_MAJORITY_STEPS && idle < 6 {
+        while idle < 6 {
+            if steps >= MOST_MAJORITY_STEPS {
+                return Err(Undecided::CutShort);
+            }
             for (node, event) in self.next_of(&config, majority, None, &mut idle) {
                 steps += 1;
                 let StepOutcome { after, decided, .. } = self.step(&config, node, event, majority.last);
-                if decided.is_some() {
-                    return decided;
+                if let Some(decision) = decided {
+                    return Ok(decision);
                 }
                 config = after;
             }
         }
-        None
+        Err(Undecided::AtRest)
     }
 
     /// Returns the next steps of a majority that runs by itself: the delivery of a message within it, except `not`. If
@@ -453,7 +467,7 @@ fn majorities(n: usize) -> impl Iterator<Item = Majority> {
 
 /// Returns the smallest majorities of `n` nodes that include `leader`.
 fn groups(leader: NodeId, n: usize) -> Vec<NodeSet> {
-    let most = if n > 7 { 1 } else { usize::MAX };
+    let most = if n > MOST_NODES { 1 } else { usize::MAX };
     let sets = (0..1u32 << n).map(NodeSet).filter(move |set| set.len() == majority(n) && set.contains(leader));
     sets.take(most).collect()
 }

@@ -8,11 +8,6 @@ use crate::report;
 use crate::scenario::condition::List;
 use crate::simulation::World;
 
-/// The largest cluster in which the search for a decision tries every majority.
-const MOST_NODES: u8 = 7;
-/// The most messages in flight that leave a majority enough of its steps for a decision.
-const MOST_IN_FLIGHT: usize = 80;
-
 /// Returns the status of a property as the report names it, or `None` if the protocol has no such property.
 pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
     if world.monitor().violated().is_some_and(|violation| violation.name == name) {
@@ -38,14 +33,11 @@ pub(super) fn possible(world: &World, value: &str) -> Option<bool> {
         return Some(true);
     }
     let mut reach = ReachByMajorities::of(scenario, world)?;
-    if reach.reaches(|command| world.values().show(command.value) == value) {
-        return Some(true);
-    }
+    let reached = reach.try_to_reach(|command| world.values().show(command.value) == value);
     let is_settled = scenario.protocol.problem == Problem::Consensus
         && world.frontier() > 0
         && scenario.variant == "correct"
         && scenario.protocol.source().is_none()
         && world.ledger().is_clean();
-    let is_complete = scenario.nodes <= MOST_NODES && world.in_flight().count() <= MOST_IN_FLIGHT;
-    (is_settled || is_complete).then_some(false)
+    reached.or(is_settled.then_some(false))
 }

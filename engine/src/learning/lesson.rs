@@ -159,6 +159,9 @@ pub struct Task {
     pub done: Condition,
 }
 
+/// The reply to an answer whose condition is unknown.
+const UNKNOWN: &str = "The playground cannot tell whether this is right, because its search gave up.";
+
 /// The reply to an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Feedback {
@@ -171,9 +174,15 @@ pub struct Feedback {
 impl Question {
     /// Judges an answer. `world` is the run at the moment that `until` names. `None` if the question asks for something else.
     pub fn judge(&self, answer: &Answer, world: &World) -> Option<Feedback> {
+        let mut is_unknown = false;
+        let mut holds = |condition: &Condition| {
+            let holds = evaluation::holds(condition, world);
+            is_unknown = !holds && evaluation::is_unknown(condition, world);
+            holds
+        };
         let (right, text) = match (&self.answers, answer) {
             (Answers::Node { right, if_right, if_wrong }, Answer::Nodes(nodes)) => {
-                let right = evaluation::holds(right.get(nodes.first()?.index())?, world);
+                let right = holds(right.get(nodes.first()?.index())?);
                 (right, if right { if_right } else { if_wrong })
             }
             (Answers::Order { count, right, if_right, if_wrong }, Answer::Nodes(nodes)) => {
@@ -183,12 +192,12 @@ impl Question {
             (Answers::Command { right, if_right, if_wrong }, Answer::Command(value)) => {
                 let right = with_answer(right, &Value::from(value.as_str()));
                 let right = condition::read(&right, &Path::Root("right"), world.scenario().nodes).ok()?;
-                let right = evaluation::holds(&right, world);
+                let right = holds(&right);
                 (right, if right { if_right } else { if_wrong })
             }
             (Answers::Choices(choices), Answer::Choice(number)) => {
                 let choice = choices.get(*number)?;
-                (evaluation::holds(&choice.right, world), &choice.reveal)
+                (holds(&choice.right), &choice.reveal)
             }
             (Answers::Moment { if_right, if_early, if_late, .. }, Answer::Moment(event)) => {
                 let right = self.moments(world)?;
@@ -200,6 +209,9 @@ impl Question {
             }
             _ => return None,
         };
+        if is_unknown {
+            return Some(Feedback { right, text: UNKNOWN.to_owned() });
+        }
         let text = text.replace("{answer}", &answer.to_string());
         let leaders = world.up().iter().filter_map(|node| world.leadership(node));
         let leader = leaders.max_by_key(|leadership| leadership.epoch).map(|leadership| leadership.node.to_string());

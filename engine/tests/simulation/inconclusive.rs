@@ -2,6 +2,7 @@
 
 use super::{partially, run};
 use consensus_engine::evaluation::{actual, holds, is_unknown};
+use consensus_engine::learning::lesson::{Answer, Answers, Choice, Question};
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::properties::linearizable;
 use consensus_engine::report::{self, Report};
@@ -60,6 +61,11 @@ fn a_search_that_gives_up_neither_holds_nor_is_violated() {
     assert_eq!(actual(&condition(is("holds")), world), "Linearizability is inconclusive");
     assert!(holds(&condition(json!({ "any": [is("holds"), { "crashes": 1 }] })), world));
     assert!(!is_unknown(&condition(json!({ "all": [is("holds"), { "crashes": 0 }] })), world));
+
+    let choice = Choice { text: "Yes".to_owned(), right: condition(is("holds")), reveal: "It is not.".to_owned() };
+    let question =
+        Question { ask: String::new(), until: Condition::All(Vec::new()), answers: Answers::Choices(vec![choice]) };
+    assert!(question.judge(&Answer::Choice(0), world).unwrap().text.contains("cannot tell"));
 
     let file = json!({
         "version": 1, "id": "stay", "title": "Stay linearizable", "mission": "Keep it.", "scenario": session.scenario().to_value(),
@@ -120,6 +126,16 @@ fn a_pending_message_is_found_behind_hundreds_of_others() {
     let session = run("sequencer", partially(), json!(script), json!({ "stop": { "at_ms": 100 } }));
     assert_eq!(Report::of(session.world()).nodes[0].delivered, ["last"]);
     assert_ne!(status(&session, "Agreement"), "holds");
+}
+
+/// A majority that runs by itself must work through hundreds of old messages before it can decide.
+#[test]
+fn a_value_is_not_impossible_because_the_search_ran_out_of_steps() {
+    let copies = (0..400).map(|_| json!({ "do": "duplicate", "match": { "from": 0, "to": 1 } }));
+    let script = [json!({ "do": "propose", "node": 0, "value": "x" })].into_iter().chain(copies).collect();
+    let manual = json!({ "model": "asynchronous", "scheduler": "manual" });
+    let session = run("paxos", manual, script, json!({ "nodes": 2, "stop": { "events": 1000 } }));
+    assert!(is_unknown(&condition(json!({ "possible": "y" })), session.world()));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The decisions of majorities that run by themselves. Each can be reached, since a run shows it. There may be others.
 
-use super::{Configuration, Decision, FlpAdversary, Planner, StepOutcome, adopt, majorities};
+use super::{Configuration, Decision, FlpAdversary, MOST_NODES, Planner, StepOutcome, Undecided, adopt, majorities};
 use crate::checker::cluster::transition_cache::TransitionCache;
 use crate::checker::cluster::{Envelope, NodeEvent};
 use crate::protocol::*;
@@ -39,10 +39,21 @@ impl ReachByMajorities {
 
     /// Returns whether a decision for which `wanted` holds can be reached now.
     pub fn reaches(&mut self, wanted: impl Fn(Command) -> bool) -> bool {
+        self.try_to_reach(wanted) == Some(true)
+    }
+
+    /// Does the same as [`reaches`](Self::reaches), but returns `None` in place of `false` if a majority was left out or cut
+    /// short.
+    pub(crate) fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
-        let mut decisions = majorities(config.members.len())
-            .filter_map(|majority| self.plan(|planner| planner.run_majority(&config, majority)));
-        decisions.any(|(_, command)| wanted(command))
+        let mut is_complete = config.members.len() <= MOST_NODES;
+        for majority in majorities(config.members.len()) {
+            match self.plan(|planner| planner.run_majority(&config, majority)) {
+                Ok((_, command)) if wanted(command) => return Some(true),
+                result => is_complete &= result != Err(Undecided::CutShort),
+            }
+        }
+        is_complete.then_some(false)
     }
 
     /// Returns up to two decisions that can be reached after a step. There are none if the step cannot be taken or has
@@ -74,7 +85,7 @@ impl ReachByMajorities {
     fn from(&mut self, config: &Configuration) -> Vec<Decision> {
         let mut found = Vec::<Decision>::new();
         for majority in majorities(config.members.len()) {
-            let decided = self.plan(|planner| planner.run_majority(config, majority));
+            let decided = self.plan(|planner| planner.run_majority(config, majority)).ok();
             // Two clients may ask for the same value.
             let what = |(epoch, command): Decision| (epoch, command.value);
             if decided.is_some_and(|decision| found.iter().all(|known| what(*known) != what(decision))) {
