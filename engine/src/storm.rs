@@ -9,7 +9,9 @@
 //! The leader at the time of a crash can differ as well. The storm in `www/scenarios` crashes the leader in each
 //! protocol, and a test holds this.
 
+use crate::diagnosis::diagnose;
 use crate::erased::AnyProtocol;
+use crate::properties::Status;
 use crate::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue};
 use crate::protocols::registry;
 use crate::report::Cost;
@@ -123,7 +125,7 @@ impl StormResult {
             cost: Cost::of(world, usize::MAX),
             leader_changes: (world.leaderships().len() as u64).saturating_sub(1),
             recovery_us,
-            violated: world.monitor().violated().map(|violation| violation.name),
+            violated: violated(world),
         }
     }
 
@@ -142,6 +144,15 @@ impl StormResult {
         ];
         format!("| {} |\n", cells.join(" | "))
     }
+}
+
+/// Returns the first violated promise. The monitor alone does not know of a missed bound on progress.
+fn violated(world: &World) -> Option<&'static str> {
+    world.monitor().violated().map(|violation| violation.name).or_else(|| {
+        let diagnosis = diagnose(world);
+        let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+        properties.iter().find(|property| matches!(property.status, Status::Violated { .. })).map(|it| it.name)
+    })
 }
 
 /// The crashes of leaders: the node and the time, µs.

@@ -3,7 +3,6 @@
 use crate::exit::{Error, Exit, Result};
 use crate::input::{self, Source};
 use crate::output::print;
-use consensus_engine::properties::Status;
 use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::simulation::EndReason;
 use consensus_engine::storm::{self, StormResult};
@@ -39,14 +38,11 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         if let Some(EndReason::Refused(sentence)) = session.world().ended() {
             return Err(Error(format!("{source}: {}: {sentence}", info.id)));
         }
-        // The monitor alone knows neither of a missed bound on progress nor of a search that gave up.
-        let properties = session.properties();
-        let violated = properties.iter().find(|property| matches!(property.status, Status::Violated { .. }));
         let row = StormResult::of(session.world());
-        let violated = row.violated.or(violated.map(|property| property.name));
-        is_violated |= violated.is_some();
+        is_violated |= row.violated.is_some();
+        // The table must not say "none" where a search gave up.
         let open = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
-        rows.push(StormResult { violated: violated.or(open), ..row });
+        rows.push(StormResult { violated: row.violated.or(open), ..row });
     }
     print(storm::table(&rows).trim_end())?;
     Ok(Exit::verdict(is_violated))

@@ -26,7 +26,10 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("evaluation", &["protocol", "scenario", "simulation", "checker", "diagnosis", "report"]),
     ("swarm", &["protocol", "erased", "properties", "scenario", "simulation"]),
     ("session", &["protocol", "properties", "scenario", "simulation", "checker", "diagnosis", "report", "evaluation"]),
-    ("storm", &["protocol", "protocols", "erased", "scenario", "simulation", "report", "session"]),
+    (
+        "storm",
+        &["protocol", "protocols", "erased", "properties", "scenario", "simulation", "diagnosis", "report", "session"],
+    ),
     ("learning", &["protocol", "properties", "scenario", "simulation", "checker", "evaluation", "session", "storm"]),
 ];
 
