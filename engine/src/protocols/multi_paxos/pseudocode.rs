@@ -13,6 +13,12 @@ crate::pseudocode! {
              for that write.";
         "Ballots": "Node i owns the numbers n + i, 2n + i, 3n + i, and so on. “none” is lower than every ballot.";
         "Slots": "are numbered from 1. An entry is a slot with a ballot and a command.";
+        "A single node":
+            "is its own majority. It tests each count as soon as it has counted itself.";
+        "Bookkeeping":
+            "Besides the state below, a node keeps in memory how often it has given up a ballot. A leader keeps \
+             the commands that wait for a slot, and the nodes that have answered since its last timeout. All are \
+             0 or empty at first.";
     }
     [Durable] {
         "maxBal = none": "the highest ballot that I have promised, for all slots";

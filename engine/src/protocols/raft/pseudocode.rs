@@ -11,6 +11,12 @@ crate::pseudocode! {
             "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
              for that write.";
         "Terms": "The term of a message is its sender's currentTerm, unless a line says otherwise.";
+        "A single node":
+            "is its own majority. It tests each count as soon as it has counted itself.";
+        "Bookkeeping":
+            "Besides the state below, a leader keeps in memory which followers have answered since its last \
+             quorum check, and for each follower which entries are unanswered and how often it has refused. All \
+             are 0 or empty when it begins to lead.";
     }
     [Durable] {
         "currentTerm = 0": "the latest term that I have seen";

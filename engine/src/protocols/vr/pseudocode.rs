@@ -13,6 +13,12 @@ crate::pseudocode! {
         "Disk":
             "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
              for that write. It holds only two numbers; a restarted replica gets its log from the others.";
+        "A single node":
+            "is its own majority. It tests each count as soon as it has counted itself.";
+        "Bookkeeping":
+            "Besides the state below, a replica keeps in memory whether it has sent DOVIEWCHANGE in this view \
+             change, and the view for which it awaits NEWSTATE. A primary keeps how long its first uncommitted \
+             request has waited. None of them is set at first.";
     }
     [Durable] {
         "nonce = 0": "how often I have started";
@@ -91,7 +97,7 @@ crate::pseudocode! {
     }
     Core, "View change to v", "§4.2, §8.2" {
         "begin it on the view-change timeout, with v = view-number + 1, and on a"
-        "STARTVIEWCHANGE, DOVIEWCHANGE or RECOVERY with v > view-number, before all else:"
+        "STARTVIEWCHANGE, DOVIEWCHANGE or RECOVERY with v > view-number, as it arrives:"
         "  view-number ← v; status ← view-change; send STARTVIEWCHANGE(v, me) to all;"
         "  STARTVIEWCHANGE from ← {me}; DOVIEWCHANGE from ← {}; restart the timer"
             START_VIEW_CHANGE: "I leave view {0} for view {1}, whose primary is {2}";
@@ -136,7 +142,8 @@ crate::pseudocode! {
         "nonce ← nonce + 1; view-number ← view-number on disk; status ← recovering;"
         "RECOVERYRESPONSE from ← {}; send RECOVERY(me, nonce, view-number) to all"
             RECOVER: "I have lost my log, and ask for it with nonce {0}";
-        "while recovering: ignore all messages but RECOVERYRESPONSE; change no view"
+        "while recovering, before all else: ignore all messages but RECOVERYRESPONSE;"
+        "  change no view"
             STILL_RECOVERING: "ignored: I am still recovering";
         "on RECOVERY(i, x, v), if v ≤ view-number and status = normal:"
         "  answer RECOVERYRESPONSE with view-number and x; the primary adds its log"
@@ -191,7 +198,7 @@ crate::pseudocode! {
         "  a backup also answers one of its own view"
             TELL_VIEW: "I tell {0} that view {1} is running";
             OLD_VIEW_CHANGE: "ignored: the change to view {0} is behind me";
-        "as a primary that commits nothing for too long: start a view change"
+        "as a primary with a request that stays uncommitted for long: start a view change"
             PRIMARY_STALLED: "op-number {0} has waited for {1} ms";
         "ignore a timer that I no longer need"
             NOTHING_TO_REPEAT: "ignored: I am no longer waiting for an answer";

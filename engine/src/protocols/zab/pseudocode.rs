@@ -20,6 +20,13 @@ crate::pseudocode! {
         "Transactions":
             "are commands with a zxid ⟨epoch, counter⟩. Zxids are compared by epoch first. The last zxid of an empty \
              history is ⟨0,0⟩. Positions count from 1.";
+        "A single node":
+            "is its own quorum. It tests each count as soon as it has counted itself.";
+        "Bookkeeping":
+            "Besides the state below, a node keeps its count of starts on the disk. In memory it keeps its count \
+             of lost elections, the votes of this round, and each channel's names and next numbers. A leader also \
+             keeps e′, the highest e of a CEPOCH, and each follower's ACK-E and last ACK. All are 0 or empty at \
+             first.";
     }
     [Durable] {
         "acceptedEpoch = 0": "f.p: the last epoch that I have promised, with the leader that has the promise";
@@ -188,7 +195,8 @@ crate::pseudocode! {
             GIVE_UP_VOTE: "the election of {0} takes too long";
         "as a leader: answer the vote of a LOOKING node with a Notification that I lead"
             ANNOUNCE: "I tell {0} that I lead";
-        "ignore other votes once my election is over, and the timers of a former state"
+        "once my election is over: ignore other votes, except my leader's (see below);"
+        "ignore the timers of a former state"
             ELECTION_OVER: "ignored: I am no longer LOOKING";
             OLD_TIMER: "ignored: I am LOOKING again";
     }
