@@ -48,6 +48,9 @@ pub fn outranked(world: &World) -> Option<Diagnosis> {
         return None;
     }
     let nodes = standing(world);
+    if nodes.iter().all(|node| world.application(node).position > 0) {
+        return None;
+    }
     let mut promised = nodes.iter().filter_map(|node| world.cluster().summary(node));
     let ballot = promised.next().filter(|first| first.epoch > 0)?.epoch;
     if promised.any(|other| other.epoch != ballot || other.leads) {

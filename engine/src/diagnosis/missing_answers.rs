@@ -83,18 +83,25 @@ fn quorum(world: &World, node: NodeId, what: &str, (epoch, have, need): (u64, No
 
 /// The reasons why `missing` do not answer `node`: "; n1 is down, n2 cannot be reached".
 fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
-    let mut reasons = String::new();
-    for other in missing.iter() {
+    let network = world.network();
+    // A slow node delays even its messages to itself.
+    let is_slow = |node: NodeId| network.slowness(node, node) > 0;
+    let mut reasons = if is_slow(node) { format!("; {node} itself is slow") } else { String::new() };
+    for other in missing.iter().filter(|other| *other != node) {
         let reason = if !world.up().contains(other) {
             "is down"
         } else if world.paused(other) {
             "is paused"
         } else if world.wiped().contains(other) {
             "has lost its disk"
-        } else if world.network().blocked(node, other) || world.network().blocked(other, node) {
+        } else if network.blocked(node, other) {
             "cannot be reached"
-        } else if world.network().slowness(node, other) + world.network().slowness(other, node) > 0 {
+        } else if network.blocked(other, node) {
+            "cannot be heard"
+        } else if is_slow(other) {
             "is slow"
+        } else if !is_slow(node) && network.slowness(node, other) + network.slowness(other, node) > 0 {
+            "is behind a slow link"
         } else {
             continue;
         };

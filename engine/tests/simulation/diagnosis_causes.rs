@@ -336,6 +336,34 @@ fn timeouts_shorter_than_the_networks_own_delays_want_another_run() {
 }
 
 #[test]
+fn a_missing_answer_is_blamed_on_the_right_node_and_direction() {
+    let why = |faults: &str| {
+        let mut session = scenario(&format!(
+            r#"{{"version": 1, "protocol": "paxos", "nodes": 3, "network": {{"model": "asynchronous"}},
+                "script": [{faults}, {{"at_ms": 200, "do": "propose", "node": 0, "value": "x"}}], "stop": {{"at_ms": 60000}}}}"#
+        ));
+        until(&mut session, "waiting for a quorum").why
+    };
+    let slow = why(r#"{"at_ms": 100, "do": "slow", "node": 0, "by_ms": 60000}"#);
+    assert!(slow.ends_with("; n0 itself is slow."), "{slow}");
+    let deaf =
+        why(r#"{"at_ms": 100, "do": "cut", "from": 1, "to": 0}, {"at_ms": 100, "do": "cut", "from": 0, "to": 2}"#);
+    assert!(deaf.ends_with("; n1 cannot be heard, n2 cannot be reached."), "{deaf}");
+}
+
+#[test]
+fn nodes_that_have_decided_lack_no_higher_ballot() {
+    let mut session = scenario(
+        r#"{"version": 1, "protocol": "paxos", "nodes": 3, "network": {"model": "partially-synchronous"},
+            "script": [{"at_ms": 100, "do": "crash", "node": 2}, {"at_ms": 500, "do": "propose", "node": 0, "value": "a"},
+                       {"at_ms": 500, "do": "propose", "node": 2, "value": "b"}],
+            "stop": {"at_ms": 20000}}"#,
+    );
+    session.run();
+    assert_eq!(session.diagnosis(), None);
+}
+
+#[test]
 fn answers_that_do_not_come_and_from_whom() {
     let mut session = scenario(
         r#"{"version": 1, "title": "t", "protocol": "paxos", "nodes": 3, "seed": 1,
