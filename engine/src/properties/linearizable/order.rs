@@ -16,7 +16,7 @@ const BILLION: i128 = 1_000_000_000;
 pub(super) struct Time(i64, u32);
 
 impl Time {
-    /// Reads a number, or a date and time in UTC such as `2026-10-05T09:14:02.5Z`.
+    /// Reads a number, or a date and time such as `2026-10-05T09:14:02.5+02:00`. Without a zone, that is in UTC.
     pub fn of(json: &Json) -> Option<Time> {
         match json {
             Json::Number(number) => number.as_i64().map(|whole| Time(whole, 0)).or_else(|| {
@@ -29,17 +29,31 @@ impl Time {
     }
 
     fn of_date(text: &str) -> Option<Time> {
-        let text = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| text.strip_suffix(zone)).unwrap_or(text);
-        let (seconds, fraction) = text.split_once('.').unwrap_or((text, ""));
-        let parts: Vec<&str> = seconds.split(['-', 'T', ' ', ':']).collect();
-        if !parts.iter().map(|part| part.len()).eq([4, 2, 2, 2, 2, 2])
-            || !fraction.bytes().all(|it| it.is_ascii_digit())
-        {
-            return None;
-        }
-        // The digits of a date, read as one number, grow with the time.
-        Some(Time(parts.concat().parse().ok()?, format!("{fraction:0<9.9}").parse().ok()?))
+        let (whole, rest) = text.split_at_checked("2026-10-05T09:14:02".len())?;
+        let parts = whole.split(['-', 'T', ' ', ':']).map(|part| part.parse::<u16>().ok().map(i64::from));
+        let [year, month, day, hour, minute, second] = parts.collect::<Option<Vec<_>>>()?[..] else { return None };
+        let rest = rest.strip_prefix(['.', ',']).unwrap_or(rest);
+        let zone = rest.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        let fraction = &rest[..rest.len() - zone.len()];
+        let minutes = (days(year, month, day) * 24 + hour) * 60 + minute - offset_minutes(zone.trim())?;
+        Some(Time(minutes * 60 + second, format!("{fraction:0<9.9}").parse().ok()?))
     }
+}
+
+/// Returns the number of a day in the Gregorian calendar. Its years begin in March, so that a leap day comes last.
+fn days(year: i64, month: i64, day: i64) -> i64 {
+    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
+    365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
+}
+
+/// Returns by how much a zone is ahead of UTC: `Z`, `+02:00`, `-0530` or `+02`.
+fn offset_minutes(zone: &str) -> Option<i64> {
+    if matches!(zone, "" | "Z" | "UTC") {
+        return Some(0);
+    }
+    let digits = zone.strip_prefix(['+', '-'])?.replace(':', "");
+    let number = i64::from(format!("{digits:0<4}").parse::<u16>().ok().filter(|_| matches!(digits.len(), 2 | 4))?);
+    Some((number / 100 * 60 + number % 100) * if zone.starts_with('-') { -1 } else { 1 })
 }
 
 /// What is known about the entries of the clients, in the order of the file.
@@ -55,7 +69,7 @@ pub(super) struct Stamps {
 /// Puts the entries of a history into the order of time, and notes where the file has another. An error is one sentence.
 pub(super) fn arrange(history: &mut History, stamps: &Stamps, wanted: Option<Order>) -> Result<(), String> {
     let place = |entry: usize| history.place(entry as u32 + 1);
-    let missing = stamps.times.iter().position(Option::is_none).map(|entry| (entry, "has no time"));
+    let missing = stamps.times.iter().position(Option::is_none).map(|entry| (entry, "has no time that can be read"));
     let obstacle =
         missing.or_else(|| Some((stamps.reversal()?, "has an earlier time than the last one of its process")));
     if let (Some((entry, fault)), Some(Order::Time)) = (obstacle, wanted) {

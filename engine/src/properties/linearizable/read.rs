@@ -56,6 +56,9 @@ pub fn parse_with(text: &str, options: &Options) -> Result<History, String> {
     stamps.whole_operations = history.whole_operations;
     history.readings.extend(stamps.whole_operations.then_some(porcupine::CONVENTION));
     history.readings.extend(seen.flat_cas.then_some("a cas with three values is read as [key old new]"));
+    history
+        .readings
+        .extend(seen.unreadable_time.then_some("not every time can be read, so the order of the file counts"));
     order::arrange(&mut history, &stamps, options.order)?;
     Ok(history)
 }
@@ -80,7 +83,9 @@ fn read(text: &str, each: &mut Each<'_>) -> Result<Seen, String> {
     let mut open = OpenOperations::default();
     let mut take = |line, fields: Fields| {
         let mut pass = |fields: Fields, is_whole| {
-            let time = Time::of(&fields.time).or_else(|| Time::of(&fields.timestamp));
+            let times = [&fields.time, &fields.timestamp, &fields.ts];
+            let time = times.into_iter().find_map(Time::of);
+            open.seen.unreadable_time |= time.is_none() && times.iter().any(|time| !time.is_null());
             open.entry(fields)?.map_or(Ok(()), |entry| each(line, entry, time, is_whole))
         };
         match fields.kind.is_null().then(|| porcupine::split(&fields)).flatten() {
@@ -110,6 +115,7 @@ struct Fields {
     result: Json,
     time: Json,
     timestamp: Json,
+    ts: Json,
     // Those of Porcupine's operations.
     #[serde(rename = "ClientId")]
     client: Json,
@@ -244,6 +250,8 @@ struct Seen {
     flat_cas: bool,
     /// An operation that names no register.
     keyless: bool,
+    /// A time that is neither a number nor a date.
+    unreadable_time: bool,
 }
 
 #[derive(Default)]

@@ -166,6 +166,25 @@ fn a_file_that_lists_one_client_after_the_other_is_judged_by_its_times() {
     assert!(refuted > 20, "{refuted}");
 }
 
+#[test]
+fn a_stale_read_is_found_by_times_in_any_zone() {
+    let history = |field: &str, read: [&str; 2], write: [&str; 2]| -> String {
+        let entry = |process: u8, f: &str, value: Value, [kind, time]: [&str; 2]| {
+            format!("{}\n", json!({ "process": process, "type": kind, "f": f, "value": value, field: time }))
+        };
+        let reads = [["invoke", read[0]], ["ok", read[1]]].map(|it| entry(0, "read", Value::Null, it));
+        let writes = [["invoke", write[0]], ["ok", write[1]]].map(|it| entry(1, "write", json!(1), it));
+        reads.concat() + &writes.concat()
+    };
+    let write = ["2028-03-01T01:00:10+02:00", "2028-03-01 01:00:20.5 +0200"];
+    for field in ["time", "ts"] {
+        assert!(!holds(&history(field, ["2028-02-29T18:00:30-05:00", "2028-02-29T23:00:40Z"], write)), "{field}");
+        assert!(holds(&history(field, ["2028-02-29T18:00:15-05:00", "2028-02-29T23:00:40Z"], write)), "{field}");
+    }
+    let (_, notes) = judged(&history("time", ["noon", "later"], write), &Options::default());
+    assert!(notes.contains("not every time can be read"), "{notes}");
+}
+
 fn timed(entries: &[(u32, &str, &str, &str, u32)]) -> String {
     let line = |(process, kind, f, value, time): &(u32, &str, &str, &str, u32)| {
         format!("{{:process {process} :type :{kind} :f :{f} :value {value} :time {time}}}\n")
@@ -187,7 +206,7 @@ fn times_that_are_slightly_out_of_order_leave_the_file_its_order() {
     assert!(verdict.linearizable == Some(false) && notes.ends_with("in the order of the file"), "{notes}");
     assert_eq!(judged(&text, &ordered(Order::Time)).0.linearizable, Some(true));
     let untimed = parse_with(&text.replace(" :time 19", ""), &ordered(Order::Time)).map(drop).unwrap_err();
-    assert_eq!(untimed, "line 4: the entry has no time, so the times give no order");
+    assert_eq!(untimed, "line 4: the entry has no time that can be read, so the times give no order");
 }
 
 #[test]

@@ -50,9 +50,9 @@ pub(super) fn first(text: &str) -> Result<(Fields, usize), Malformed> {
         };
         let field = |name| Ok(form(name)?.map(read).transpose()?.unwrap_or_default());
         let (process, kind, f) = (field(":process")?, field(":type")?, field(":f")?);
-        let (time, timestamp) = (field(":time").unwrap_or_default(), field(":timestamp").unwrap_or_default());
+        let [time, timestamp, ts] = [":time", ":timestamp", ":ts"].map(|name| field(name).unwrap_or_default());
         let (key, result) = (field(":key")?, field(":result")?);
-        (Fields { process, kind, f, key, result, time, timestamp, ..Fields::default() }, form(":value")?)
+        (Fields { process, kind, f, key, result, time, timestamp, ts, ..Fields::default() }, form(":value")?)
     };
     fields.value = value.map(read).transpose().or_else(|error| fields.ignores_value().then_some(None).ok_or(error))?;
     Ok((fields, tag + length))
