@@ -133,6 +133,7 @@ fn only_the_students_own_link_is_the_answer() {
     for (table, expected) in [
         ("Nimi,Oikea vastaus,Vastaus\nAda,RIGHT,WRONG", "not-met"),
         ("Nimi,Vastaus,Ratkaisu\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,-,RIGHT\nMo,,", "met not-met missing missing"),
+        ("Imię,Ocena,Link\nAda,7.00,RIGHT\nŚrednia ogólna,7.00,", "met"),
         ("Name,Grade,Link\nAda,7.00,RIGHT\nOverall average,7.00,", "met"),
         ("Name,Response 1,Right answer 1\nAda,-,RIGHT\nBob,-,RIGHT", "missing missing"),
         ("Name,Paste the correct link\nAda,RIGHT\nBob,WRONG", "met not-met"),
@@ -244,6 +245,11 @@ fn the_lecturer_is_asked_where_two_columns_could_be_meant() {
     assert!(refusal("Name,Partner,Link\nAda,4712,{4712}\nBob,4711,{4711}", &[]).contains("“Name” or “Partner”"));
     let ids = "Ada,4711,4712,{4711}\nBob,4712,4711,{4711}";
     assert_eq!(refusal(ids, &[]), "the ID could be in column 2 or column 3; choose with --id-column");
+    for heading in ["Name,Numer albumu,ID kolegi z pary,Link", "Name,SCIPER,Second student ID,Link"] {
+        assert!(refusal(&format!("{heading}\n{ids}"), &[]).ends_with("choose with --id-column"), "{heading}");
+    }
+    let unanswered = "Name,Yanıt 1,Doğru cevap 1\nAda,-,RIGHT\nBob,odev.pdf,RIGHT\nEve,-,RIGHT";
+    assert!(refusal(unanswered, &[]).contains("“Yanıt 1” or “Doğru cevap 1”"));
     let rows = marked(ids, &["--id-column", "3", "--name-column", "1"]);
     assert_eq!((summary(&rows).as_str(), &rows[1]["id"]), ("Ada: not-met; Bob: met", &json!("4711")));
 }

@@ -43,6 +43,17 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         return Pick { doubt: places(others), ..Pick::default() };
     }
     prefer(&mut candidates, |column| !column.meaning.is_aside());
+    if let [only] = candidates[..]
+        && only.meaning == Meaning::Unknown
+        && is_given(only)
+    {
+        // This can be the teacher's link in any language, beside answers of which none is a link.
+        let doubt =
+            places(columns.iter().filter(|it| matches!(it.meaning, Meaning::Answer | Meaning::Unknown) && !it.has_ids));
+        if doubt.len() > 1 {
+            return Pick { doubt, ..Pick::default() };
+        }
+    }
     if compete(&candidates, rows) {
         narrow(&mut candidates);
     }

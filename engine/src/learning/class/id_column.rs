@@ -32,6 +32,14 @@ enum Rank {
     Plain,
 }
 
+impl Rank {
+    /// Returns whether neither heading is surer than the other. The unknown words beside "ID" can mean "of my partner", and
+    /// those of an unknown heading "my number".
+    fn ties_with(self, other: Rank) -> bool {
+        self == other || [self, other].iter().all(|rank| matches!(rank, Rank::Unheaded | Rank::Worded))
+    }
+}
+
 struct Candidate<'a> {
     /// One column, or those of a first and a last name.
     columns: Vec<&'a Column>,
@@ -147,7 +155,7 @@ impl<'a> Candidate<'a> {
     fn outranks(&self, other: &Candidate<'_>) -> bool {
         let is_plainer =
             self.rank == other.rank && self.rank < Rank::Plain && other.columns[0].extends(self.columns[0]);
-        (self.rank > other.rank || is_plainer) && self.resembles(other)
+        (self.rank > other.rank && !self.rank.ties_with(other.rank) || is_plainer) && self.resembles(other)
     }
 
     /// Returns whether the class has entered these names, although a column of IDs fits `strong` links. One student who
@@ -162,7 +170,8 @@ impl<'a> Candidate<'a> {
         let passes_others = other.fits.keys().any(|row| !self.fits.contains_key(row));
         let stands_before = other.columns[0].place < self.columns[0].place && self.rank < Rank::Plain;
         let differs = passes_others || stands_before && self.fits.keys().any(|row| !other.fits.contains_key(row));
-        other.rank == self.rank && (differs && self.resembles(other) || passes_others && other.score == self.score)
+        self.rank.ties_with(other.rank)
+            && (differs && self.resembles(other) || passes_others && other.score == self.score)
     }
 }
 

@@ -105,7 +105,12 @@ impl Words {
     /// Returns whether the heading asks for a name, a number or an address, and has no word that could make it another
     /// person's.
     pub fn are_plain(&self) -> bool {
-        self.consist_of(&[NAME, PERSON, ID, ADDRESS, GROUP], &[QUALIFIERS, REQUESTS, NUMBER])
+        self.without_aside().consist_of(&[NAME, PERSON, ID, ADDRESS, GROUP], &[QUALIFIERS, REQUESTS, NUMBER])
+    }
+
+    fn without_aside(&self) -> Words {
+        let aside = (1..self.0.len()).find(|place| is_in(ASIDE_STARTS, &self.0[*place]));
+        Words(self.0[..aside.unwrap_or(self.0.len())].to_vec())
     }
 
     /// Returns whether this is a heading that many tables have.
@@ -119,8 +124,7 @@ impl Words {
     }
 
     pub fn meaning(&self) -> Meaning {
-        let aside = (1..self.0.len()).find(|place| is_in(ASIDE_STARTS, &self.0[*place]));
-        let own = Words(self.0[..aside.unwrap_or(self.0.len())].to_vec());
+        let own = self.without_aside();
         let is_short = own.0.len() <= SHORT_WORDS;
         let is_id = own.has(ID) || own.has(PERSON) && own.has(NUMBER) || own.has("user") && own.has("name");
         let is_answer = own.has(LINK) || own.has(ANSWER) || own.has(SOLUTION) && own.has("your my");

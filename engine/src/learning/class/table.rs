@@ -7,8 +7,22 @@ use super::{bounds, heading, records};
 use crate::input::{self, Encoding};
 
 /// How the first cell of a row names a summary of the others.
-const SUMMARIES: &[&str] =
-    &["total", "sum", "average", "overall average", "group average", "points possible", "summe", "gesamtdurchschnitt"];
+const SUMMARIES: &[&str] = &[
+    "total",
+    "sum",
+    "average",
+    "overall average",
+    "group average",
+    "points possible",
+    "summe",
+    "gesamtdurchschnitt",
+    "moyenne générale",
+    "promedio general",
+    "média geral",
+    "media generale",
+    "średnia ogólna",
+    "全平均",
+];
 
 /// This many lines that are left out get a notice each.
 const QUOTED_LINES: usize = 10;
@@ -139,7 +153,7 @@ fn refuse_other_formats(text: &str) -> Result<(), String> {
 /// below the heading of a Qualtrics export. A heading can begin with a column "#".
 fn is_comment(cells: &[Cell]) -> bool {
     let is_remark = ["# ", "```", "{\"ImportId\""].iter().any(|start| cells[0].text.starts_with(start));
-    let is_summary = SUMMARIES.iter().any(|word| cells[0].text.eq_ignore_ascii_case(word))
+    let is_summary = SUMMARIES.contains(&cells[0].text.to_lowercase().as_str())
         && !cells[1..].iter().any(|cell| cell.text.contains(char::is_alphabetic));
     (is_remark || is_summary) && cells.iter().all(|cell| cell.answers.is_empty())
 }
