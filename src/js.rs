@@ -7,6 +7,7 @@ mod figure;
 mod grade;
 mod history;
 mod options;
+mod table;
 mod workbench;
 
 use crate::checker;

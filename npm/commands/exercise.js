@@ -1,6 +1,7 @@
 // `consensus-playground exercise`.
 import process from "node:process";
 import { parseArgs } from "node:util";
+import { COLUMN_FLAGS, chosenColumns, withFlags } from "../columns.js";
 import { mark, readClass } from "../programs/class.js";
 import { csv, printable, printVerdict } from "../programs/output.js";
 import { exerciseFile, naming, readWith, shippedExercises, startWorkbench, watchedVerdictOf } from "../programs/workbench.js";
@@ -11,9 +12,11 @@ export const usage = `Usage: consensus-playground exercise                      
        consensus-playground exercise <EXERCISE> --starter             print the task and the starting point
        consensus-playground exercise <EXERCISE> <PROGRAM> [--json]    grade one program
        consensus-playground exercise <EXERCISE> --submissions <CLASS> [--json | --csv]
+         [--name-column <COLUMN>]... [--answer-column <COLUMN>]...
 
 EXERCISE is the id of an exercise of the playground, or a file. PROGRAM is a JavaScript file or a link.
 CLASS is a table of links, or a folder with a file or a folder for each student.
+A COLUMN of a table is a heading, or a number from 1. Standard error says which columns were taken.
 For one program, the exit code is 0 if it passes and 3 if it fails. For a class, it is 0 whatever the marks are.`;
 
 const FLAG = /** @type {const} */ ({ type: "boolean" });
@@ -23,7 +26,7 @@ export async function run(words) {
   const { values, positionals } = parseArgs({
     args: words,
     allowPositionals: true,
-    options: { submissions: { type: "string" }, starter: FLAG, json: FLAG, csv: FLAG },
+    options: { submissions: { type: "string" }, starter: FLAG, json: FLAG, csv: FLAG, ...COLUMN_FLAGS },
   });
   if (words.length === 0) {
     for (const { id, title } of shippedExercises()) console.log(`${id.padEnd(16)}${title}`);
@@ -48,7 +51,8 @@ export async function run(words) {
   if (values.submissions === undefined) {
     return printVerdict(watchedVerdictOf(workbench, readWith(programs[0], workbench.readSubmission), { exercise }), values.json);
   }
-  gradeClass(workbench, exercise, values.submissions, values);
+  const path = values.submissions;
+  gradeClass(workbench, exercise, withFlags(() => readClass(workbench, path, chosenColumns(values))), values);
   return 0;
 }
 
@@ -71,11 +75,10 @@ function remarksOn({ passed, reason, notes, verdict }) {
  * Prints the marks of a class. As text, each row appears as soon as it is marked.
  * @param {any} workbench
  * @param {Uint8Array} exercise
- * @param {string} path
+ * @param {ReturnType<typeof readClass>} submissions
  * @param {{json?: boolean, csv?: boolean}} format
  */
-function gradeClass(workbench, exercise, path, format) {
-  const { rows, notices } = readClass(workbench, path);
+function gradeClass(workbench, exercise, { rows, notices }, format) {
   for (const notice of notices) console.error(printable(notice));
   const asText = !format.json && !format.csv;
   const width = Math.min(40, Math.max(4, ...rows.map(({ name }) => name.length)));

@@ -1,6 +1,7 @@
 // `consensus-playground grade`.
 import process from "node:process";
 import { parseArgs } from "node:util";
+import { COLUMN_FLAGS, chosenColumns, withFlags } from "../columns.js";
 import { engine, read } from "../files.js";
 import { readHomework } from "../homework.js";
 
@@ -13,7 +14,6 @@ Prints the marks as CSV for a spreadsheet, or as JSON. --challenge names the cha
 A COLUMN is a heading, or a number from 1. Standard error says which columns were taken.`;
 
 const TEXT = /** @type {const} */ ({ type: "string" });
-const TEXTS = /** @type {const} */ ({ type: "string", multiple: true });
 
 /** @param {string[]} words */
 export async function run(words) {
@@ -25,32 +25,17 @@ export async function run(words) {
       challenge: TEXT,
       json: { type: "boolean" },
       "id-column": TEXT,
-      "name-column": TEXTS,
-      "answer-column": TEXTS,
+      ...COLUMN_FLAGS,
     },
   });
   if (positionals.length !== 1 || !values.submissions) {
     throw new Error("grade expects a file and a table, as in: consensus-playground grade unseat.json --submissions class.csv");
   }
   const [{ gradeClass }, { file, files }] = [await engine(), await readHomework(positionals[0])];
-  const columns = { idColumn: values["id-column"], nameColumn: values["name-column"], answerColumn: values["answer-column"] };
-  const options = { files, challenge: values.challenge, ...columns };
+  const options = { files, challenge: values.challenge, idColumn: values["id-column"], ...chosenColumns(values) };
   const table = read(values.submissions);
   const { marks, notices, csv } = withFlags(() => gradeClass(file, table, options));
   for (const notice of notices) console.error(`${values.submissions}: ${notice}`);
   process.stdout.write(values.json ? `${JSON.stringify(marks, null, 2)}\n` : csv);
   return 0;
-}
-
-/**
- * Returns what `work` returns. An error that asks for an option of `gradeClass` names the flag instead.
- * @template T
- * @param {() => T} work
- */
-function withFlags(work) {
-  try {
-    return work();
-  } catch (error) {
-    throw new Error(/** @type {Error} */ (error).message.replace(/the option (\w+)Column$/, "--$1-column"), { cause: error });
-  }
 }

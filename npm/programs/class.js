@@ -29,10 +29,14 @@ const STAGES = ["load", "runs", "random", "search", "walks"];
  * Reads the submissions without running them. Returns them, and the notices about a table.
  * @param {any} workbench
  * @param {string} path
+ * @param {{nameColumn?: string[], answerColumn?: string[]}} columns
  * @returns {{rows: Submission[], notices: string[]}}
  */
-export function readClass(workbench, path) {
-  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return readWith(path, workbench.readSubmissions);
+export function readClass(workbench, path, columns) {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
+    return readWith(path, (table) => workbench.readSubmissions(table, columns));
+  }
+  if (columns.nameColumn || columns.answerColumn) throw new Error(`${path}: a folder has no columns to choose`);
   const rows = entries(path).map((entry) => readStudent(workbench, path, entry));
   if (rows.length === 0) throw new Error(`${path}: the folder has no submissions`);
   return { rows, notices: [] };

@@ -1,11 +1,11 @@
 //! Marking and handouts for JavaScript, with the results of `headless grade` and `headless handout`.
 
 use super::options::Options;
-use super::{error, is_binary, object, text, text_or_object};
-use consensus_engine::learning::class::{self, Role, Table};
+use super::{error, object, table, text, text_or_object};
+use consensus_engine::learning::class;
 use consensus_presentation::homework::{Handout, Source, Student};
 use consensus_presentation::marks::{columns, report};
-use js_sys::{Reflect, Uint8Array};
+use js_sys::Reflect;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
@@ -99,24 +99,11 @@ pub fn grade_class(
     let options =
         Options::of("gradeClass", options, &["challenge", "idColumn", "nameColumn", "answerColumn", "files"])?;
     let source = source(file, &options)?;
-    // The reader of tables says which encoding it has guessed.
-    let bytes = match is_binary(table) {
-        true => Uint8Array::new(table).to_vec(),
-        false => text(table, "gradeClass expects the text of a table")?.into_bytes(),
-    };
-    let mut table = Table::read(&bytes).map_err(error)?;
-    let option = |role: Role| format!("{}Column", role.word().to_lowercase());
-    for role in Role::ALL {
-        let names = options.columns(&option(*role))?;
-        if *role == Role::Id && names.len() > 1 {
-            return Err(JsError::new("the option idColumn must name one column"));
-        }
-        columns::choose(&mut table, *role, &names).map_err(error)?;
-    }
+    let mut table = table::read(table, &options, "gradeClass expects the text of a table")?;
     let assignment = report::choose(&source, options.word("challenge")?.as_deref(), Some(&table)).map_err(error)?;
     columns::settle(&mut table, &assignment);
-    if let Some((role, question)) = columns::question(&table) {
-        return Err(error(format!("{question}; choose with the option {}", option(role))));
+    if let Some(question) = columns::question(&table) {
+        return Err(table::ask(question));
     }
     let marks = report::mark_table(&assignment, &table, 1, &|| {});
     let (rows, csv) = (report::rows_json(&table, &marks), class::to_csv(&table, &marks));

@@ -91,6 +91,11 @@ export interface Question {
   states?: number;
   depth?: number;
   megabytes?: number;
+  /** Takes this many random walks in place of a search. Only `seed` and `steps` may be given with it. */
+  walks?: number;
+  seed?: number;
+  /** The most steps of one walk. */
+  steps?: number;
 }
 
 /** What a search tells: `progress` many times, then `answer` or `error`. */
@@ -112,7 +117,10 @@ export interface CheckProgress {
   levels: number[];
 }
 
-/** The answer of a search. It has `steps`, `link`, `scenario` and `no_run` only if a property is violated. */
+/**
+ * The answer of a search. It has `steps`, `link`, `scenario` and `no_run` only if a property is violated. That of random walks
+ * has `walks` and `why` in place of the fields from `generated` to `heuristics`, and of `seen`.
+ */
 export interface CheckAnswer {
   protocol: string;
   variant: string;
@@ -133,6 +141,11 @@ export interface CheckAnswer {
   heuristics: string[];
   judged: string[];
   seen: Record<string, number>;
+  walks?: {
+    count: number; steps: number; most_steps: number; seed: number; nodes: number[]; restarts: boolean;
+    with_delivery: number; with_second_leader: number; shortened_from: number | null;
+  };
+  why?: string | null;
   steps?: string[];
   link?: string | null;
   scenario?: object | null;

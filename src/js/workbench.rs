@@ -1,10 +1,13 @@
 //! Protocols in JavaScript, for the workbench and for other programs; see `docs/your-own-protocol.md`.
 
-use super::{Run, error, text, text_or_object};
+use super::options::Options;
+use super::{Run, error, table, text, text_or_object};
 use consensus_engine::erased::program::{ProgramFailure, Source};
+use consensus_engine::learning::class::Role;
 use consensus_engine::scenario::{link, program};
+use consensus_presentation::marks::columns;
 use consensus_workbench::{self as workbench, Exercise, Scope, TrialOptions, submission};
-use js_sys::{Date, JSON, Reflect, Uint8Array};
+use js_sys::{Date, JSON, Reflect};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
@@ -133,13 +136,17 @@ pub fn read_submission(
 #[wasm_bindgen(js_name = readSubmissions, unchecked_return_type = "ProgramSubmissions")]
 pub fn read_submissions(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "Pick<GradeClassOptions, 'nameColumn' | 'answerColumn'>")]
+    options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    // The reader gets bytes as they are, because it reports a guessed encoding.
-    let bytes = match super::is_binary(table) {
-        true => Uint8Array::new(table).to_vec(),
-        false => text(table, "readSubmissions expects the text or the bytes of a table")?.into_bytes(),
-    };
-    let (rows, notices) = submission::class(&bytes).map_err(error)?;
+    // As the callback of `Array.map`, it gets an index in place of options.
+    let options = Options::of("readSubmissions", options.filter(JsValue::is_object), &["nameColumn", "answerColumn"])?;
+    let table = table::read(table, &options, "readSubmissions expects the text or the bytes of a table")?;
+    // No program is made for an ID.
+    if let Some(question) = columns::question(&table).filter(|(role, _)| *role == Role::Answer) {
+        return Err(table::ask(question));
+    }
+    let (rows, notices) = (submission::of_table(&table), &table.notices);
     let row = |row: submission::Submission| {
         with(json!({ "name": row.name, "line": row.line, "codes": row.codes }), "error", row.error.map(Value::from))
     };

@@ -100,6 +100,16 @@ test("a table of links is marked by the exercise's promises, not by the program'
   assert.equal(marks[1].verdict.property, "No duplication");
 });
 
+test("of two columns with programs, the lecturer chooses one", () => {
+  const [right, wrong] = [RIGHT, WRONG].map((code) => engine.linkOfCode(code));
+  write("two.csv", `Name,Link 1,Link 2\nAda,${right},${wrong}\nAlan,${wrong},${right}\n`);
+  const mark = (...flags) => command("exercise", "broadcast", "--submissions", "two.csv", "--json", ...flags);
+  const asked = mark();
+  assert.equal(asked.status, 2);
+  assert.match(asked.stderr, /choose with --answer-column$/m);
+  assert.deepEqual(JSON.parse(mark("--answer-column", "Link 2").stdout).map(({ status }) => status), ["no", "yes"]);
+});
+
 test("wrong input gets one sentence and exit code 2", () => {
   write("empty.js", "");
   write("broken.json", '{"version": 1}');

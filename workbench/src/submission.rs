@@ -45,6 +45,11 @@ pub struct Submission {
 /// Reads the table of a class. Returns its rows, and a sentence for each guess of the reader. An error is one sentence.
 pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
     let table = Table::read(file)?;
+    Ok((of_table(&table), table.notices))
+}
+
+/// Returns what the rows of a table have in its columns of answers.
+pub fn of_table(table: &Table) -> Vec<Submission> {
     let mut submissions = Vec::new();
     for row in &table.rows {
         let mut submission = Submission { name: row.name.clone(), line: row.line, codes: Vec::new(), error: None };
@@ -63,5 +68,5 @@ pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
         }
         submissions.push(submission);
     }
-    Ok((submissions, table.notices))
+    submissions
 }
