@@ -159,6 +159,20 @@ describe("templates", () => {
   test("the empty one runs, and delivers nothing", () => assertFails(verdictOf(empty), empty, /Validity/));
 });
 
+describe("a search", () => {
+  test("finds a violation while the nodes start", () => {
+    const code = 'protocol({ problem: "consensus", start(disk, ctx) { ctx.deliver("noop"); return {}; } });';
+    const { passed, stage } = verdictOf(code, { what: "check" });
+    assert.deepEqual([passed, stage], [false, "search"]);
+  });
+
+  test("ends although a node sends to itself for ever", () => {
+    const again = 'ctx.send(ctx.me, { type: "A" })';
+    const code = `protocol({ problem: "consensus", messages: ["A"], onRequest(state, command, ctx) { ${again}; }, onMessage(state, from, message, ctx) { ${again}; } });`;
+    assert.match(verdictOf(code, { what: "check" }).sentence, /No node delivered anything/);
+  });
+});
+
 describe("an invalid effect ends the run with its line", () => {
   const EFFECTS = [
     ['ctx.send(7, { type: "A" });', /7/],

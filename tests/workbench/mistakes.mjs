@@ -1,7 +1,7 @@
 // Typical wrong solutions. Each is a correct one with a few edits: the file `base`, or else the reference solution.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { PHASES, REFUSALS, SINGLE_ENTRIES } from "./styles.mjs";
+import { BATCHES, PHASES, READS, REFUSALS, SINGLE_ENTRIES } from "./styles.mjs";
 
 /** Returns the reference solution of an exercise. */
 export const solution = (id) => readFileSync(new URL(`solutions/${id}.js`, import.meta.url), "utf8");
@@ -102,6 +102,28 @@ export const MISTAKES = {
   ],
   paxos: [
     {
+      name: "proposes the value that most promises report",
+      base: PHASES,
+      reason: /Two promises report an older value.*Agreement/,
+      edits: [
+        ["if (m.accepted && (!state.best || m.accepted.ballot > state.best.ballot)) state.best = m.accepted;", "if (m.accepted) (state.best ??= []).push(m.accepted);"],
+        [
+          "state.value = state.best ? state.best.command : state.wanted;",
+          `const count = ({ command }) => state.best.filter((other) => other.command === command).length;
+        state.value = state.best?.toSorted((a, b) => count(b) - count(a) || b.ballot - a.ballot)[0].command ?? state.wanted;`,
+        ],
+      ],
+    },
+    {
+      name: "does not write the later ballot of a value that it has accepted before",
+      base: PHASES,
+      reason: /accepts its value again.*Agreement/,
+      edits: [
+        ["state.accepted = { ballot: m.ballot", "const isNew = state.accepted?.command !== m.command;\n      state.accepted = { ballot: m.ballot"],
+        ["accepted: state.accepted });\n      ctx.observe", "...(isNew && { accepted: state.accepted }) });\n      ctx.observe"],
+      ],
+    },
+    {
       name: "ignores an accepted value",
       reason: /Agreement/,
       edits: [["if (message.accepted?.ballot > round.best.ballot) round.best = message.accepted;", ""]],
@@ -163,7 +185,7 @@ export const MISTAKES = {
     {
       name: "counts an acceptance of an earlier ballot",
       base: PHASES,
-      reason: /no majority has accepted it in one ballot/,
+      reason: /no majority of the \d nodes has accepted it in one ballot/,
       edits: [['"accept" || m.ballot !== state.ballot', '"accept"']],
     },
     {
@@ -241,6 +263,24 @@ export const MISTAKES = {
       base: REFUSALS,
       reason: /reads at a deposed leader.*Linearizability/,
       edits: [["  onTimer(", '  onRead: (state, command, ctx) => (state.role === "leader" ? ctx.answer(command) : ctx.redirect(command)),\n  onTimer(']],
+    },
+    {
+      name: "commits beyond the entries that a short Append covers",
+      base: REFUSALS,
+      reason: /stale entry/,
+      edits: [...BATCHES, ["Math.min(m.commit, match)", "Math.min(m.commit, state.log.length)"]],
+    },
+    {
+      name: "confirms a read by an answer to an earlier one",
+      base: REFUSALS,
+      reason: /before an election.*Linearizability/,
+      edits: [...READS, ["read.round <= m.round && ", ""]],
+    },
+    {
+      name: "confirms a read by two answers of one follower",
+      base: REFUSALS,
+      reason: /one follower still answers.*Linearizability/,
+      edits: [...READS, [" && !read.pongs.includes(from)", ""]],
     },
     {
       name: "truncates its log at every Append",

@@ -14,6 +14,43 @@ export const SINGLE_ENTRIES = [
   ],
 ];
 
+/** Makes the leader of REFUSALS send two entries at a time, from the follower's commit index on after a refusal. */
+export const BATCHES = [
+  ["state.log.slice(prev);", "state.log.slice(prev, prev + 2);"],
+  SINGLE_ENTRIES[1],
+  ["prev: m.prev };", "prev: m.prev, committed: state.committed };"],
+  ["Math.max(1, state.next[from] - 1)", "Math.max(m.committed, state.match[from]) + 1"],
+];
+
+/** Makes the leader of REFUSALS answer a read itself, once a majority has confirmed that it still leads. */
+export const READS = [
+  ['Mismatch: "refuse",', 'Mismatch: "refuse", Ping: "alive", Pong: "alive",'],
+  ["match: [],", "match: [], reads: [], round: 0,"],
+  ["state.term = term;", "state.term = term;\n  state.reads = [];"],
+  [
+    "  onTimer(",
+    `  onRead(state, command, ctx) {
+    if (state.role !== "leader") return ctx.redirect(command);
+    state.reads.push({ command, round: ++state.round, pongs: [ctx.me] });
+    ctx.send(ctx.others, { type: "Ping", term: state.term, round: state.round });
+  },
+
+  onTimer(`,
+  ],
+  [
+    "onMismatch(state, from, m, ctx);\n  },",
+    `onMismatch(state, from, m, ctx);
+    else if (m.type === "Ping" && m.term === state.term) ctx.send(from, { ...m, type: "Pong" });
+    else if (m.type === "Pong" && m.term === state.term) {
+      for (const read of state.reads) if (read.round <= m.round && !read.pongs.includes(from)) read.pongs.push(from);
+    }
+    if (state.role !== "leader" || termAt(state, state.committed) !== state.term) return;
+    for (const read of state.reads) if (read.pongs.length >= ctx.majority) ctx.answer(read.command);
+    state.reads = state.reads.filter((read) => read.pongs.length < ctx.majority);
+  },`,
+  ],
+];
+
 const ACCEPTS = 'ctx.observe({ type: "Accepts", ballot: m.ballot, command: m.command });';
 
 /** By exercise. */
@@ -82,6 +119,7 @@ function handle(state, from, message, ctx) {
   "raft-log": [
     { name: "refuses aloud, and goes back one entry at a time", base: REFUSALS, edits: [] },
     { name: "sends one entry at a time", base: REFUSALS, edits: SINGLE_ENTRIES },
+    { name: "sends two entries at a time, and answers reads itself", base: REFUSALS, edits: [...BATCHES, ...READS] },
     { name: "sends its whole log, and persists its commit index", base: "styles/raft-log-whole-log", edits: [] },
     {
       name: "sends before it writes, does not wait for answers, starts again from position 1, and commits on half of the nodes",

@@ -42,37 +42,51 @@ pub fn activity(world: &World) -> Option<Activity> {
         handler: call.reply.handler,
         logs: call.reply.logs.iter().map(shown).collect(),
         message: fields.map(|(name, text)| format!("{name}: {}", shortened(&text, FIELD_CHARS))).collect(),
-        changes: changes(call, world.scenario().protocol.epoch_word()).iter().map(shown).collect(),
+        changes: changes(call, world).iter().map(shown).collect(),
     })
 }
 
-fn changes(call: &LastCall, word: &str) -> Vec<String> {
+fn changes(call: &LastCall, world: &World) -> Vec<String> {
+    let word = world.scenario().protocol.epoch_word();
     let Outcome::Done(state, actions) = &call.reply.outcome else { return Vec::new() };
     let mut changes = Vec::new();
     if let Some(before) = &call.before {
         let (before, after, restarts) = (&before.view, &state.view, call.reply.handler == "start");
-        let kept = before.log.entries.iter().zip(&after.log.entries).take_while(|(old, new)| old == new).count();
-        if kept < before.log.entries.len() {
+        let entries = before.log.entries.iter().enumerate();
+        let gone: Vec<Entry> =
+            entries.filter(|(at, old)| after.log.entries.get(*at) != Some(old)).map(|(_, old)| *old).collect();
+        if !gone.is_empty() {
             let verb = if restarts { "has lost" } else { "removes" };
-            changes.push(format!("{verb} {} from its log", commands(&before.log.entries[kept..])));
+            changes.push(format!("{verb} {} from its log", commands(&gone)));
         }
         if after.epoch < before.epoch {
             changes.push(format!("falls back from {word} {} to {word} {}", before.epoch, after.epoch));
         }
     }
-    changes.extend(actions.iter().filter_map(|action| match *action {
-        Action::Other(Effect::Observe(Fact::Proposes { ballot, command, .. })) => {
+    // A crash can still cancel what waits behind a slow write.
+    let first_write = actions.iter().position(|action| matches!(action, Action::Persist(_)));
+    let is_slow = world.scenario().disk.max_us > 0;
+    let waits = |at: usize| is_slow && first_write.is_some_and(|write| write < at);
+    changes.extend(
+        actions.iter().enumerate().filter_map(|(at, action)| {
+            Some(reported(action)? + if waits(at) { " once its write is done" } else { "" })
+        }),
+    );
+    changes
+}
+
+fn reported(action: &Action) -> Option<String> {
+    let Action::Other(Effect::Observe(fact)) = action else { return None };
+    match *fact {
+        Fact::Proposes { ballot, command, .. } => {
             Some(format!("proposes {} in ballot {ballot}", command::write(command)))
         }
-        Action::Other(Effect::Observe(Fact::Accepts { ballot, command, .. })) => {
+        Fact::Accepts { ballot, command, .. } => {
             Some(format!("accepts {} in ballot {ballot}", command::write(command)))
         }
-        Action::Other(Effect::Observe(Fact::Commits { position })) => {
-            Some(format!("commits up to position {position}"))
-        }
+        Fact::Commits { position } => Some(format!("commits up to position {position}")),
         _ => None,
-    }));
-    changes
+    }
 }
 
 fn commands(entries: &[Entry]) -> String {

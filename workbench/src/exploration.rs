@@ -60,9 +60,14 @@ impl Exploration {
         Exploration::new(planned, self.world.clone()).ok()
     }
 
-    /// Returns whether it has seen all states within its bounds.
+    /// Returns whether it has seen all states within its bounds, and these were more than its start.
     pub fn is_complete(&self) -> bool {
-        self.search.progress().ended == Some(StopReason::Exhausted)
+        self.search.progress().ended == Some(StopReason::Exhausted) && !self.is_shut_in()
+    }
+
+    /// Returns whether the bound on epochs has allowed no step. A program may skip any number of epochs.
+    fn is_shut_in(&self) -> bool {
+        self.states() == 1 && self.search.model().cache().bounded
     }
 
     /// Says what a search without a counterexample has covered.
@@ -71,6 +76,12 @@ impl Exploration {
         let title = if scenario.title.is_empty() { String::new() } else { format!(" “{}”", scenario.title) };
         let from = self.planned.after_steps.map(|steps| format!(" after {steps} fixed steps")).unwrap_or_default();
         let requests = answer.proposals.len() - answer.commands_left_out;
+        if self.is_shut_in() {
+            let word = scenario.protocol.epoch_word();
+            return format!(
+                "Search{title}: nothing was searched, because every first step leaves its bound on {word}s."
+            );
+        }
         let extent = match progress.ended {
             Some(StopReason::Exhausted) => format!("all {} states", progress.unique),
             _ => format!(

@@ -162,7 +162,8 @@ impl Judge {
         Some(match &reports[..] {
             [] => format!("{decides}, but no node has reported that it accepts this value"),
             _ => format!(
-                "{decides}, but no majority has accepted it in one ballot; the only acceptances are those of {}",
+                "{decides}, but no majority of the {nodes} nodes has accepted it in one ballot; the only acceptances are \
+                 those of {}",
                 reports.join(", and of ")
             ),
         })

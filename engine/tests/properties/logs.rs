@@ -237,7 +237,7 @@ fn long_logs_are_compared_to_their_first_difference() {
         run.append(1, position, 1 + u64::from(position == 1000) * 8, 'a');
     }
     assert!(run.found(Name::LogMatching).is_some());
-    let why = "n1 and n0 have the same entry at index 301 of term 1, but differ at index 300: a and a";
+    let why = "n1 and n0 have the same entry at index 301 of term 1, but their entries at index 300 are of term 1 and of term 2";
     run.violated(Name::LogMatching, 602, why);
 }
 

@@ -164,8 +164,10 @@ impl Logs {
         let (first, pinned) = window(last, room, &last_commands);
         let from_client =
             |position: u64| nodes.iter().filter_map(|node| node.command(position)).any(|it| !it.is_noop());
-        // The empty entries with which leaders begin have no column before the first client's command.
-        let recent = (first..=last).skip_while(|position| first == 1 && !from_client(*position));
+        // The empty entries with which leaders begin have no column before the first client's command. In the
+        // failing run of a program, they may be what has gone wrong.
+        let shows_all = world.scenario().protocol.source().is_some() && world.network().manual();
+        let recent = (first..=last).skip_while(|position| first == 1 && !shows_all && !from_client(*position));
         let columns: Vec<u64> = match only {
             Some(position) => vec![position],
             None => pinned.into_iter().chain(recent).collect(),

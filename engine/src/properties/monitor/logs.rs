@@ -144,7 +144,20 @@ impl LogMonitor {
             let (ours, theirs) = (command(log, position), command(other, position));
             let epoch = self.epoch(log.entry(position).map_or(0, |(epoch, _)| epoch));
             let place = self.position(position);
-            let why = if ours == theirs {
+            let epoch_at_fork = |log: TreeLog<'_>| self.epoch(log.entry(fork).map_or(0, |(epoch, _)| epoch));
+            let why = if ours == theirs && command(log, fork) == command(other, fork) {
+                let (fork, ours, theirs) = (self.position(fork), epoch_at_fork(log), epoch_at_fork(other));
+                say!(
+                    "{} and {} have the same entry at {} of {}, but their entries at {} are of {} and of {}",
+                    node,
+                    holder,
+                    place,
+                    epoch,
+                    fork,
+                    ours,
+                    theirs
+                )
+            } else if ours == theirs {
                 let (fork, ours, theirs) = (self.position(fork), command(log, fork), command(other, fork));
                 say!(
                     "{} and {} have the same entry at {} of {}, but differ at {}: {} and {}",
