@@ -159,18 +159,10 @@ describe("templates", () => {
   test("the empty one runs, and delivers nothing", () => assertFails(verdictOf(empty), empty, /Validity/));
 });
 
-describe("a search", () => {
-  test("finds a violation while the nodes start", () => {
-    const code = 'protocol({ problem: "consensus", start(disk, ctx) { ctx.deliver("noop"); return {}; } });';
-    const { passed, stage } = verdictOf(code, { what: "check" });
-    assert.deepEqual([passed, stage], [false, "search"]);
-  });
-
-  test("ends although a node sends to itself for ever", () => {
-    const again = 'ctx.send(ctx.me, { type: "A" })';
-    const code = `protocol({ problem: "consensus", messages: ["A"], onRequest(state, command, ctx) { ${again}; }, onMessage(state, from, message, ctx) { ${again}; } });`;
-    assert.match(verdictOf(code, { what: "check" }).sentence, /No node delivered anything/);
-  });
+test("a search finds a violation while the nodes first start", () => {
+  const start = 'if (!disk.started) ctx.deliver("noop"); ctx.persist({ started: true }); return {};';
+  const { property, stage } = verdictOf(`protocol({ problem: "consensus", restarts: false, start(disk, ctx) { ${start} } });`, { what: "check" });
+  assert.deepEqual([property, stage], ["Validity", "search"]);
 });
 
 describe("an invalid effect ends the run with its line", () => {

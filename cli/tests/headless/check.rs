@@ -136,3 +136,14 @@ fn a_claim_is_judged_on_every_move_that_its_challenge_allows() {
     let (code, _, errors) = outcome(&["lesson", &path]);
     assert!(code == 0 && errors.contains("the challenge allows timeouts, which the bounds"), "{code} {errors}");
 }
+
+/// A quorum of one goes from round to round by itself, and tosses a coin in each.
+#[test]
+fn check_ends_although_a_node_never_stops_sending_to_itself() {
+    let scenario = serde_json::json!({
+        "version": 1, "protocol": "ben-or", "variant": "half-may-fail", "nodes": 2, "network": { "model": "asynchronous" },
+        "script": [{ "at_ms": 0, "do": "propose", "node": 0, "value": "0" }], "stop": { "events": 10 }
+    });
+    let path = file("alone.json", scenario.to_string().as_bytes());
+    assert_eq!(outcome(&["check", &path, "--max-states", "50", "--require-complete"]).0, 5);
+}

@@ -183,7 +183,7 @@ fn collect(
     let mut answers = ChoiceEnumerator::default();
     let mut most = 0;
     loop {
-        let mut step = StepExecution::new(member, request, &[]);
+        let mut step = StepExecution { most_choices: MOST_CHOICES, ..StepExecution::new(member, request, &[]) };
         step.run(handlers, &mut answers);
         most = most.max(step.cuts);
         *handled_own_message |= step.handled_own_message;
@@ -222,6 +222,22 @@ pub(crate) fn once(
 /// The highest number of its own messages that a node handles in one step.
 const MOST_OWN_MESSAGES: u32 = 1024;
 
+/// The number of choices after which it handles none of them any more, where every answer is tried.
+const MOST_CHOICES: u32 = 8;
+
+/// Counts down the choices that a step may make.
+struct Countdown<'a> {
+    chooser: &'a mut dyn Chooser,
+    left: &'a mut u32,
+}
+
+impl Chooser for Countdown<'_> {
+    fn choose(&mut self, bound: u32) -> u32 {
+        *self.left = self.left.saturating_sub(1);
+        self.chooser.choose(bound)
+    }
+}
+
 /// A step that is being executed.
 struct StepExecution<'a> {
     request: StepRequest,
@@ -232,8 +248,9 @@ struct StepExecution<'a> {
     history_events: Vec<HistoryEvent>,
     /// The messages to itself that it has not handled yet.
     own: std::collections::VecDeque<u32>,
-    /// How many more of them it may handle.
+    /// How many more of them it may handle, and after how many more choices it handles none.
     most_own: u32,
+    most_choices: u32,
     handled_own_message: bool,
     /// Whether it has had an effect that remains after a crash.
     visible: bool,
@@ -254,6 +271,7 @@ impl<'a> StepExecution<'a> {
             history_events: Vec::new(),
             own: Default::default(),
             most_own: MOST_OWN_MESSAGES,
+            most_choices: u32::MAX,
             handled_own_message: false,
             visible: false,
             writes: 0,
@@ -282,7 +300,7 @@ impl<'a> StepExecution<'a> {
     }
 
     fn next_own(&mut self) -> Option<u32> {
-        self.most_own = self.most_own.checked_sub(1)?;
+        self.most_own = self.most_own.checked_sub(1).filter(|_| self.most_choices > 0)?;
         self.own.pop_front()
     }
 
@@ -304,6 +322,7 @@ impl<'a> StepExecution<'a> {
         // The epoch that it leads after each fact.
         let mut leads = view.filter(|view| view.leads).map(|view| view.epoch);
         let mut effects = Vec::new();
+        let answers = &mut Countdown { chooser: answers, left: &mut self.most_choices };
         let after = handlers.handle(self.request.options, node, before, self.member.disk, input, answers, &mut effects);
         self.member.state = Some(after);
         for effect in effects {
