@@ -154,6 +154,24 @@ fn only_the_students_own_link_is_the_answer() {
 }
 
 #[test]
+fn a_link_in_the_feedback_is_no_answer() {
+    for heading in [
+        "Task 1,Feedback - Task 1",
+        "Aufgabe 1,Feedback – Aufgabe 1",
+        "Your link,Your link [Feedback]",
+        "Question 1,Anything else?",
+    ] {
+        let table = format!("Name,{heading}\nAda,RIGHT,\nBob,no idea,Solution: RIGHT");
+        assert_eq!(statuses(&table, &[]), "met missing", "{heading}");
+    }
+    for heading in ["Paste your link,Feedback - Paste your link", "Online text,Feedback comments", "Task 1,Comments"] {
+        let table = format!("Name,{heading}\nAda,see my PDF,Solution: RIGHT\nBob,no idea,");
+        assert!(refusal(&table, &[]).contains("--answer-column"), "{heading}");
+        assert_eq!(statuses(&table, &["--answer-column", "2"]), "missing missing", "{heading}");
+    }
+}
+
+#[test]
 fn a_heading_with_a_link_is_no_student() {
     for table in [
         "Name,Open WRONG and paste your link\nAda,RIGHT",

@@ -42,6 +42,16 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::Key));
         return Pick { doubt: places(others), ..Pick::default() };
     }
+    // A comment can have the teacher's solution.
+    if candidates.iter().all(|column| column.has_comments) {
+        let may_answer = |it: &&Column| it.has_comments && it.links > 0 || !it.has_comments && may_have_answers(it);
+        let doubt = places(columns.iter().filter(may_answer));
+        if doubt.len() > candidates.len() {
+            return Pick { doubt, ..Pick::default() };
+        }
+    } else if candidates.iter().any(|it| !it.has_comments && !is_given(it) && it.meaning != Meaning::OtherPerson) {
+        candidates.retain(|column| !column.has_comments);
+    }
     prefer(&mut candidates, |column| !column.meaning.is_aside());
     if let [only] = candidates[..]
         && only.meaning == Meaning::Unknown
@@ -58,6 +68,12 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         narrow(&mut candidates);
     }
     pick(&candidates, compete(&candidates, rows))
+}
+
+/// Returns whether a column without links could be that of the answers.
+fn may_have_answers(column: &Column) -> bool {
+    let has_words = column.texts + column.addresses > 0 && !column.has_ids && column.labels + column.addresses > 0;
+    column.meaning == Meaning::Answer || matches!(column.meaning, Meaning::Unknown | Meaning::Aside) && has_words
 }
 
 /// Drops the columns against which their headings and their cells speak. Where those disagree, both columns stay.

@@ -65,6 +65,8 @@ pub struct Column {
     pub identifies: bool,
     /// Whether the heading asks for one of those, without any other word.
     pub is_plain: bool,
+    /// Whether the heading speaks of comments or feedback.
+    pub has_comments: bool,
     pub links: usize,
     pub claims: usize,
     /// Addresses without a run.
@@ -118,6 +120,7 @@ impl Column {
             meaning,
             identifies: !heading.contains('@') && words.identify(),
             is_plain: words.are_plain(),
+            has_comments: words.are_of_comments(),
             links,
             claims: count(&|cell| cell.answers == [Answer::Claim]),
             addresses: count(&|cell| matches!(cell.answers[..], [Answer::Address(_)])),

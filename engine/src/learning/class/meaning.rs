@@ -52,8 +52,9 @@ const SOLUTION: &str = "solution lösung solución";
 const OTHER_PERSON: &str = "partner* teammate* mate buddy colleague* classmate* collaborator* coauthor* peer friend helper \
     tutor* teacher* lecturer instructor grader marker supervisor reviewer kommiliton* betreuer* dozent* binôme partenaire \
     coéquipier compañer* pareja parceir* compagn* напарник* 队友* 搭档*";
-const REMARK: &str = "comment comments remark remarks note notes feedback question task prompt instructions example \
-    previous kommentar* bemerkung* anmerkung* frage aufgabe commentaire* remarque* comentario* pregunta";
+const COMMENT: &str = "comment comments remark remarks note notes feedback anything kommentar* bemerkung* anmerkung* \
+    rückmeldung* commentaire* remarque* comentario*";
+const QUESTION: &str = "question task prompt instructions example previous frage aufgabe pregunta";
 /// What else has a name or a number.
 const THING: &str = "course section class quiz assignment attempt response submission respondent file room seat phone \
     mobile session exam kurs*";
@@ -123,8 +124,14 @@ impl Words {
         self.0.iter().all(|word| word == "id" || is_in(NUMBER, word))
     }
 
+    /// Returns whether the heading is that of comments, which may repeat the question, as in "Feedback - Paste your link".
+    pub fn are_of_comments(&self) -> bool {
+        self.without_aside().has(COMMENT)
+    }
+
     pub fn meaning(&self) -> Meaning {
         let own = self.without_aside();
+        let is_remark = own.has(COMMENT) || own.has(QUESTION);
         let is_short = own.0.len() <= SHORT_WORDS;
         let is_id = own.has(ID) || own.has(PERSON) && own.has(NUMBER) || own.has("user") && own.has("name");
         let is_answer = own.has(LINK) || own.has(ANSWER) || own.has(SOLUTION) && own.has("your my");
@@ -132,11 +139,11 @@ impl Words {
             Meaning::Key
         } else if own.has(OTHER_PERSON) {
             Meaning::OtherPerson
-        } else if is_short && own.has(REMARK) && !own.has("your") {
+        } else if is_short && is_remark && !own.has("your") {
             Meaning::Aside
         } else if is_answer && !(is_short && (is_id || own.has(NUMBER))) {
             Meaning::Answer
-        } else if is_short && own.has(THING) || own.has(REMARK) && !is_id && !own.has(NAME) && !own.has(ADDRESS) {
+        } else if is_short && own.has(THING) || is_remark && !is_id && !own.has(NAME) && !own.has(ADDRESS) {
             Meaning::Aside
         } else if own.has(ADDRESS) {
             Meaning::Address
