@@ -14,6 +14,7 @@ const FIRST_VALUES: usize = 4;
 pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
     let mut notes: Vec<String> = history.order_notice.iter().cloned().collect();
     notes.extend(history.readings.iter().map(|reading| (*reading).to_owned()));
+    notes.extend(history.ignored_fields.clone());
     if history.initial != NULL {
         notes.push(format!("every register is taken to start with {}", why::value(history, history.initial)));
     }

@@ -163,6 +163,8 @@ pub struct History {
     /// The conventions by which the reader has interpreted the file.
     pub(super) readings: Vec<&'static str>,
     pub(super) order_notice: Option<String>,
+    /// The note on the fields of the file that the reader does not know.
+    pub(super) ignored_fields: Option<String>,
     /// The line of each entry, in the order of the file.
     lines: Vec<u32>,
     /// For each position, the entry's place in `lines`. It is empty if the file has the order of time.

@@ -7,12 +7,14 @@ mod data_types;
 mod edn;
 mod forms;
 mod json;
+mod other_fields;
 mod porcupine;
 
 use super::history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, Notation};
 use super::options::Options;
 use super::order::{self, Stamps, Time};
 use indexmap::IndexMap;
+use other_fields::OtherFields;
 use serde::Deserialize;
 use serde_json::Value as Json;
 
@@ -54,6 +56,7 @@ pub fn parse_with(text: &str, options: &Options) -> Result<History, String> {
         history.push_at(line, entry)
     })?;
     stamps.whole_operations = history.whole_operations;
+    history.ignored_fields = seen.other_fields.note();
     history.readings.extend(stamps.whole_operations.then_some(porcupine::CONVENTION));
     history.readings.extend(seen.flat_cas.then_some("a cas with three values is read as [key old new]"));
     history
@@ -93,12 +96,11 @@ fn read(text: &str, each: &mut Each<'_>) -> Result<Seen, String> {
             None => pass(fields, false),
         }
     };
-    match Notation::of(text) {
-        Notation::Json => maps(text, json::first, &mut take),
-        Notation::Edn => maps(text, edn::first, &mut take),
-        Notation::Columns => columns::read(text, &mut take),
+    let other_fields = match Notation::of(text) {
+        Notation::Columns => columns::read(text, &mut take).map(|()| OtherFields::default()),
+        notation => maps(text, notation, &mut take),
     }?;
-    Ok(open.seen)
+    Ok(Seen { other_fields, ..open.seen })
 }
 
 /// The fields of an entry that matter, as the file has them. Keywords are strings that begin with a colon.
@@ -173,11 +175,10 @@ enum Malformed {
     Syntax(String, usize),
 }
 
-/// Reads the map or the row with which a text begins. Returns its fields and its length in bytes.
-type FirstMap = fn(&str) -> Result<(Fields, usize), Malformed>;
-
 /// Reads maps one at a time, so that memory does not depend on the brackets around them.
-fn maps(text: &str, first: FirstMap, take: &mut Take<'_>) -> Result<(), String> {
+fn maps(text: &str, notation: Notation, take: &mut Take<'_>) -> Result<OtherFields, String> {
+    let first = if notation == Notation::Json { json::first } else { edn::first };
+    let mut other_fields = OtherFields::default();
     let (mut rest, mut line, mut counted) = (text, 1, 0);
     let mut closing = None;
     loop {
@@ -189,7 +190,7 @@ fn maps(text: &str, first: FirstMap, take: &mut Take<'_>) -> Result<(), String> 
         let is_row =
             inside.is_some_and(|inside| inside.starts_with(|it: char| it.is_ascii_digit() || ":\"".contains(it)));
         let length = match (rest.chars().next(), closing) {
-            (None, None) => return Ok(()),
+            (None, None) => return Ok(other_fields),
             (None, Some((bracket, opened))) => {
                 return Err(format!("line {opened}: the closing {bracket} is missing; the file may be incomplete"));
             }
@@ -208,6 +209,9 @@ fn maps(text: &str, first: FirstMap, take: &mut Take<'_>) -> Result<(), String> 
                     Malformed::Unfinished => format!("line {line}: the file ends within this entry"),
                     Malformed::Syntax(cause, breaks) => format!("line {}: {cause}", line + breaks),
                 })?;
+                if word(&fields.process).as_deref() != Some("nemesis") {
+                    other_fields.add(&window[..length], notation);
+                }
                 let invokes = word(&fields.kind).as_deref() == Some("invoke");
                 take(line as u32, fields).map_err(|cause| {
                     let form = porcupine::refusal(&window[..length]).filter(|_| !invokes);
@@ -252,6 +256,7 @@ struct Seen {
     keyless: bool,
     /// A time that is neither a number nor a date.
     unreadable_time: bool,
+    other_fields: OtherFields,
 }
 
 #[derive(Default)]

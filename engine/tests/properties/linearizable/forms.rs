@@ -185,6 +185,17 @@ fn a_stale_read_is_found_by_times_in_any_zone() {
     assert!(notes.contains("not every time can be read"), "{notes}");
 }
 
+#[test]
+fn a_note_names_the_fields_that_are_ignored() {
+    let json = r#"{"process": 0, "type": "invoke", "f": "write", "value": 1, "index": 0, "register": "a"}"#;
+    let edn = "{:process 0 :type :invoke :f :write :value 1 :index 0 :register {:name :a}}";
+    for text in [json, edn] {
+        let (_, notes) = judged(text, &Options::default());
+        assert!(notes.contains("register") && !notes.contains("index") && !notes.contains("name"), "{notes}");
+        assert!(!judged(&text.replace("register", "node"), &Options::default()).1.contains("ignored"));
+    }
+}
+
 fn timed(entries: &[(u32, &str, &str, &str, u32)]) -> String {
     let line = |(process, kind, f, value, time): &(u32, &str, &str, &str, u32)| {
         format!("{{:process {process} :type :{kind} :f :{f} :value {value} :time {time}}}\n")
