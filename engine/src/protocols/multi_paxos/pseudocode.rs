@@ -16,7 +16,8 @@ crate::pseudocode! {
         "A single node":
             "is its own majority. It tests each count as soon as it has counted itself.";
         "Bookkeeping":
-            "Besides the state below, a node keeps in memory how often it has given up a ballot. A leader keeps \
+            "Besides the state below, a node keeps in memory how often it has given up a ballot since it last led or \
+             heard a leader. A leader keeps \
              the commands that wait for a slot, and the nodes that have answered since its last timeout. All are \
              0 or empty at first.";
     }

@@ -15,8 +15,8 @@ crate::pseudocode! {
             "is its own majority. It tests each count as soon as it has counted itself.";
         "Bookkeeping":
             "Besides the state below, a leader keeps in memory which followers have answered since its last \
-             quorum check, and for each follower which entries are unanswered and how often it has refused. All \
-             are 0 or empty when it begins to lead.";
+             quorum check, and for each follower which entries are unanswered, whether it still looks for the point \
+             where their logs match, and how many heartbeats have passed since its last success.";
     }
     [Durable] {
         "currentTerm = 0": "the latest term that I have seen";
@@ -165,7 +165,8 @@ crate::pseudocode! {
         "if term < currentTerm: stop"
             STALE_ANSWER: "ignored: the answer is of term {0}, and I am in term {1}";
             STALE_ANSWER_COUNTED in "count-old-answers": "skipped: I use an answer of term {0} in term {1}";
-        "if f keeps refusing entries that it had acknowledged: matchIndex[f] ← 0;"
+        "if f has had no success for two heartbeats, and refuses entries that it had"
+        "  acknowledged: matchIndex[f] ← 0;"
         "if f refused: nextIndex[f] ← conflictIndex, or past my entries of conflictTerm,"
         "  at most prevLogIndex and at least matchIndex[f] + 1; send from there; stop"
             BACK_UP: "{0} does not have my entry at index {1}: I try again with nextIndex {2}";

@@ -14,7 +14,8 @@ crate::pseudocode! {
             "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
              for that write. It holds only two numbers; a restarted replica gets its log from the others.";
         "A single node":
-            "is its own majority. It tests each count as soon as it has counted itself.";
+            "is its own majority. It tests each count as soon as it has counted itself. After a restart, \
+             it stays recovering, since no other replica has its log.";
         "Bookkeeping":
             "Besides the state below, a replica keeps in memory whether it has sent DOVIEWCHANGE in this view \
              change, and the view for which it awaits NEWSTATE. A primary keeps how long its first uncommitted \

@@ -24,9 +24,9 @@ crate::pseudocode! {
             "is its own quorum. It tests each count as soon as it has counted itself.";
         "Bookkeeping":
             "Besides the state below, a node keeps its count of starts on the disk. In memory it keeps its count \
-             of lost elections, the votes of this round, and each channel's names and next numbers. A leader also \
-             keeps e′, the highest e of a CEPOCH, and each follower's ACK-E and last ACK. All are 0 or empty at \
-             first.";
+             of elections lost in a row, the votes of this round, how often it has repeated its own, and each \
+             channel's names and next numbers. A leader also keeps e′, the highest e of a CEPOCH, each follower's \
+             ACK-E and last ACK, and the nodes that it has heard since its last check. All are 0 or empty at first.";
     }
     [Durable] {
         "acceptedEpoch = 0": "f.p: the last epoch that I have promised, with the leader that has the promise";
