@@ -263,7 +263,15 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         at_ms: broken.at_us / 1000,
         by: broken.by.clone(),
     });
-    timing.chain(faults).collect()
+    // The ledger learns of a late message when it arrives.
+    let overdue = world.in_flight().filter_map(|(_, flight)| world.overdue(flight)).min();
+    let late = overdue.filter(|(assumption, _)| !world.ledger().is_broken(*assumption)).map(|(assumption, due)| {
+        let by = "a message that is in flight for longer than Δ".to_owned();
+        AssumptionReport { broken: assumption.sentence(), at_ms: due / 1000, by }
+    });
+    let mut all: Vec<_> = timing.chain(faults).chain(late).collect();
+    all.sort_by_key(|assumption| assumption.at_ms);
+    all
 }
 
 /// Returns the settings that differ from their defaults.

@@ -67,6 +67,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         notice(sentence);
         return Ok(Exit::Unmet);
     }
+    if let Some(broken) = world.ledger().broken().iter().find(|it| it.assumption.safety() && report.violated()) {
+        let (assumption, by) = (broken.assumption.name(), &broken.by);
+        notice(format!("a property is violated in a run that breaks the assumption “{assumption}” ({by})"));
+    }
     if report.inconclusive() {
         notice("a property is inconclusive: its search has reached a bound");
         if arguments.require_complete && !report.violated() {

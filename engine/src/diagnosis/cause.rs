@@ -34,7 +34,7 @@ pub enum Cause {
     HeldMessage,
     /// A node holds messages back behind one that no node sends again.
     MissingMessage,
-    /// A node has delivered less than another one, and no node sends the rest.
+    /// A node has delivered less than another one, and no node sends the rest; or no node tries to decide.
     NothingInFlight,
     /// A timer waits for a person or an adversary.
     HeldTimer,

@@ -127,6 +127,8 @@ fn disturbance(world: &World) -> Option<Reason> {
     let is_slowed = |node: &NodeId| running.iter().any(|other| other != *node && network.slowness(*node, other) > 0);
     let slowed: NodeSet = running.iter().filter(is_slowed).collect();
     let late = |reason: &str| Some((Cause::LateMessages, reason.to_owned(), running));
+    let newcomers = world.newcomers();
+    let absent = NodeSet(newcomers.requested.0 & newcomers.unreachable.0);
     match () {
         _ if world.is_held_up() => late("The adversary holds messages back"),
         _ if world.is_unstable() => late("Before GST, messages can be late or lost"),
@@ -139,6 +141,9 @@ fn disturbance(world: &World) -> Option<Reason> {
         _ if !world.wiped().is_empty() => Some((Cause::LostDisk, lost_disks::lost(world.wiped()), world.wiped())),
         _ if !world.can_progress() => {
             Some((Cause::LeftOut, "The links do not connect a quorum as the protocol needs it".to_owned(), running))
+        }
+        _ if !absent.is_empty() => {
+            Some((Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
         }
         _ if network.config().model == Model::Asynchronous && network.config().loss_ppm > 0 => {
             late("The network loses messages, and has no bound on delays")
@@ -161,11 +166,19 @@ fn in_protocol(world: &World, since: u64) -> Reason {
             format!("Leaders keep changing, and {} began {count} {}s in a row", names(nodes), info.epoch_word());
         return (Cause::LeaderChanges, reason, nodes);
     }
+    let begun = world.epochs_without_delivery();
+    if info.problem == Problem::Replication && count == 0 && !leader(world) && begun >= LEADERSHIPS as u64 {
+        let reason =
+            format!("Elections keep failing, and {begun} {}s have begun since the last delivery", info.epoch_word());
+        return (Cause::NoProgress, reason, running);
+    }
     let (step_ms, write_ms) = (world.longest_step() / 1000, world.scenario().disk.max_us / 1000);
     let timers =
         running.iter().flat_map(|node| world.timers(node).map(move |(timer, set, at)| (at - set, node, timer)));
     let is_long = |us: u64| 10 * us >= long(world);
-    match timers.max().filter(|(span, ..)| is_long(*span) && *span > world.longest_step()) {
+    // A timer that has run out many times during the wait does not explain it.
+    let explains = |span: u64| is_long(span) && span > world.longest_step() && 20 * span >= world.now() - since;
+    match timers.max().filter(|(span, ..)| explains(*span)) {
         Some((span, node, timer)) => {
             let name = info.timers()[usize::from(timer)];
             let reason = format!("The {name} timer of {node} runs for {} ms", span / 1000);

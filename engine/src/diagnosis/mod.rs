@@ -7,6 +7,7 @@ mod duel;
 mod gap;
 mod long_wait;
 mod lost_disks;
+mod lost_proposal;
 mod manual_steps;
 mod missing_answers;
 mod rounds;
@@ -86,7 +87,10 @@ fn particular(world: &World) -> Option<Diagnosis> {
     let short_timeouts =
         || wants_progress(world).then(|| timeouts::too_short(world).or_else(|| long_wait::in_scenario(world)))?;
     let obstacle = obstacle.or_else(short_timeouts).or_else(|| match info.problem {
-        Problem::Consensus => duel::find(world).or_else(|| rounds::split(world)).or_else(|| rounds::lacking(world)),
+        Problem::Consensus => duel::find(world)
+            .or_else(|| rounds::split(world))
+            .or_else(|| rounds::lacking(world))
+            .or_else(|| lost_proposal::find(world)),
         Problem::Broadcast => stopped_broadcast::find(world),
         Problem::Replication => missing_answers::split_votes(world)
             .or_else(|| gap::find(world))
@@ -176,7 +180,7 @@ fn no_quorum(world: &World, need: usize) -> Option<Diagnosis> {
     }
     if connected.len() < standing.len() {
         reasons.push(match connected.len() {
-            1 => "No two running nodes reach each other.".to_owned(),
+            1 => "No two running nodes reach each other in both directions.".to_owned(),
             _ => format!("The network connects only {}.", names(connected)),
         });
     }

@@ -209,22 +209,29 @@ impl World {
         self.broken_links("partition or cut");
     }
 
-    /// Records a broken assumption if the message took longer than the model allows. Time in the inbox of a paused
-    /// node does not count.
+    /// Returns the time at which a message has reached its node, or else the present, µs. Time in the inbox of a paused node
+    /// does not count.
+    fn reached(&self, flight: &InFlight) -> u64 {
+        if flight.held { self.now } else { flight.arrives_at.min(self.now) }
+    }
+
+    /// Returns the assumption that a message breaks by its delay so far, and the time at which it was due, µs.
+    pub(crate) fn overdue(&self, flight: &InFlight) -> Option<(Assumption, u64)> {
+        let config = self.network.config();
+        let (assumption, from) = match config.model {
+            Model::Asynchronous => return None,
+            Model::Synchronous => (Assumption::DelayWithinDelta, flight.sent_at),
+            Model::PartiallySynchronous => (Assumption::DelayWithinDeltaAfterGst, flight.sent_at.max(config.gst_us)),
+        };
+        let due = from + config.delta_us;
+        (self.reached(flight) > due && flight.from != flight.to).then_some((assumption, due))
+    }
+
+    /// Records a broken assumption if the message took longer than the model allows.
     pub(super) fn check_delay(&mut self, slot: u32) {
         let flight = self.in_flight[slot as usize];
-        let reached = if flight.held { self.now } else { flight.arrives_at.min(self.now) };
-        let config = *self.network.config();
-        let bound = match config.model {
-            Model::Asynchronous => return,
-            Model::Synchronous => flight.sent_at + config.delta_us,
-            Model::PartiallySynchronous => flight.sent_at.max(config.gst_us) + config.delta_us,
-        };
-        if reached > bound && flight.from != flight.to {
-            let assumption = match config.model {
-                Model::Synchronous => Assumption::DelayWithinDelta,
-                _ => Assumption::DelayWithinDeltaAfterGst,
-            };
+        if let Some((assumption, _)) = self.overdue(&flight) {
+            let reached = self.reached(&flight);
             self.break_assumption(assumption, "a message that took longer than Δ");
             self.stable_since = self.now;
             self.note_late(&flight, reached);

@@ -107,6 +107,21 @@ fn nothing_to_do_is_no_stall() {
     assert_eq!(run("reliable", partially(), json!([crash(0), crash(1), ask(2)]), json!({})).diagnosis(), None);
 }
 
+#[test]
+fn a_proposal_to_a_crashed_node_is_named() {
+    let script = json!([crash(0), { "at_ms": 4000, "do": "propose", "node": 0, "value": "1" }]);
+    let stalled = run("paxos", partially(), script, json!({ "nodes": 3 })).report().stalled.expect("a reason");
+    assert!(stalled.why.contains("n0 is down") && stalled.nodes == [0], "{stalled:?}");
+}
+
+#[test]
+fn a_message_breaks_the_bound_before_it_arrives() {
+    let script = json!([{ "at_ms": 2000, "do": "slow", "node": "leader", "to": "follower", "by_ms": 60_000 }]);
+    let report = run("raft", partially(), script, json!({ "nodes": 3, "stop": { "at_ms": 5000 } })).report();
+    let [broken] = &report.assumptions[..] else { panic!("{:?}", report.assumptions) };
+    assert!(broken.broken.contains("within Δ") && (2000..2300).contains(&broken.at_ms), "{broken:?}");
+}
+
 /// How liveness stands for a value that nobody can have ordered yet.
 fn owed(settings: Value, network: Value, at_ms: u64) -> Vec<&'static str> {
     let script = json!([{ "at_ms": 100, "do": "propose", "node": 0, "value": "x" }]);
