@@ -283,6 +283,17 @@ export const MISTAKES = {
       edits: [...READS, [" && !read.pongs.includes(from)", ""]],
     },
     {
+      name: "confirms a read before it has committed an entry of its term",
+      base: REFUSALS,
+      reason: /first messages are lost.*Linearizability/,
+      edits: [...READS, [" || termAt(state, state.committed) !== state.term", ""]],
+    },
+    {
+      name: "votes only for a log that is both as new and as long as its own",
+      reason: /one has the longer log/,
+      edits: [["lastTerm > ownTerm || (lastTerm === ownTerm && last", "lastTerm >= ownTerm && (last"]],
+    },
+    {
       name: "truncates its log at every Append",
       base: REFUSALS,
       reason: /Committed entries stay.*removes/,
