@@ -182,6 +182,7 @@ impl Paint for SpaceTime {
         window.pointer = viewport.pointer.get().map(|(x, y)| Point { x, y });
         (window.perspective, window.selected) = (scene.perspective, viewport.selected.get());
         (window.quorum, window.round) = (viewport.quorum_events.borrow().clone(), viewport.round.get());
+        window.beat = scene.telling.beat.cloned();
         self.fit(scene, &mut window);
         let viewport = &self.viewport;
         let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };

@@ -235,7 +235,7 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
         match (&item.claim, item.thread.filter(|_| item.opens).map(|thread| thread.kind)) {
             (BeatClaim::Leads { node, .. }, _) => fold.leaders.push(*node),
             (BeatClaim::Committed { commands, .. }, _) => fold.committed += commands.len(),
-            (_, Some(ThreadKind::Attempt)) if fails(outlook, item) => fold.failed.push(item.event),
+            (_, Some(ThreadKind::Attempt)) if fails(outlook, item, u32::MAX) => fold.failed.push(item.event),
             (_, Some(ThreadKind::Command)) if outlook.problem == Problem::Broadcast => fold.broadcast += 1,
             (_, Some(ThreadKind::Round)) => fold.rounds += 1,
             _ => {}
@@ -258,6 +258,8 @@ fn fold(outlook: &Outlook<'_>, folded: &[&Item], events: Range<u32>, interrupts:
     let worth =
         attempts >= FEW || commands >= if interrupts { MANY } else { FEW } || attempts > 0 && events.end == u32::MAX;
     let last = items.last().filter(|_| worth || !fold.leaders.is_empty() || fold.rounds > 0)?;
+    let has_failed = |it: &&Item| it.opens && fold.failed.contains(&it.event) && fails(outlook, it, last.event);
+    fold.under_way = fold.ended.is_empty() && fold.preempted.is_empty() && !items.iter().any(has_failed);
     Some((events.start..last.event + 1, fold))
 }
 
@@ -286,13 +288,15 @@ fn refused<'a>(items: impl Iterator<Item = &'a Item>, thread: Option<Thread>) ->
     })
 }
 
-/// Returns whether the attempt that `first` opens is known to fail: it does not win, and a quorum refuses it or a node moves on.
-fn fails(outlook: &Outlook<'_>, first: &Item) -> bool {
+/// Returns whether the attempt that `first` opens is known to fail: it never wins, and up to the event `last`, a quorum
+/// refuses it or a node moves on.
+fn fails(outlook: &Outlook<'_>, first: &Item, last: u32) -> bool {
     let later = || outlook.items[outlook.items.partition_point(|it| it.event <= first.event)..].iter();
     let replaces = |it: &Item| {
         let attempts = it.opens && it.thread.is_some_and(|it| it.kind == ThreadKind::Attempt && it.node == first.node);
         attempts || it.wins()
     };
-    (later().any(replaces) || refused(later(), first.thread).is_some())
+    let so_far = || later().take_while(|it| it.event <= last);
+    (so_far().any(replaces) || refused(so_far(), first.thread).is_some())
         && !later().any(|it| it.thread == first.thread && it.wins())
 }

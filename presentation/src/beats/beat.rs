@@ -6,6 +6,9 @@ use consensus_engine::protocol::{Contents, NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, MessageStatus};
 use std::ops::Range;
 
+/// Begins a remark on the messages that the stage leaves out.
+pub(super) const STAGE_SHOWS: &str = "The stage shows only";
+
 /// One step of the story of a run: a fault, a timeout, a round of messages, or a result.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -32,6 +35,16 @@ impl Beat {
     /// Returns its name as a sentence.
     pub fn title(&self) -> String {
         format!("{}.", english::upper(&self.name))
+    }
+
+    /// Returns its sentence without the remark on what the stage leaves out, which a diagram may draw.
+    pub fn sentence_for_diagrams(&self) -> String {
+        self.sentence
+            .split_inclusive(". ")
+            .filter(|it| !it.starts_with(STAGE_SHOWS))
+            .collect::<String>()
+            .trim_end()
+            .into()
     }
 
     /// Returns what its sentence adds to its title.

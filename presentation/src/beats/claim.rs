@@ -135,6 +135,8 @@ pub struct Reason {
 pub struct Fold {
     /// The first event of each election or ballot that begins here and fails.
     pub failed: Vec<u32>,
+    /// Whether all of these are still under way at the end of the beat.
+    pub under_way: bool,
     /// The ballots that were told and were still open, and that a quorum refuses here.
     pub ended: Vec<u64>,
     /// In a duel: those of them whose Accept is refused for a higher ballot of another node. They are more than half.

@@ -117,7 +117,7 @@ pub const PHRASES: &[(&str, &str, Phrase)] = &[
         phrase(
             Part::Request,
             "{from} sends its history",
-            "{from} sends NEWLEADER to {to}, with the history on which {epoch} builds.",
+            "{from} sends NEWLEADER to {to}, with the history to adopt in {epoch}.",
             "adopt{s} the history",
         ),
     ),

@@ -1,15 +1,15 @@
 //! Chooses what a space–time diagram or a sequence diagram shows of its stretch: the messages, the marks, and the sentences below.
 
 use super::extent::{Extent, READ};
-use super::{Options, story, words};
+use super::{Options, words};
 use crate::beats::{Beat, BeatClaim};
 use crate::english::upper;
 use crate::perspective::Perspective;
-use crate::spacetime::coins;
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, State, Stretch, Title};
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::words::violated;
+use crate::spacetime::{coins, story};
 use crate::stage::cluster::{Cluster, Status};
 use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
@@ -81,7 +81,7 @@ impl Excerpt {
         let notes = at_start(transcript.world()).into_iter().collect();
         let mut excerpt = Excerpt { stretch, times, notes, crowded: events.len() > READ, ..Excerpt::default() };
         if !excerpt.crowded {
-            transcript.read(events.end);
+            transcript.read(world.trace(), events.end);
             excerpt.stretch.messages = transcript.messages(world.trace(), events.clone()).collect();
             excerpt.stretch.marks.extend(transcript.marks(events.clone()));
         }
@@ -169,7 +169,7 @@ impl Excerpt {
         let told = |beat: &Beat| match beat.claim {
             BeatClaim::Faults(..) => beat.sentence.clone(),
             _ if self.brief => format!("{}.", upper(&beat.name)),
-            _ => beat.sentence.clone(),
+            _ => beat.sentence_for_diagrams(),
         };
         let mut all: Vec<_> = beats
             .iter()

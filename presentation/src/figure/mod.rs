@@ -15,7 +15,6 @@ mod point;
 mod rows;
 mod sheet;
 mod spacetime;
-mod story;
 mod svg;
 mod symbol;
 pub mod words;

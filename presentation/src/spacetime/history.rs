@@ -6,13 +6,13 @@ use super::milestones::Milestones;
 use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height, point};
 use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title, Weight};
 use super::transcript::Transcript;
-use super::{signs, words};
+use super::{signs, story, words};
 use crate::beats::{self, Beat, BeatClaim};
 use crate::geometry::Point;
 use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::session::{Cone, Session, describe};
-use consensus_engine::simulation::{MessageStatus, Trace};
+use consensus_engine::simulation::{MessageStatus, Trace, World};
 use indexmap::IndexSet;
 use std::ops::Range;
 
@@ -63,6 +63,8 @@ pub struct Window {
     pub quorum: Vec<u32>,
     /// If that commit is explained: the event in which its round began.
     pub round: Option<u32>,
+    /// The beat that is being told.
+    pub beat: Option<Beat>,
 }
 
 impl Window {
@@ -112,8 +114,11 @@ impl History {
         while self.layout(session, &ending_now(width)).0.folded_votes > 0 && width / 3 * 2 >= NARROWEST_US {
             let world = session.world();
             let past = self.beats.1.iter().filter(|beat| beat.events.end <= world.events());
-            let first =
-                past.rev().take(IN_SIGHT).last().map(|beat| world.trace().events[beat.events.start as usize].at);
+            let first = past
+                .rev()
+                .take(IN_SIGHT)
+                .last()
+                .map(|beat| world.trace().events[beat.events.end.saturating_sub(1) as usize].at);
             if first.is_none_or(|first| first < following(window.shown, width / 3 * 2)) {
                 break;
             }
@@ -184,7 +189,7 @@ impl History {
             let kept = self.transcript.take().filter(|transcript| reaches(transcript.events()));
             let fresh = || Transcript::new(session, events.start.saturating_sub(BEFORE));
             let transcript = self.transcript.insert(kept.unwrap_or_else(fresh));
-            transcript.read(events.end);
+            transcript.read(trace, events.end);
             stretch.messages = transcript.messages(trace, events.clone()).collect();
             stretch.marks.extend(transcript.marks(events.clone()));
         }
@@ -205,6 +210,9 @@ impl History {
                 if !far {
                     self.name_beats(session, &mut stretch, events.clone());
                     fade_repetitions(&mut stretch, &self.beats.1);
+                    if let Some(beat) = &window.beat {
+                        focus(&mut stretch, head, &self.beats.1, beat);
+                    }
                 }
             }
         }
@@ -280,6 +288,22 @@ fn fade_repetitions(stretch: &mut Stretch, beats: &[Beat]) {
         beats.iter().filter(|it| !it.folded).flat_map(|it| &it.messages).map(|it| it.id).collect();
     for message in stretch.messages.iter_mut().filter(|it| it.repeats && !told.contains(&it.id)) {
         message.weight = Weight::Faint;
+    }
+}
+
+/// Stresses the messages of the `present` beat, and lets those recede that have no part in the story.
+fn focus(stretch: &mut Stretch, world: &World, beats: &[Beat], present: &Beat) {
+    let story = story::messages(stretch, world, beats);
+    let stressed: IndexSet<u32> = present.messages.iter().map(|message| message.id).collect();
+    for message in &mut stretch.messages {
+        let agrees = message.purpose != Some(Purpose::Refuse)
+            && message.answers.is_some_and(|(question, _)| story.contains(&question) || stressed.contains(&question));
+        let is_summed_up = present.folded && present.events.contains(&message.record.sent);
+        if stressed.contains(&message.id) {
+            message.weight = Weight::Strong;
+        } else if message.weight == Weight::Faint || !(story.contains(&message.id) || agrees || is_summed_up) {
+            message.weight = Weight::Untold;
+        }
     }
 }
 

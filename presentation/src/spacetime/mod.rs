@@ -15,6 +15,7 @@ pub(crate) mod milestones;
 pub mod rounds;
 pub mod shapes;
 pub(crate) mod signs;
+pub(crate) mod story;
 pub(crate) mod stretch;
 pub(crate) mod transcript;
 pub mod words;

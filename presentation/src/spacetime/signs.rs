@@ -26,6 +26,7 @@ pub(crate) enum Sign {
     Command,
     Refusal,
     Repeated,
+    Untold,
     Leads,
     Heartbeat,
     Delivery,
@@ -132,7 +133,7 @@ impl Sign {
                     drawing.line(left, point(left.x + 8.0, left.y), Stroke::solid(Ink::Command(colour), 2.0));
                 }
             }
-            Sign::Repeated => {
+            Sign::Repeated | Sign::Untold => {
                 drawing
                     .add(Form::Line(from, to), Style { faint: true, ..Style::stroked(Stroke::solid(Ink::Text, 1.0)) });
             }
@@ -161,6 +162,7 @@ impl Sign {
             Sign::Command => "carries a value",
             Sign::Refusal => "refusal",
             Sign::Repeated => "same kind again",
+            Sign::Untold => "not in the story",
             Sign::Leads => protocol.leader_word(),
             Sign::Heartbeat => "heartbeat",
             Sign::Delivery => contents::delivers(protocol.problem).1,

@@ -11,6 +11,8 @@ use std::rc::Rc;
 /// How much attention something gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Weight {
+    /// The story that is being told passes over it.
+    Untold,
     Faint,
     Plain,
     Strong,

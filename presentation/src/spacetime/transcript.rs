@@ -5,7 +5,7 @@ use super::stretch::{Mark, MarkKind, Message, Weight};
 use super::{coins, contents};
 use crate::colour;
 use consensus_engine::protocol::pseudocode::AppliedRule;
-use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
+use consensus_engine::protocol::{Command, NodeId, Problem, Purpose, TimerPurpose};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
 use indexmap::{IndexMap, IndexSet};
@@ -25,13 +25,15 @@ pub(crate) struct Transcript {
     heartbeats: IndexSet<u8>,
     /// The links, kinds and contents of the requests since the last election was won.
     requests: IndexSet<(NodeId, NodeId, u8, Rc<str>)>,
+    /// The events in which a timer fires that only repeats messages.
+    resends: IndexSet<u32>,
 }
 
 impl Transcript {
     /// Begins before the event `first`, with the messages that are in flight there.
     pub fn new(session: &Session, first: u32) -> Transcript {
-        let (messages, marks, heartbeats, requests) = Default::default();
-        let mut transcript = Transcript { first, world: session.at(first), messages, marks, heartbeats, requests };
+        let (world, (messages, marks, heartbeats, requests, resends)) = (session.at(first), Default::default());
+        let mut transcript = Transcript { first, world, messages, marks, heartbeats, requests, resends };
         transcript.read_messages(None);
         transcript
     }
@@ -46,9 +48,14 @@ impl Transcript {
         &self.world
     }
 
-    /// Reads on up to the event `end`, exclusive.
-    pub fn read(&mut self, end: u32) {
+    /// Reads on up to the event `end`, exclusive. `trace` knows the events that are to come.
+    pub fn read(&mut self, trace: &Trace, end: u32) {
         while self.world.events() < end {
+            // What a timer is for depends on the state of its node before it fires.
+            let fires = trace.events.get(self.world.events() as usize).filter(|it| it.kind == EventKind::Fire);
+            if fires.is_some_and(|it| self.world.cluster().timer_purpose(it.node, it.aux) == TimerPurpose::Retransmit) {
+                self.resends.insert(self.world.events());
+            }
             let (messages, milestones) = (self.world.trace().messages.len(), self.world.trace().milestones.len());
             let rules = match coins::are_tossed(&self.world) {
                 true => self.world.step_reporting(),
@@ -114,9 +121,12 @@ impl Transcript {
                 (None, _) => kind.heartbeat || self.heartbeats.contains(&record.kind),
             };
             self.heartbeats.extend(heartbeat.then_some(record.kind));
-            if first.is_some() && purpose == Some(Purpose::AskToLead) {
+            if first.is_some() && purpose == Some(Purpose::AskToLead) && !self.resends.contains(&trigger) {
                 self.marks.extend(timeout(world, trigger, self.marks.last()));
             }
+            let vote =
+                slot.filter(|_| purpose == Some(Purpose::AskToLead)).and_then(|slot| contents::vote(world, *slot));
+            let said = vote.or_else(|| contents.as_ref().map(|it| contents::contents(world, kind, it, true)));
             let mut commands = contents.iter().flat_map(|contents| &contents.commands);
             let mut message = Message {
                 id,
@@ -124,7 +134,7 @@ impl Transcript {
                 kind,
                 purpose,
                 colour: commands.find_map(|(_, command)| colour::colour(*command, world.values())),
-                contents: contents.map(|it| contents::contents(world, kind, &it, true)).unwrap_or_default().into(),
+                contents: said.unwrap_or_default().into(),
                 answers: cause.filter(|_| kind.reply).map(|id| (id, trace.messages[id as usize].sent)),
                 continues: None,
                 heartbeat,

@@ -41,7 +41,7 @@ pub struct Cell {
     pub look: Look,
     /// Whether another node has committed another command in this position.
     pub differs: bool,
-    /// Whether it is committed for the second time, because its client sent it twice. It is executed once.
+    /// Whether it is committed at an earlier position, too, because its client sent it twice. It is executed once.
     pub again: bool,
 }
 
@@ -160,8 +160,12 @@ impl Logs {
             let side = nodes.iter().filter(|node| side.nodes.contains(node.id));
             side.filter_map(|node| node.last_committed(*until, &confirmed)).map(|(position, _)| position).max()
         };
-        let last_commands: Vec<u64> = cluster.sides.iter().zip(&confirmed_until).filter_map(last_command).collect();
-        let (first, pinned) = window(last, room, &last_commands);
+        let mut wanted: Vec<u64> = cluster.sides.iter().zip(&confirmed_until).filter_map(last_command).collect();
+        // The entry behind the line is the one on which progress hangs.
+        if let [until] = confirmed_until[..] {
+            wanted.extend((until < last).then_some(until + 1));
+        }
+        let (first, pinned) = window(last, room, &wanted);
         let from_client =
             |position: u64| nodes.iter().filter_map(|node| node.command(position)).any(|it| !it.is_noop());
         // The empty entries with which leaders begin have no column before the first client's command. In the
@@ -231,6 +235,7 @@ impl Logs {
                 let (text, colour) = names.of(command);
                 let mut deliveries = nodes.iter().filter_map(|node| delivery(node.world, node.id, *position));
                 let skipped = *position <= until && deliveries.any(|it| it.command == command && !it.applied);
+                let was_committed = (0..column).any(|it| columns[it] <= until && chosen[it] == Some(command));
                 Some(Cell {
                     position: *position,
                     epoch: node.epoch(*position),
@@ -252,7 +257,7 @@ impl Logs {
                         }
                         _ => Look::Waiting,
                     },
-                    again: !command.is_noop() && skipped,
+                    again: !command.is_noop() && (skipped || *position > until && was_committed),
                     differs: disagree[column] && node.delivered(*position).is_some(),
                 })
             };
@@ -509,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn under_an_adversary_a_column_is_one_position_and_only_committed_entries_are_repeats() {
+    fn under_an_adversary_a_column_is_one_position_and_only_committed_commands_are_repeated() {
         let mut session = Session::new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
         session.advance(2_000_000);
         assert!(session.perform(setup::network_step(session.world()).unwrap()));
@@ -520,13 +525,26 @@ mod tests {
                 for (cell, position) in list.cells.iter().zip(&logs.columns) {
                     let Some(cell) = cell else { continue };
                     assert_eq!(cell.position, *position);
-                    assert!(!cell.again || cell.look >= Look::Unheard, "{cell:?}");
+                    let is_original = |it: &Cell| it.text == cell.text && it.position < cell.position;
+                    let mut others = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
+                    let is_committed = others.any(|it| is_original(it) && it.look >= Look::Unheard);
+                    assert!(
+                        cell.look >= Look::Unheard || cell.text.is_empty() || cell.again == is_committed,
+                        "{cell:?}"
+                    );
                     let is_copy = |it: &&Cell| it.text == cell.text && it.position < cell.position;
                     twice += u32::from(!cell.text.is_empty() && list.cells.iter().flatten().any(|it| is_copy(&it)));
                 }
             }
-            assert!(logs.lines[0].after > 0, "a committed command is in sight");
-            skips += u32::from(logs.columns[1] > logs.columns[0] + 1);
+            let after = logs.lines[0].after;
+            assert!(after > 0, "a committed command is in sight");
+            let next = session.world().frontier() + 1;
+            assert!(
+                logs.columns.get(after).is_none_or(|it| *it == next),
+                "the next one is in sight: {:?}",
+                logs.columns
+            );
+            skips += u32::from(logs.columns.windows(2).any(|pair| pair[1] > pair[0] + 1));
         }
         assert!(skips > 0 && twice > 0, "{skips} moments with a skip, {twice} copies");
     }

@@ -37,6 +37,8 @@ pub const NEVER: &str = "never heard from";
 pub const AGAIN: &str = "sent twice, applied once";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: second command of client A";
+/// Explains two entries with one name, of which neither is committed.
+pub(crate) const RESENT: &str = "a name twice: its client has sent it again";
 pub const REPLACED: &str = "will be replaced";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";

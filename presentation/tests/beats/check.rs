@@ -57,7 +57,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         BeatClaim::Faults(faults) => faults.iter().try_for_each(|it| fault(witness, it, end))?,
         BeatClaim::TimedOut { node, event, silence } => timeout(witness, *node, *event, *silence)?,
         BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
-            if beat.sentence.contains("Only the messages to") {
+            if !joins && beat.sentence.contains("The stage shows only the messages to") {
                 let sends = |node| {
                     witness.messages(end).any(|(it, own)| (it.from, it.kind, own.epoch) == (node, *kind, *epoch))
                 };

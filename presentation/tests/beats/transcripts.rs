@@ -141,10 +141,10 @@ fn a_proposal_of_ben_or_names_the_reports_that_its_node_has_heard() {
 
 #[test]
 fn acceptors_tell_every_node() {
-    says(&opened("paxos-one-value"), "goes to every node; only the messages to n4 are drawn.");
+    says(&opened("paxos-one-value"), "goes to every node. The stage shows only the messages to n4.");
 }
 
 #[test]
 fn a_command_names_those_that_the_story_passes_over() {
-    says(&opened("zab-first-run"), "first; its messages are not drawn.");
+    says(&opened("zab-first-run"), "first; the story passes over its messages.");
 }

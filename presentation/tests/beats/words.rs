@@ -98,7 +98,9 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
             ensure!(told.0 == 0 || end > 600 || drawn.0 == told.0 & !nodes.0);
         }
         BeatClaim::Voted { votes } if votes.len() > 1 && votes.iter().all(|it| it.from == it.candidate) => {
-            ensure!(beat.sentence.contains(&format!("Only the messages of {} are drawn.", beat.messages[0].from)));
+            ensure!(
+                beat.sentence.contains(&format!("The stage shows only the messages of {}.", beat.messages[0].from))
+            );
         }
         _ => {}
     }

@@ -179,6 +179,33 @@ fn repetitions_recede_and_colours_have_a_key() {
 }
 
 #[test]
+fn a_vote_of_zab_names_its_candidate() {
+    let session = after_an_election("zab");
+    let drawing = History::default().lay_out(&session, &window(&session, 600_000, false, 6000.0)).0;
+    let winner = session.world().leaderships().iter().last().unwrap().node;
+    assert!(words(&drawing).iter().any(|it| it.contains(&format!("(for {winner})"))), "{:?}", words(&drawing));
+}
+
+#[test]
+fn while_a_beat_is_told_its_messages_stand_out() {
+    let session = after_an_election("vr");
+    let beats = consensus_presentation::beats::between(&session, 0..session.world().events());
+    let beat = beats.into_iter().rfind(|beat| beat.name.ends_with(" leads")).unwrap();
+    let free = window(&session, 600_000, false, 780.0);
+    let mut told = free.clone();
+    told.beat = Some(beat.clone());
+    let [free, told] = [free, told].map(|window| History::default().lay_out(&session, &window).0);
+    let arrows = |drawing: &Drawing, least: f64| {
+        let slanted =
+            lines(drawing).filter(|(a, b, style)| b.x - a.x > 8.0 && (a.y - b.y).abs() > 20.0 && !style.faint);
+        slanted.filter(|(.., style)| style.stroke.unwrap().width > least).count()
+    };
+    assert_eq!(arrows(&free, 2.0), 0);
+    assert!((1..=beat.messages.len()).contains(&arrows(&told, 2.0)), "{}", arrows(&told, 2.0));
+    assert!(arrows(&told, 0.0) <= arrows(&free, 0.0) && words(&told).contains(&"not in the story"));
+}
+
+#[test]
 fn a_crashed_node_stays_down_beyond_the_present() {
     let session = after_an_election("vr");
     let window = window(&session, 600_000, false, 880.0);

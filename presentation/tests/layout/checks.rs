@@ -140,7 +140,9 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         };
         ensure(told, || format!("{card:?} for {flight:?}"))?;
         let (kinds, own) = (&card.face.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
-        let hides_a_kind = !kinds.is_empty() && !kinds.ends_with('…') && !kinds.split(", ").any(|kind| kind == own);
+        let hides_a_kind = !["", "late", "wait", "waits"].contains(&kinds.as_str())
+            && !kinds.ends_with('…')
+            && !kinds.split(", ").any(|kind| kind == own);
         ensure(!hides_a_kind, || format!("{card:?} for {own}"))?;
     }
     Ok(())

@@ -77,11 +77,12 @@ impl Words<'_> {
                 let more = if pairs.len() > NAMED { ", among others" } else { "" };
                 (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(NAMED)].join(and)))
             }
-            _ if all(EventKind::Drop) => {
-                (count(faults.len(), "message is dropped", "messages are dropped"), format!("{listed}."))
-            }
-            _ if all(EventKind::Delay) => {
-                (count(faults.len(), "message is delayed", "messages are delayed"), format!("{listed}."))
+            _ if all(EventKind::Drop) || all(EventKind::Delay) => {
+                let struck = if all(EventKind::Drop) { "dropped" } else { "delayed" };
+                let name = count(faults.len(), &format!("message is {struck}"), &format!("messages are {struck}"));
+                // Messages of one kind on one link share a clause.
+                let sum = if clauses.len() < faults.len() { format!(" In all, {name}.") } else { String::new() };
+                (name, format!("{listed}.{sum}"))
             }
             [fault] => {
                 let details = self.world.trace().details.iter().rev().find(|(event, _)| *event == fault.number);

@@ -211,10 +211,10 @@ impl Words<'_> {
         let more = |n: usize, one: &str, many: &str| {
             (n > 0).then(|| count(n, &format!("more {one}"), &format!("more {many}")))
         };
-        let failed = match protocol.problem {
-            Problem::Replication => more(fold.failed.len(), "election fails", "elections fail"),
-            _ => more(fold.failed.len() + fold.ended.len(), "attempt fails", "attempts fail"),
-        };
+        let attempt = if protocol.problem == Problem::Replication { "election" } else { "attempt" };
+        let (ends, end) = if fold.under_way { ("begins in vain", "begin in vain") } else { ("fails", "fail") };
+        let failed =
+            more(fold.failed.len() + fold.ended.len(), &format!("{attempt} {ends}"), &format!("{attempt}s {end}"));
         let clauses = [
             match fold.leaders[..] {
                 [node] => Some(format!("{node} wins another election")),

@@ -1,7 +1,7 @@
 //! The words for what has led to a beat, and for the messages that it does not draw.
 
 use super::Words;
-use crate::beats::beat::BeatMessage;
+use crate::beats::beat::{BeatMessage, STAGE_SHOWS};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::Note;
 use crate::beats::template::{Blanks, nodes};
@@ -37,7 +37,8 @@ impl Words<'_> {
             return (joined.clone(), format!("{joined}. {sends}"));
         }
         let timers = alone.fill("{from} act{s} on {its} own timer{plural}, not on a message.");
-        let sends = upper(&blanks.fill("{each} sends {kind} to all others; only the messages to {to} are drawn."));
+        let sends = upper(&blanks.fill("{each} sends {kind} to all others."));
+        let sends = format!("{sends} {STAGE_SHOWS} the messages to {}.", blanks.to);
         match (alone.from.len(), joiners.from.len()) {
             (0, _) => (joined.clone(), format!("{joined}. {sends}")),
             (_, 0) => (blanks.fill("{from} time{s} out, too"), format!("{timers} {sends}")),
@@ -72,14 +73,14 @@ impl Words<'_> {
         let behind = |note: &Note| if let Note::Behind { command, .. } = note { Some(*command) } else { None };
         let passed: Vec<Command> = self.notes.iter().filter_map(behind).collect::<IndexSet<_>>().into_iter().collect();
         if self.messages.len() < self.all.len() {
-            format!("Only the messages to {to} are drawn.")
+            format!("{STAGE_SHOWS} the messages to {to}.")
         } else if self.notes.iter().any(|note| matches!(note, Note::ToAll)) {
-            format!("Each acceptance goes to every node; only the messages to {to} are drawn.")
+            format!("Each acceptance goes to every node. {STAGE_SHOWS} the messages to {to}.")
         } else if passed.is_empty() {
             String::new()
         } else {
             let (comes, its) = if passed.len() == 1 { ("comes", "its") } else { ("come", "their") };
-            format!("In the log, {} {comes} first; {its} messages are not drawn.", self.commands(&passed))
+            format!("In the log, {} {comes} first; the story passes over {its} messages.", self.commands(&passed))
         }
     }
 }

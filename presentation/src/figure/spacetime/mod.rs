@@ -10,7 +10,7 @@ use crate::english::upper;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
 use crate::spacetime::shapes::{Align, Area, Drawing, Form, Ink, Style, Text, line_height, point};
 use crate::spacetime::signs;
-use crate::spacetime::stretch::MarkKind;
+use crate::spacetime::stretch::{Heading, MarkKind};
 use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
@@ -35,6 +35,8 @@ const HIDDEN: f64 = 70.0;
 const MISSING: f64 = 2000.0;
 /// The least horizontal length of an arrow on an axis of time that nobody has asked for.
 const LEGIBLE: f64 = 8.0;
+/// The least distance between the numbers of two sentences on such an axis.
+const NUMBERS_APART: f64 = 18.0;
 /// The height of the text on a page, without the room for a title and notes, mm.
 const PAGE_MM: f64 = 230.0;
 /// The least width of a column of names.
@@ -132,7 +134,13 @@ impl Diagram<'_> {
         let (events, stretch) = (&self.world.trace().events, &self.excerpt.stretch);
         let arrived = stretch.messages.iter().map(|it| it.record).filter(|it| it.status == MessageStatus::Arrived);
         let mut delays = arrived.map(|it| events[it.ended as usize].at - events[it.sent as usize].at);
+        // Numbers that are closer give way to each other, and may change their order.
+        let apart = |pair: &[Heading]| {
+            let [earlier, later] = [0, 1].map(|place| events[pair[place].event as usize].at);
+            (later - earlier) as f64 * self.scale() >= NUMBERS_APART
+        };
         self.is_timed()
+            && stretch.headings.windows(2).all(apart)
             && timed.cramped.is_empty()
             && timed.left_out == 0
             && delays.all(|us| us as f64 * self.scale() >= LEGIBLE)

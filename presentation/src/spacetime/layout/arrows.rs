@@ -75,18 +75,24 @@ impl Draft<'_> {
                 let part = (length / from.distance(to).max(1.0)).min(1.0);
                 point(to.x + (from.x - to.x) * part, to.y + (from.y - to.y) * part)
             };
-            let (tip, ink, faint) = (back(short_by), message.ink(), message.weight == Weight::Faint);
+            let (tip, ink, faint) = (back(short_by), message.ink(), message.weight <= Weight::Faint);
+            let untold = message.weight == Weight::Untold;
             let Some(line) = frame.clipped(from, tip) else { continue };
             let kind = if message.kind.reply { Sign::Reply } else { Sign::Message };
             let dashes = if sign == Sign::Lost { sign.dashes() } else { kind.dashes() };
             let width = f64::from(frame.font.0)
                 / match message.weight {
                     Weight::Strong => 5.5,
+                    Weight::Untold => 20.0,
                     Weight::Faint if message.repeats => 20.0,
                     _ => 10.0,
                 };
             self.arrows
                 .add(Form::Line(line.0, line.1), Style { faint, ..Style::stroked(Stroke { ink, width, dashes }) });
+            if untold {
+                self.layout.signs.insert(Sign::Untold);
+                continue;
+            }
             self.layout.signs.extend([sign, if sign == Sign::Lost { sign } else { kind }]);
             if frame.folds {
                 self.layout.signs.extend(Sign::of_ink(ink));

@@ -15,7 +15,7 @@ pub const AT_ONCE: usize = 3;
 pub enum Rank {
     /// A new leader, a violation, or a remark.
     Outcome,
-    /// A message of an election, or the first one of its winner.
+    /// A message of an election, the first one of its winner, or one that is stressed.
     Election,
     /// What a node delivers, tosses or adopts.
     Result,
@@ -66,7 +66,7 @@ impl Label {
             let begins = mark.kind == MarkKind::Elected;
             labels.push(Label { anchors, on_arrival: false, begins, forms, brief, kind: None, rank, ink });
         }
-        let labelled = |it: &&Message| it.weight != Weight::Faint && it.record.sent >= stretch.events.start;
+        let labelled = |it: &&Message| it.weight > Weight::Faint && it.record.sent >= stretch.events.start;
         let ids: indexmap::IndexSet<u32> = stretch.messages.iter().filter(labelled).map(|it| it.id).collect();
         let begins = |it: &&Message| it.continues.is_none_or(|first| !ids.contains(&first));
         let mut sent = sendings(&stretch.messages.iter().filter(labelled).filter(begins).collect::<Vec<_>>());
@@ -91,6 +91,7 @@ impl Label {
         forms.extend((!rest.is_empty()).then(|| vec![name, rest.trim_start().to_owned()]));
         let ink = if message.kind.reply { Ink::Soft } else { Ink::Text };
         let rank = match message.purpose {
+            _ if message.weight == Weight::Strong => Rank::Election,
             Some(Purpose::AskToLead | Purpose::Support) => Rank::Election,
             _ => Rank::Routine,
         };

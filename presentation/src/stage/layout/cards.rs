@@ -200,6 +200,13 @@ impl Maker {
         let (count, late) = (messages.len(), messages.iter().all(|message| message.late));
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();
         let state = words::waiting_state(count, late, further);
+        // A narrow card with three lines has room for one sender.
+        let arrow = words::sender(senders, true);
+        let widest = text::width(&arrow, self.font, false).max(text::width(state, self.font, false));
+        if detail == Detail::Counted && senders.len() == 1 && widest + self.margins(detail) <= self.kinds_width {
+            let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: arrow };
+            return self.card(face, messages, detail);
+        }
         let (title, sender) = match (detail, self.away_from) {
             (Detail::Named, Some(node)) => (format!("{count} {state}"), words::route(senders, node)),
             (Detail::Signed, Some(node)) if senders.len() > 1 => (format!("{count} {state}"), format!("for {node}")),

@@ -3,11 +3,12 @@
 use super::board::{Content, Row};
 use super::sizes::{self, Room};
 use crate::geometry::Rect;
-use crate::stage::logs::Look;
+use crate::stage::logs::{List, Look};
 use crate::stage::signs::Glyph;
 use crate::stage::words;
 use crate::text;
 use consensus_engine::protocol::Problem;
+use std::rc::Rc;
 
 /// The height of a line, the width of a sample with its gap, and the gap between entries, as multiples of the font's size.
 const LINE: f64 = 1.75;
@@ -76,6 +77,11 @@ impl Entry {
         }
         add(inboxes.loses, Sample::Lost, words::LOST);
         add(content.cells().any(|cell| words::is_of_client(&cell.text)), Sample::Hint, words::OF_CLIENT);
+        let repeats = |list: &Rc<List>| {
+            let cells = list.cells.iter().flatten().filter(|cell| words::is_of_client(&cell.text) && !cell.again);
+            cells.clone().any(|cell| cells.clone().any(|it| it.text == cell.text && it.position < cell.position))
+        };
+        add(has(Look::Waiting) && content.logs.lists.iter().any(repeats), Sample::Hint, words::RESENT);
         let has_opener = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add(has_opener, Sample::Hint, words::OPENER);
         let has_terms = content.shows_terms() && content.cells().next().is_some();

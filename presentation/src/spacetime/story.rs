@@ -1,8 +1,9 @@
 //! Reduces a stretch to the story that its beats tell.
 
+use super::coins;
+use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title};
+use super::transcript::trigger;
 use crate::beats::{Beat, BeatClaim};
-use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title};
-use crate::spacetime::transcript::trigger;
 use consensus_engine::protocol::Problem;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use indexmap::IndexSet;
@@ -10,12 +11,23 @@ use indexmap::IndexSet;
 /// The most messages of a stretch in which a broadcast that takes several events is drawn whole.
 const FEW: usize = 60;
 
-/// Keeps the messages of which `beats` tell, the marks that belong to them, and the messages that lead to either.
-pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
+fn round(message: &Message) -> (u32, u8) {
+    (message.record.sent, message.record.kind)
+}
+
+fn is_folded(beats: &[Beat], event: u32) -> bool {
+    beats.iter().any(|beat| beat.folded && beat.events.contains(&event))
+}
+
+fn last_events(beats: &[Beat]) -> impl Iterator<Item = u32> {
+    beats.iter().filter(|beat| !beat.folded).map(|beat| beat.events.end.saturating_sub(1))
+}
+
+/// Returns the messages of which `beats` tell, and those that lead to them or to a result.
+pub fn messages(stretch: &Stretch, world: &World, beats: &[Beat]) -> IndexSet<u32> {
     let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
-    let Stretch { messages, marks, spans, events, .. } = stretch;
-    let folded = |event: u32| beats.iter().any(|beat| beat.folded && beat.events.contains(&event));
-    let last_events = || beats.iter().filter(|beat| !beat.folded).map(|beat| beat.events.end.saturating_sub(1));
+    let Stretch { messages, marks, events, .. } = stretch;
+    let folded = |event: u32| is_folded(beats, event);
     // The message on whose arrival a node acts in an event.
     let cause = |event: u32| {
         let event = trace.events.get(trigger(trace, event) as usize)?;
@@ -23,20 +35,32 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
     };
     let mut told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
     let is_sent_here = |id: &u32| trace.messages.get(*id as usize).is_some_and(|it| events.contains(&it.sent));
-    told.extend(last_events().filter_map(cause).filter(is_sent_here));
+    told.extend(last_events(beats).filter_map(cause).filter(is_sent_here));
     let results = marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !log);
     told.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
     let replies = messages.iter().filter(|it| told.contains(&it.id) && !folded(it.record.sent));
     let questions: Vec<u32> = replies.filter_map(|reply| Some(reply.answers?.0)).filter(is_sent_here).collect();
     told.extend(questions);
     // A broadcast is drawn whole, if it is sent within the stretch.
-    let round = |message: &Message| (message.record.sent, message.record.kind);
     let rounds: IndexSet<_> = messages.iter().filter(|it| told.contains(&it.id)).map(round).collect();
-    let few = messages.len() <= FEW;
-    let goes_on = |it: &Message| it.continues.is_some_and(|first| told.contains(&first));
-    let is_whole =
-        |it: &Message| rounds.contains(&round(it)) || few && goes_on(it) && it.record.status == MessageStatus::Arrived;
-    messages.retain(|it| told.contains(&it.id) || events.contains(&it.record.sent) && is_whole(it));
+    let goes_on = |it: &Message| {
+        let is_lost = matches!(it.record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+        messages.len() <= FEW && !is_lost && it.continues.is_some_and(|first| told.contains(&first))
+    };
+    // A node of Ben-Or acts on every message that it counts.
+    let counts = |it: &Message| coins::are_tossed(world) && !it.uncounted && !folded(it.record.sent);
+    let belongs = |it: &Message| rounds.contains(&round(it)) || goes_on(it) || counts(it);
+    let kept = messages.iter().filter(|it| told.contains(&it.id) || events.contains(&it.record.sent) && belongs(it));
+    kept.map(|message| message.id).collect()
+}
+
+/// Keeps the [`messages`] of the story, and the marks that belong to them.
+pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
+    let (trace, log) = (world.trace(), world.scenario().protocol.problem == Problem::Replication);
+    let told = messages(stretch, world, beats);
+    let Stretch { messages, marks, spans, .. } = stretch;
+    let folded = |event: u32| is_folded(beats, event);
+    messages.retain(|message| told.contains(&message.id));
 
     // All nodes of Ben-Or tell all others, but each acts on the first messages only. A broadcast that no node counts keeps
     // one arrow, and so does a message that a fault strikes.
@@ -46,7 +70,7 @@ pub fn reduce(stretch: &mut Stretch, world: &World, beats: &[Beat]) {
     messages.retain(|it| !it.uncounted || heard.insert(round(it)) || struck.contains(&it.id));
 
     let ends = messages.iter().flat_map(|it| [trigger(trace, it.record.sent), it.record.sent, it.record.ended]);
-    let drawn: IndexSet<u32> = ends.chain(last_events()).collect();
+    let drawn: IndexSet<u32> = ends.chain(last_events(beats)).collect();
     marks.retain(|mark| match mark.kind {
         _ if drawn.contains(&mark.event) => true,
         MarkKind::Timeout => false,
