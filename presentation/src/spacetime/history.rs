@@ -22,7 +22,7 @@ pub const STEP: u64 = 1000;
 pub const FAR_US: u64 = 2_500_000;
 /// The shortest window that is chosen for an election, µs, and the number of beats that it must show.
 const NARROWEST_US: u64 = 60_000;
-const IN_SIGHT: usize = 4;
+const IN_SIGHT: usize = 3;
 /// The most visible events for which messages are drawn. More could not be told apart.
 const DENSE: u32 = 4000;
 /// The number of events that are read before the window, for a visitor who goes on to the left.
@@ -299,11 +299,14 @@ fn focus(stretch: &mut Stretch, world: &World, beats: &[Beat], present: &Beat) {
         let agrees = message.purpose != Some(Purpose::Refuse)
             && message.answers.is_some_and(|(question, _)| story.contains(&question) || stressed.contains(&question));
         let is_summed_up = present.folded && present.events.contains(&message.record.sent);
-        if stressed.contains(&message.id) {
-            message.weight = Weight::Strong;
-        } else if message.weight == Weight::Faint || !(story.contains(&message.id) || agrees || is_summed_up) {
-            message.weight = Weight::Untold;
-        }
+        let is_told = story.contains(&message.id) || agrees || is_summed_up;
+        message.weight = match message.weight {
+            _ if stressed.contains(&message.id) => Weight::Strong,
+            // It is sent after the present.
+            Weight::Faint if !message.repeats => Weight::Faint,
+            Weight::Plain if is_told => Weight::Plain,
+            _ => Weight::Untold,
+        };
     }
 }
 
