@@ -286,7 +286,13 @@ export const MISTAKES = {
       name: "confirms a read before it has committed an entry of its term",
       base: REFUSALS,
       reason: /first messages are lost.*Linearizability/,
-      edits: [...READS, [" || termAt(state, state.committed) !== state.term", ""]],
+      // Like an empty Append, a Ping succeeds only at a follower that has the earlier entries.
+      edits: [
+        ...READS,
+        [" || termAt(state, state.committed) !== state.term", ""],
+        ["round: state.round }", "round: state.round, prev: state.log.length - 1 }"],
+        ['m.type === "Ping" &&', 'm.type === "Ping" && m.prev <= state.log.length &&'],
+      ],
     },
     {
       name: "votes only for a log that is both as new and as long as its own",
