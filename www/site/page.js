@@ -37,7 +37,8 @@ async function checkStyles() {
 /** Replaces what the browser's cache holds of the page, and reloads it unless it was just reloaded. */
 async function reloadOnce() {
   const again = [location.href, ...startFiles().map(({ url }) => url)];
-  await Promise.allSettled(again.map(async (url) => (await fetch(url, { cache: "reload" })).blob()));
+  // In Chromium, `blob()` may never end for a file that is still being preloaded.
+  await Promise.allSettled(again.map(async (url) => (await fetch(url, { cache: "reload" })).arrayBuffer()));
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   if (!navigation || navigation.type === "reload") return false;
   location.reload();
