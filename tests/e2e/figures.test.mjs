@@ -66,10 +66,11 @@ test("the history offers and prints its visible stretch", async () => {
   await headline(page, /Cut off/);
   assert.match(await printed(page, "stage"), /Cut off with the old leader.*at 3\.400 s.*no message passes/);
   await button(page, "History").click();
-  await eventually(async () => assert.match(await printed(page, "history"), /from 2\.920 s to 3\.400 s.*becomes leader of term 2/));
+  // It has zoomed in on the election, from the 2.920 s at which it opens.
+  await eventually(async () => assert.match(await printed(page, "history"), /from 3\.\d+ s to 3\.400 s.*becomes leader of term 2/));
   assert.equal(await page.locator(".printed > svg").count(), 0);
   await button(page, "Make a figure").click();
-  assert.match(String(await saved(page, "Save SVG")), /from 2\.920 s to 3\.400 s/);
+  assert.match(String(await saved(page, "Save SVG")), /from 3\.\d+ s to 3\.400 s/);
   assertQuiet(page);
   await page.context().close();
 });
