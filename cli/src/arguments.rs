@@ -7,8 +7,6 @@ use clap::{CommandFactory, FromArgMatches, Parser};
 use consensus_engine::scenario::ENGINE;
 use std::error::Error as _;
 use std::ffi::OsString;
-use std::fmt::Display;
-use std::str::FromStr;
 
 /// Runs, checks and compares consensus protocols without a browser
 #[derive(Parser)]
@@ -99,16 +97,5 @@ fn sentence(error: &clap::Error, definition: &clap::Command, command: Option<&cl
             let first = text.trim_start_matches("error: ").lines().take_while(|line| !line.is_empty());
             format!("{}; {see}", first.map(str::trim).collect::<Vec<_>>().join(" "))
         }
-    }
-}
-
-/// Returns a parser for the numbers from `least` to `most`.
-pub fn number<T>(least: T, most: T) -> impl Fn(&str) -> std::result::Result<T, String> + Clone
-where
-    T: Copy + Display + FromStr + PartialOrd,
-{
-    move |text| {
-        let number = text.parse().ok().filter(|number| (least..=most).contains(number));
-        number.ok_or_else(|| format!("expected a number from {least} to {most}, found {text:?}"))
     }
 }

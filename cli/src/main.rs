@@ -1,7 +1,7 @@
 //! The program `headless`: the engine on the command line. `docs/command-line.md` is its manual.
 //!
 //! - [`commands`]: one module for each command, with its arguments.
-//! - [`arguments`]: reads the command line, and explains a mistake in one line.
+//! - [`arguments`], [`numbers`]: read the command line, and explain a mistake in one line.
 //! - [`input`], [`output`], [`progress`]: files and standard streams.
 //! - [`png`]: turns a figure into pixels.
 //! - [`exit`]: errors and exit codes.
@@ -12,6 +12,7 @@ mod arguments;
 mod commands;
 mod exit;
 mod input;
+mod numbers;
 mod output;
 mod png;
 mod progress;
@@ -26,7 +27,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     let outcome = arguments::parse(std::env::args_os().collect()).and_then(|request| match request {
-        Request::Run(command) => command.run(),
+        Request::Run(command) => command.run(arguments::definition),
         Request::Print(text) => output::print(text.trim_end()).map(|()| Exit::Success),
     });
     let exit = outcome.unwrap_or_else(|Error(sentence)| {

@@ -2,10 +2,11 @@
 //! changed.
 
 use crate::details::{Details, messages, node, properties};
-use crate::player::status::PlaybackStatus;
+use crate::protocols::logs;
 use crate::protocols::{past, picture};
 use crate::scenarios::moment;
-use crate::stage::{cluster, logs, violation};
+use crate::state::{cluster, violation};
+use crate::timeline::status::PlaybackStatus;
 use crate::timeline::{clock, curve};
 use crate::{events, headline, perspective};
 use consensus_engine::protocol::NodeId;
@@ -88,7 +89,7 @@ impl View {
         // A node cannot know why nothing moves: a slow node and a crashed one look the same to it.
         let everything = options.perspective.is_none();
         // The causes of a stall rest on the rules of our own protocols.
-        let diagnosed = everything && !crate::workbench::is_script(world.scenario().protocol);
+        let diagnosed = everything && !crate::state::origin::is_script(world.scenario().protocol);
         let diagnosis = if diagnosed { session.diagnosis() } else { None };
         let diagnosis = diagnosis.as_ref();
         let perspective = perspective::Perspective::of(session, options.perspective, &mut cache.known);

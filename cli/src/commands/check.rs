@@ -2,9 +2,9 @@
 
 mod walks;
 
-use crate::arguments::number;
 use crate::exit::{Error, Exit, Result};
 use crate::input::Source;
+use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::Progress;
 use consensus_engine::checker::cluster::bounds::UNCOUNTED;
@@ -179,7 +179,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         depth: arguments.max_depth.unwrap_or(Bounds::NONE.depth),
         bytes: arguments.max_mb.saturating_mul(1 << 20),
     };
-    let threads = arguments.threads.unwrap_or_else(super::threads);
+    let threads = arguments.threads.unwrap_or_else(crate::numbers::threads);
     let progress = Progress::spinner("searching");
     let can_walk = scenario.network.model != Model::Synchronous;
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };

@@ -11,10 +11,10 @@ pub struct Arguments {
     shell: Shell,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub fn run(arguments: Arguments, mut definition: clap::Command) -> Result<Exit> {
     // The generator panics if a write fails, so it writes into memory.
     let mut script = Vec::new();
-    clap_complete::generate(arguments.shell, &mut crate::arguments::definition(), "headless", &mut script);
+    clap_complete::generate(arguments.shell, &mut definition, "headless", &mut script);
     output::write(|output| output.write_all(&script))?;
     Ok(Exit::Success)
 }

@@ -1,8 +1,8 @@
 //! `headless explain`.
 
-use crate::arguments::number;
 use crate::exit::{Exit, Result};
 use crate::input::Source;
+use crate::numbers::number;
 use crate::output;
 
 /// Print the events that led to an event

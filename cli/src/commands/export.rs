@@ -1,8 +1,8 @@
 //! `headless export`.
 
-use crate::arguments::number;
 use crate::exit::{Exit, Result};
 use crate::input::Source;
+use crate::numbers::number;
 use crate::{output, png};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, WIDTH_MM};

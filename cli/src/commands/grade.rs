@@ -1,8 +1,8 @@
 //! `headless grade`.
 
-use super::threads;
 use crate::exit::{Exit, Result};
 use crate::input;
+use crate::numbers::threads;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::Progress;
 use consensus_engine::learning::challenge::Solution;

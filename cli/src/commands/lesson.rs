@@ -1,8 +1,8 @@
 //! `headless lesson`.
 
-use super::threads;
 use crate::exit::{self, Error, Exit};
 use crate::input;
+use crate::numbers::threads;
 use crate::output::{notice, print};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;

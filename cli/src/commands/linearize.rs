@@ -1,8 +1,8 @@
 //! `headless linearize`.
 
-use crate::arguments::number;
 use crate::exit::{Exit, Result};
 use crate::input;
+use crate::numbers::number;
 use crate::output::{notice, print, write};
 use crate::progress::Progress;
 use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order};

@@ -1,8 +1,8 @@
 //! `headless link`.
 
-use crate::arguments::number;
 use crate::exit::{Exit, Result};
 use crate::input::Source;
+use crate::numbers::number;
 use crate::output::print;
 use consensus_engine::scenario::{Recording, bounds, link};
 use consensus_engine::session::Session;

@@ -38,7 +38,8 @@ pub enum Command {
 }
 
 impl Command {
-    pub fn run(self) -> Result<Exit> {
+    /// Runs the command. `definition` describes all commands, for their completion.
+    pub fn run(self, definition: fn() -> clap::Command) -> Result<Exit> {
         match self {
             Command::Run(arguments) => run::run(arguments),
             Command::Check(arguments) => check::run(arguments),
@@ -54,12 +55,7 @@ impl Command {
             Command::Grade(arguments) => grade::run(arguments),
             Command::Handout(arguments) => handout::run(arguments),
             Command::Lesson(arguments) => lesson::run(arguments),
-            Command::Completions(arguments) => completions::run(arguments),
+            Command::Completions(arguments) => completions::run(arguments, definition()),
         }
     }
-}
-
-/// Returns the number of threads that a search uses by default.
-fn threads() -> usize {
-    std::thread::available_parallelism().map_or(1, usize::from)
 }

@@ -1,8 +1,8 @@
 //! `headless run`.
 
-use crate::arguments::number;
 use crate::exit::{Error, Exit, Result};
 use crate::input::Source;
+use crate::numbers::number;
 use crate::output::{notice, print, print_json};
 use consensus_engine::evaluation;
 use consensus_engine::report::StreamedReport;

@@ -1,6 +1,6 @@
 //! A changed variable, short enough for one row.
 
-use crate::details::names::name_commands;
+use crate::state::names::name_commands;
 use consensus_engine::session::VariableChange;
 use consensus_engine::simulation::World;
 

@@ -7,7 +7,7 @@ pub mod words;
 pub use changes::Change;
 pub use preamble::{Section, preamble};
 
-use crate::details::names::name_commands;
+use crate::state::names::name_commands;
 use consensus_engine::protocol::pseudocode::{self, Part};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::{Scenario, library};

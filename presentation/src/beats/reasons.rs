@@ -4,8 +4,8 @@
 use super::claim::Reason;
 use super::observer::Handler;
 use super::template;
-use crate::details::names::name_value;
 use crate::english;
+use crate::state::names::name_value;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, Value};
 use consensus_engine::simulation::World;

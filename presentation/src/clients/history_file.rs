@@ -4,8 +4,9 @@ use super::{Answers, Clients, Conflict, NO_VALUE, ORDER, Operation, Outcome, Req
 use crate::english::upper;
 use consensus_engine::input;
 use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Options, Record, Witness};
-use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
+
+pub use super::judged::JudgedHistory;
 
 /// The largest file that the page reads, in bytes. The bound also holds once a file is unpacked.
 pub const LARGEST: usize = 32 << 20;
@@ -18,15 +19,6 @@ const LONG: usize = 24;
 
 /// Separates the text of a file from its options. No text file has this character.
 const OPTIONS: char = '\0';
-
-/// A history that is judged.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct JudgedHistory {
-    /// The operations that are shown, and the verdict.
-    pub clients: Clients,
-    /// Why it is not linearizable, with the lines and processes of the file. [`JudgedHistory::with_notes`] adds to it.
-    pub why: Option<String>,
-}
 
 /// Returns the text of a file, which may be compressed. An error is one sentence.
 pub fn text(bytes: Vec<u8>) -> Result<String, String> {

@@ -2,6 +2,7 @@
 //! answered them like this.
 
 pub mod history_file;
+mod judged;
 pub mod words;
 
 use crate::clients::history_file::JudgedHistory;

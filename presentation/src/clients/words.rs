@@ -1,6 +1,6 @@
 //! What the clients see.
 
-use crate::clients::history_file::JudgedHistory;
+use crate::clients::judged::JudgedHistory;
 use crate::clients::{Answers, Clients, Conflict, Operation, Outcome, Request};
 use crate::english::{count, number, short_seconds, thousands, upper};
 use consensus_engine::properties::linearizable::Progress;

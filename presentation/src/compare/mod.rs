@@ -90,7 +90,7 @@ impl Kind {
             return Vec::new();
         }
         // A comparison computes many long runs, which takes minutes in an interpreter.
-        if crate::workbench::is_script(scenario.protocol) {
+        if crate::state::origin::is_script(scenario.protocol) {
             return Vec::new();
         }
         let rule = (scenario.variant != "correct").then_some(Kind::Rule);

@@ -2,10 +2,10 @@
 
 use crate::colour;
 use crate::details::message_words as words;
-use crate::details::names::name_value;
 use crate::english::count;
 use crate::protocols::facts::{self, FieldKind, Place, Places, Sent};
 use crate::protocols::{self, neutral};
+use crate::state::names::name_value;
 use consensus_engine::protocol::{NodeId, NodeRole};
 use consensus_engine::simulation::{InFlight, World};
 

@@ -4,10 +4,10 @@ mod fields;
 mod meanings;
 pub mod message_words;
 pub mod messages;
-pub(crate) mod names;
 pub mod node;
 pub mod node_words;
 pub mod properties;
+mod timer;
 pub mod words;
 
 use consensus_engine::protocol::NodeId;

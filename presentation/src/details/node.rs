@@ -1,14 +1,16 @@
 //! The state of one node.
 
-use crate::details::names::{name_commands, name_value};
 use crate::details::{meanings, node_words};
-use crate::events::detail::command_at;
 use crate::protocols::{self, facts::Subject};
+use crate::state::deliveries::command_at;
+use crate::state::names::{name_commands, name_value};
 use crate::{algorithm, colour, details};
-use consensus_engine::protocol::{Datum, NodeId, TimerPurpose};
+use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::session::{self, Session};
 use consensus_engine::simulation::World;
 use std::rc::Rc;
+
+pub use super::timer::PendingTimer;
 
 /// A variable of the protocol.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,16 +24,6 @@ pub struct Variable {
     pub sentence: Option<String>,
     /// Whether the last event of the node has changed it.
     pub changed: bool,
-}
-
-/// A timer that is set.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PendingTimer {
-    pub name: &'static str,
-    pub purpose: TimerPurpose,
-    /// The time until it fires, µs; `None` if time does not decide that, as under a manual scheduler or at a paused node.
-    pub due_us: Option<u64>,
-    pub sentence: String,
 }
 
 /// The last event of a node.

@@ -1,7 +1,7 @@
 //! The timers and the waits of a node in words. What its variables say comes from its protocol's
 //! [`Presenter`](crate::protocols::Presenter).
 
-use super::node::PendingTimer;
+use super::timer::PendingTimer;
 use crate::english::{count, nodes};
 use consensus_engine::protocol::{TimerPurpose, Wait};
 

@@ -1,10 +1,11 @@
 //! The properties with their status, and the broken assumptions.
 
-pub(crate) use super::names::name_commands;
 use crate::claims::verdict::breach;
 use crate::claims::{Claim, Verdict};
 use crate::network;
-use crate::stage::violation;
+use crate::state::names::name_commands;
+use crate::state::safety;
+use crate::state::violation;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::report;
@@ -102,7 +103,7 @@ impl Properties {
 impl BrokenAssumption {
     /// Returns the first fault that has suspended the bounds of the model.
     fn of_lapse(world: &World) -> Option<BrokenAssumption> {
-        let (lapse, assumption) = network::first_breach(world)?;
+        let (lapse, assumption) = safety::first_breach(world)?;
         Some(BrokenAssumption {
             sentence: assumption.sentence(),
             breach: network::words::impersonal_lapse(lapse.cause),

@@ -1,9 +1,10 @@
 //! The details of an event: what led to it, and for a commit its quorum.
 
 use crate::algorithm;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use crate::state::deliveries::command_at;
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind, World};
+use consensus_engine::simulation::{EventKind, MilestoneKind};
 
 /// The number of events in which the answers of a quorum are searched.
 const SEARCHED_EVENTS: u32 = 4000;
@@ -41,7 +42,7 @@ impl EventDetail {
 /// Returns the nodes that had a command when it was committed, as far as the committing node knew.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let protocol = session.scenario().protocol;
-    if !protocol.liveness_condition.majority() || crate::workbench::is_script(protocol) {
+    if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {
         return None;
     }
     let trace = session.head().trace();
@@ -74,20 +75,6 @@ fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
         }
     }
     Some((nodes, told))
-}
-
-/// Returns the command that a node has at a position of its log, or has delivered there.
-pub(crate) fn command_at(world: &World, node: NodeId, position: u64) -> Option<Command> {
-    let row = world.cluster().log_entry(node, position).map(|row| row.command);
-    row.or_else(|| delivery(world, node, position).map(|delivery| delivery.command))
-}
-
-/// Returns what a node has delivered at a position.
-pub(crate) fn delivery(world: &World, node: NodeId, position: u64) -> Option<Delivery> {
-    let list = &world.application(node).delivered;
-    // The positions have no gaps, but the list may begin after a snapshot.
-    let index = usize::try_from(position.checked_sub(list.get(0)?.position)?).ok()?;
-    list.get(index).filter(|delivery| delivery.position == position).copied()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! What an event achieves: an election, or the first delivery at a position.
 
-use super::detail::delivery;
+use crate::state::deliveries::delivery;
 use crate::{colour, details};
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::{MilestoneKind, World};

@@ -10,9 +10,9 @@ use crate::spacetime::stretch::{Heading, Mark, MarkKind, Message, State, Stretch
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::words::violated;
 use crate::spacetime::{coins, story};
-use crate::stage::cluster::{Cluster, Status};
-use crate::stage::violation::BrokenGuarantee;
 use crate::stage::words as stage;
+use crate::state::cluster::{Cluster, Status};
+use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};

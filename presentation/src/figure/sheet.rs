@@ -4,7 +4,7 @@ use super::svg::{ALARM, INK, NO_PEN, PAPER, SOFT, Svg, escaped};
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::site;
-use crate::stage::violation::BrokenGuarantee;
+use crate::state::violation::BrokenGuarantee;
 use crate::text::{BODY, BOLD, Font, SMALL, TITLE};
 use consensus_engine::simulation::World;
 

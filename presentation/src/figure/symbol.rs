@@ -2,7 +2,7 @@
 
 use super::svg::{ALARM, At, DASHED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
 use crate::colour::Label;
-use crate::stage::logs::Look;
+use crate::protocols::logs::Look;
 use crate::stage::signs::Glyph;
 use crate::text::{BODY, BOLD, SMALL, shortened};
 

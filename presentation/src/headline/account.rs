@@ -4,7 +4,7 @@ use super::suggestion::Suggestion;
 use crate::claims::Claim;
 use crate::claims::nodes::{NodeClaim, QuorumSize};
 use crate::colour::Label;
-use crate::stage::cluster::Cluster;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
@@ -97,7 +97,7 @@ impl Situation<'_> {
 
     /// Returns whether the protocol is one of ours, and has all its rules.
     pub fn correct(self) -> bool {
-        crate::workbench::is_proven(self.world.scenario())
+        crate::state::origin::is_correct_built_in(self.world.scenario())
     }
 
     /// Returns which nodes are crashed, paused or recovering.

@@ -4,7 +4,7 @@ use super::account::{Account, Situation};
 use super::suggestion::Suggestion;
 use crate::claims::{DecisionClaim, Verdict};
 use crate::english;
-use crate::stage::violation;
+use crate::state::violation;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::{NodeId, NodeSet, TimingModel};
 use consensus_engine::scenario::{Action, Verb};

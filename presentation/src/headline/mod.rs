@@ -1,27 +1,31 @@
 //! The headline: what is going on, in a title and a sentence or two, and what to try next. It is an [`Account`] made of
 //! [claims] before it is text.
 
-pub(crate) mod account;
+mod account;
+mod ben_or;
 mod broadcast;
-pub(crate) mod decision;
+mod decision;
 mod faults;
+mod floodset;
 mod log;
 mod network;
-pub(crate) mod suggestion;
+mod paxos;
+pub(crate) mod program;
+mod suggestion;
 pub mod words;
 
 pub use account::{Account, Fact};
 pub use suggestion::{Suggestion, Try};
 
 use crate::claims::{self, Claim, NetworkClaim, NodeClaim, Verdict};
-use crate::details::properties::name_commands;
+use crate::details;
 use crate::perspective::Perspective;
+use crate::protocols::logs::Logs;
 use crate::protocols::picture::Picture;
-use crate::protocols::{ben_or, floodset, paxos};
-use crate::stage::cluster::Cluster;
-use crate::stage::logs::Logs;
-use crate::stage::violation::{self, BrokenGuarantee};
-use crate::{details, workbench};
+use crate::state::cluster::Cluster;
+use crate::state::names::name_commands;
+use crate::state::origin;
+use crate::state::violation::{self, BrokenGuarantee};
 use account::Situation;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::{NodeId, Problem};
@@ -74,7 +78,7 @@ impl Headline {
                 let goal = world.scenario().protocol.source().and_then(|_| consensus_workbench::unmet_goal(world));
                 Account::titled(Verdict::Unmet).saying([Verdict::Because(goal.unwrap_or_else(|| why.clone()))])
             }
-            _ if workbench::is_script(world.scenario().protocol) => workbench::headline::account(situation, picture),
+            _ if origin::is_script(world.scenario().protocol) => program::account(situation, picture),
             _ => {
                 let account = network::offer(world, running(situation, logs, picture, diagnosis));
                 network::with_hindsight(session.head(), account)
@@ -166,11 +170,11 @@ fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         }
         (None, _) => decision::without_proposers(situation).unwrap_or_else(|| match picture {
             Picture::Attempts(attempts) => {
-                let account = paxos::headline::account(situation, attempts, Faults::of(world).harmless(world));
+                let account = paxos::account(situation, attempts, Faults::of(world).harmless(world));
                 decision::sum_up_duel(situation, diagnosis, account)
             }
-            Picture::Knowledge(known) => floodset::headline::account(situation, known),
-            Picture::Votes(votes) => ben_or::headline::account(situation, votes),
+            Picture::Knowledge(known) => floodset::account(situation, known),
+            Picture::Votes(votes) => ben_or::account(situation, votes),
             _ => decision::account(situation),
         }),
     };

@@ -5,7 +5,7 @@ use super::faults::Faults;
 use super::suggestion::Suggestion;
 use crate::claims::{Claim, DecisionClaim, NetworkClaim, NodeClaim};
 use crate::setup;
-use crate::stage::cluster::Status;
+use crate::state::cluster::Status;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};

@@ -1,14 +1,15 @@
 //! What the network of a run is doing: the delays of its last messages, its clocks, and how late messages move.
 
 pub mod cuts;
+pub(crate) mod models;
+pub(crate) mod promise;
+pub(crate) mod steps;
 mod timing;
 pub mod words;
 
-pub(crate) use timing::first_breach;
 pub use timing::{Outlook, Timing};
 
-use crate::setup;
-use crate::stage::flights::{News, flights};
+use crate::state::flights::{News, flights};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
@@ -78,7 +79,7 @@ impl NetworkStatus {
             Some(NodeClock { shows_us, ahead_us: shows_us as i64 - shown as i64, ppm })
         };
         let clocks = NodeId::all(world.scenario().nodes.into()).filter_map(clock).collect();
-        Some(NetworkStatus { bound, delays: recent_delays(world, shown), clocks, step: setup::network_step(world) })
+        Some(NetworkStatus { bound, delays: recent_delays(world, shown), clocks, step: steps::network_step(world) })
     }
 
     /// Returns whether the clocks run at different rates.

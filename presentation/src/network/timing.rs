@@ -1,8 +1,7 @@
 //! Whether a run still has the network that it is named after, and what its protocol promises there.
 
-use crate::setup::{Lost, Promise};
-use crate::stage::violation;
-use crate::workbench;
+use super::promise::{Lost, Promise};
+use crate::state::{origin, safety};
 use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{Lapse, LapseCause, World};
@@ -46,25 +45,6 @@ fn withdrawn_gst(world: &World, lapses: &[Lapse]) -> Option<u64> {
     world.stabilized_at().max(earlier.last().and_then(|lapse| lapse.to)).filter(|gst| *gst < last.from)
 }
 
-/// Returns the first lapse that breaks an assumption of the model, with that assumption. Within an unstable period, the model
-/// allows every lapse.
-pub(crate) fn first_breach(world: &World) -> Option<(Lapse, Assumption)> {
-    let is_allowed = |lapse: &Lapse| {
-        let end = lapse.to.unwrap_or(u64::MAX);
-        world.unstable_periods().any(|period| period.from <= lapse.from && period.to.is_none_or(|to| end <= to))
-    };
-    let lapse = world.lapses(world.now()).into_iter().find(|lapse| !is_allowed(lapse))?;
-    let assumption = match (lapse.cause, world.network().config().model) {
-        (LapseCause::Pause(_) | LapseCause::SlowDisk(_), _) => Assumption::StepsWithinDelta,
-        (LapseCause::LostMessage, _) => Assumption::ReliableLinks,
-        (LapseCause::Clock(_), Model::Synchronous) => Assumption::PerfectClocks,
-        (LapseCause::Clock(_), _) => Assumption::DriftWithinRho,
-        (_, Model::Synchronous) => Assumption::DelayWithinDelta,
-        _ => Assumption::DelayWithinDeltaAfterGst,
-    };
-    Some((lapse, assumption))
-}
-
 /// What a protocol still promises in a network that gives it less than it needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -84,16 +64,16 @@ impl Outlook {
     pub fn of(world: &World, timing: Timing) -> Option<Outlook> {
         let scenario = world.scenario();
         let lost = Promise::of(scenario.protocol, scenario.network.model).lost();
-        let has_model = scenario.nodes > 1 && !workbench::is_script(scenario.protocol);
+        let has_model = scenario.nodes > 1 && !origin::is_script(scenario.protocol);
         if !has_model || lost.is_none() && !matches!(timing, Timing::Ended { .. }) {
             return None;
         }
-        let safe = workbench::is_proven(scenario) && world.monitor().violated().is_none();
-        match (violation::outside_model(world), lost) {
+        let safe = origin::is_correct_built_in(scenario) && world.monitor().violated().is_none();
+        match (safety::outside_model(world), lost) {
             (Some(assumption), _) => Some(Outlook::Unsafe(assumption)),
             (None, Some(Lost::Progress)) if safe => Some(Outlook::SafeWithoutProgress),
             (None, Some(Lost::Progress)) => Some(Outlook::WithoutProgress),
-            _ if violation::rests_on_bounds(scenario.protocol) => Some(Outlook::Unsafe(Assumption::DelayWithinDelta)),
+            _ if safety::rests_on_bounds(scenario.protocol) => Some(Outlook::Unsafe(Assumption::DelayWithinDelta)),
             _ => safe.then_some(Outlook::Safe),
         }
     }

@@ -1,9 +1,9 @@
 //! The state of the network, beside the sentence that names it.
 
+use super::models;
 use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
 use crate::claims::verdict::{at_stake, breach};
 use crate::english::{short_seconds, upper};
-use crate::setup;
 use consensus_engine::protocol::ProtocolInfo;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::LapseCause;
@@ -19,7 +19,7 @@ pub const PARTITION_HINT: &str = "Divide the nodes into groups";
 
 /// Returns the name of a run's network: its article, its adjective, and the words after "network".
 pub fn name(model: Model, timing: Timing) -> [&'static str; 3] {
-    let (article, adjective) = (setup::words::article(model), setup::words::model(model));
+    let (article, adjective) = (models::article(model), models::model(model));
     match timing {
         Timing::Ended { .. } => [article, "no longer synchronous", "."],
         Timing::BeforeGst { .. } => [article, adjective, ", before GST."],
@@ -94,8 +94,7 @@ pub fn note(
     let promise = match outlook {
         Some(Outlook::Unsafe(assumption)) => {
             let outside = format!("{title} is outside its model: {}.", breach(assumption));
-            let why =
-                event.filter(|_| crate::stage::violation::rests_on_bounds(protocol) && timing != Timing::Unenforced);
+            let why = event.filter(|_| crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced);
             return Some((Some(at_stake(assumption, protocol)), why.unwrap_or(outside)));
         }
         Some(Outlook::Safe) => Some(format!("{title} is still safe.")),

@@ -1,8 +1,8 @@
 //! Plays the run from one frame to the next.
 
-use super::goal::{self, Goal, RunUntil};
 use super::{DeliveryPause, OPENING_SPEED, Player, SPEEDS};
-use crate::stage::violation::BrokenGuarantee;
+use crate::state::violation::BrokenGuarantee;
+use crate::timeline::goal::{self, Goal, RunUntil};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, InFlight};
 
@@ -181,7 +181,7 @@ impl Player {
             _ if self.session.scenario().protocol.source().is_some() => 1,
             Scheduler::Adversary => ADVERSARY_BATCH,
             // One handler of a program may take longer than a frame, too.
-            _ if crate::workbench::is_script(self.session.scenario().protocol) => ADVERSARY_BATCH,
+            _ if crate::state::origin::is_script(self.session.scenario().protocol) => ADVERSARY_BATCH,
             Scheduler::Random | Scheduler::Manual => BATCH,
         }
     }

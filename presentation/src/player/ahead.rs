@@ -1,21 +1,10 @@
 //! Looks a moment ahead of the run. A command is drawn on its way from its client before its node has it.
 
 use crate::colour;
-use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Values, World};
 
-/// A command that a client has sent and that has not arrived yet.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Request {
-    pub node: NodeId,
-    pub command: Command,
-    /// The name of the command and its colour. The run itself does not know the command yet.
-    pub name: String,
-    pub colour: Option<u8>,
-    /// When it arrives, µs.
-    pub at: u64,
-}
+pub use crate::stage::scene::Request;
 
 /// A copy of the run that is a moment ahead of it.
 #[derive(Default)]

@@ -3,15 +3,15 @@
 mod advance;
 pub mod ahead;
 mod algorithm;
-pub mod goal;
 mod jump;
 mod navigate;
 pub mod pace;
 pub mod scene;
-pub mod status;
 mod stops;
 mod telling;
 mod watch;
+
+pub use crate::timeline::{goal, status};
 
 use crate::beats::{self, BeatClaim};
 use crate::details::Details;

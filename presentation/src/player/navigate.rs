@@ -1,7 +1,7 @@
 //! Moves the cursor through the run.
 
 use super::Player;
-use crate::stage::flights;
+use crate::state::flights;
 use consensus_engine::session::Session;
 
 /// The number of events within which the next mark must lie.

@@ -2,7 +2,7 @@
 
 use crate::network;
 use crate::scenarios::moment;
-use crate::stage::flights;
+use crate::state::flights;
 use consensus_engine::session::Session;
 
 /// The highest speed, in virtual seconds per second, at which quiet stretches are shortened.

@@ -2,7 +2,7 @@
 
 use crate::colour;
 use crate::english::{count, upper};
-use crate::events::detail::command_at;
+use crate::state::deliveries::command_at;
 use consensus_engine::erased::cluster::Nodes;
 use consensus_engine::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
 use consensus_engine::simulation::{InFlight, MilestoneKind, World};

@@ -6,6 +6,7 @@ pub mod ben_or;
 pub mod broadcast;
 pub mod facts;
 pub mod floodset;
+pub mod logs;
 pub mod multi_paxos;
 pub mod neutral;
 pub mod past;
@@ -19,9 +20,10 @@ pub mod zab;
 
 use crate::claims::log::Election;
 use crate::perspective::Perspective;
-use crate::stage::cluster::Cluster;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{Datum, ProtocolInfo};
 use consensus_engine::scenario::Scenario;
+use consensus_engine::session::Session;
 use facts::{FieldKind, Sent, Speech, Subject};
 use past::Past;
 use picture::Picture;
@@ -68,4 +70,18 @@ static PRESENTERS: [&Presenter; 12] = [
 /// Returns the presenter of a protocol, or the neutral one.
 pub fn find(protocol: &ProtocolInfo) -> &'static Presenter {
     PRESENTERS.iter().copied().find(|presenter| presenter.id == protocol.id).unwrap_or(&neutral::PRESENTER)
+}
+
+impl Picture {
+    /// Returns the picture. There is room for `room` commands beside a node.
+    pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, room: u64) -> Picture {
+        (find(perspective.world().scenario().protocol).picture)(perspective, cluster, past, room)
+    }
+}
+
+impl Past {
+    /// Reads the events up to the cursor. Call it after each event if events are expensive: it replays what it has missed.
+    pub fn follow(&mut self, session: &Session) {
+        self.record(session, find(session.scenario().protocol).recorded);
+    }
 }

@@ -48,9 +48,8 @@ pub struct Past {
 }
 
 impl Past {
-    /// Reads the events up to the cursor. Call it after each event if events are expensive: it replays what it has missed.
-    pub fn follow(&mut self, session: &Session) {
-        let names = super::find(session.scenario().protocol).recorded;
+    /// Reads these variables in the events up to the cursor.
+    pub(super) fn record(&mut self, session: &Session, names: &[&str]) {
         if names.is_empty() {
             return;
         }

@@ -81,7 +81,7 @@ pub fn first_sentence(text: &str) -> (&str, &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::status::PlaybackStatus;
+    use crate::timeline::status::PlaybackStatus;
     use crate::view::{View, ViewCache, ViewOptions};
     use consensus_engine::learning::Challenge;
     use consensus_engine::protocol::NodeId;

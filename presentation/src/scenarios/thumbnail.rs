@@ -2,11 +2,11 @@
 
 use crate::perspective::Perspective;
 use crate::protocols::ben_or::votes::{Vote, Votes};
+use crate::protocols::logs::{Logs, Look};
 use crate::protocols::past::Past;
 use crate::protocols::paxos::attempts::Column;
 use crate::protocols::picture::Picture;
-use crate::stage::cluster::{Cluster, Status};
-use crate::stage::logs::{Logs, Look};
+use crate::state::cluster::{Cluster, Status};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
@@ -72,7 +72,7 @@ impl Thumbnail {
     }
 }
 
-fn command(cell: &crate::stage::logs::Cell) -> Cell {
+fn command(cell: &crate::protocols::logs::Cell) -> Cell {
     Cell { colour: cell.colour, confirmed: cell.look >= Look::Unheard }
 }
 

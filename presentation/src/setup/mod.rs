@@ -3,18 +3,17 @@
 mod choices;
 pub mod delays;
 mod networks;
-mod promise;
 pub mod setting_words;
 pub mod words;
 
+pub use crate::network::promise::{Lost, Needs, Progress, Promise, Safety};
+pub use crate::network::steps::{
+    beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
+};
 pub(crate) use choices::in_network;
 pub use choices::{has_faults, resized, run_of, with_model, with_protocol};
-pub use networks::{
-    LateMessages, MODELS, beyond_timeouts, destabilize, network_step, set_late_messages, stabilize, start_adversary,
-    stop_adversary,
-};
+pub use networks::{LateMessages, MODELS, set_late_messages};
 pub(crate) use networks::{first_suspicion, insert, opens_at};
-pub use promise::{Lost, Needs, Progress, Promise, Safety};
 
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_engine::protocols::registry;

@@ -1,11 +1,12 @@
 //! The three networks of the page. Each is a model and the script steps that make its character show: the partially
 //! synchronous one is unstable for a while, and in the asynchronous one some messages outlast every timeout.
 
-use super::{Promise, Safety};
-use consensus_engine::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
-use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Scheduler, Step, Verb, bounds};
+use crate::network::promise::{Promise, Safety};
+use crate::network::steps::beyond_timeouts;
+use consensus_engine::protocol::{NodeId, Problem, TimingModel};
+use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Step, Verb, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::EventKind;
 
 /// The models, from the strongest promise to the weakest.
 pub const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
@@ -15,13 +16,6 @@ const OPENS_AT_US: u64 = super::OPENING_US;
 /// The time from there until the network becomes unstable, and for how long it stays so, µs.
 const CALM_US: u64 = 50_000;
 const UNSTABLE_US: u64 = 1_000_000;
-/// In an unstable network, messages outlast at least this timeout, ms. It exceeds every default, so that all protocols meet the
-/// same delays, and no message of the usual unstable period arrives before GST.
-const UNSTABLE_TIMEOUT_MS: u64 = 800;
-/// In the asynchronous network, late messages outlast at least this timeout, ms. For the replicated logs it is the longest
-/// default of all four.
-const LOG_TIMEOUT_MS: u64 = 600;
-const OTHER_TIMEOUT_MS: u64 = 200;
 /// An asynchronous run opens this long before a follower gives up its live leader, if that happens by the second time, µs.
 const BEFORE_SUSPICION_US: u64 = 150_000;
 const LATEST_SUSPICION_US: u64 = 8_000_000;
@@ -105,26 +99,6 @@ pub(super) fn faults(script: &[Step]) -> Vec<Step> {
     kept
 }
 
-/// Returns delays for all messages that exceed Δ and the timeouts of the protocol.
-pub fn beyond_timeouts(scenario: &Scenario) -> Lateness {
-    let timeouts = scenario.protocol.settings.iter().filter_map(|setting| {
-        let given = scenario.settings.iter().find(|(name, _)| *name == setting.name);
-        match (setting.kind, given) {
-            (_, Some((_, SettingValue::Range(_, high)))) => Some(*high),
-            (SettingKind::Timeout { default: (_, high), .. }, _) => Some(high),
-            _ => None,
-        }
-    });
-    let least = match (scenario.network.model, scenario.protocol.problem) {
-        (Model::Asynchronous, Problem::Replication) => LOG_TIMEOUT_MS,
-        (Model::Asynchronous, _) => OTHER_TIMEOUT_MS,
-        _ => UNSTABLE_TIMEOUT_MS,
-    };
-    let longest = timeouts.fold(least.max(2 * scenario.network.delta_us / 1000), u64::max);
-    let us = |ms: u64| ms.min(bounds::DELAY_MS) * 1000;
-    Lateness { share_ppm: bounds::MILLION, min_us: us(longest + longest / 4), max_us: us(2 * longest) }
-}
-
 /// Returns the share of the messages that outlast the timeouts in the asynchronous network, in parts per million. It is large
 /// enough to matter within the few seconds that a visitor watches.
 fn asynchronous_share(scenario: &Scenario) -> u32 {
@@ -185,36 +159,4 @@ pub(crate) fn first_suspicion(scenario: &Scenario) -> Option<u64> {
         }
     }
     None
-}
-
-/// Returns whether steps can change the delays of a run at this moment.
-fn takes_steps(world: &World, model: Model) -> bool {
-    let config = world.network().config();
-    config.model == model && config.scheduler == Scheduler::Random && world.scenario().nodes > 1
-}
-
-/// Returns the step that makes a stable, partially synchronous network unstable.
-pub fn destabilize(world: &World) -> Option<Verb> {
-    let possible = takes_steps(world, Model::PartiallySynchronous) && !world.is_unstable();
-    possible.then(|| Verb::Destabilize(beyond_timeouts(world.scenario())))
-}
-
-/// Returns the step that lets an unstable network stabilise.
-pub fn stabilize(world: &World) -> Option<Verb> {
-    (world.is_unstable() && !world.network().manual()).then_some(Verb::Stabilize)
-}
-
-/// Returns the step that lets an adversary hold up progress in an asynchronous network.
-pub fn start_adversary(world: &World) -> Option<Verb> {
-    (takes_steps(world, Model::Asynchronous) && !world.is_held_up()).then_some(Verb::StartAdversary)
-}
-
-/// Returns the step that stops the adversary.
-pub fn stop_adversary(world: &World) -> Option<Verb> {
-    (world.is_held_up() && !world.network().manual()).then_some(Verb::StopAdversary)
-}
-
-/// Returns the one of these four steps that is possible at this moment.
-pub fn network_step(world: &World) -> Option<Verb> {
-    [destabilize, stabilize, start_adversary, stop_adversary].into_iter().find_map(|step| step(world))
 }

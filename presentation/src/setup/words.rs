@@ -3,6 +3,8 @@
 use crate::network::{self, Outlook, Timing};
 use consensus_engine::scenario::{Model, Scenario};
 
+pub use crate::network::models::{article, model};
+
 pub const LABEL: &str = "The run";
 pub const ON: &str = " on ";
 pub const OVER: &str = " over ";
@@ -13,19 +15,6 @@ pub const AGAIN: &str = "Start again with other random choices";
 pub const MODELS: &str = "What does the network promise?";
 pub const MORE: &str = "All settings";
 pub const GROUPS: [&str; 3] = ["Many commands, one order", "One value", "Broadcast"];
-
-/// The name of a model with its article, as in "over a synchronous network".
-pub fn article(model: Model) -> &'static str {
-    if model == Model::Asynchronous { "an " } else { "a " }
-}
-
-pub fn model(model: Model) -> &'static str {
-    match model {
-        Model::Synchronous => "synchronous",
-        Model::PartiallySynchronous => "partially synchronous",
-        Model::Asynchronous => "asynchronous",
-    }
-}
 
 /// What a model promises: in a few words, about messages, about clocks, and what follows.
 pub fn promises(model: Model) -> [&'static str; 4] {

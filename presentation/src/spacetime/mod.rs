@@ -5,6 +5,7 @@
 //! transcript ─┘
 //! ```
 
+mod causes;
 pub(crate) mod coins;
 pub mod commits;
 pub(crate) mod contents;
@@ -22,7 +23,7 @@ pub mod words;
 
 use crate::events::detail::EventDetail;
 use crate::spacetime::rounds::Rounds;
-use crate::workbench;
+use crate::state::origin;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind};
@@ -61,7 +62,7 @@ impl Confirmation {
     /// Returns how the command was committed that a node delivered in an event; `None` if there is no such command, or no
     /// single round that brought it.
     pub fn of(session: &Session, detail: &EventDetail) -> Option<Confirmation> {
-        if workbench::is_script(session.scenario().protocol) {
+        if origin::is_script(session.scenario().protocol) {
             return None;
         }
         let trace = session.head().trace();
@@ -133,9 +134,8 @@ impl Summary {
         // The first period ends with the first election.
         let first = world.leaderships().get(0).map_or(u64::MAX, |leadership| leadership.from);
         Summary {
-            leaders: (session.scenario().protocol.problem == Problem::Replication
-                && !workbench::may_be_leaderless(world))
-            .then(|| world.leaderships().len()),
+            leaders: (session.scenario().protocol.problem == Problem::Replication && !origin::may_be_leaderless(world))
+                .then(|| world.leaderships().len()),
             led: world.leaderships().iter().map(|leadership| leadership.node).collect(),
             crashes: faults.filter(|mark| crashed(mark.event)).count(),
             longest_gap: gaps.iter().filter(|(from, _)| *from >= first).map(|(from, to)| to - from).max().unwrap_or(0),

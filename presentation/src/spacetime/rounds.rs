@@ -116,7 +116,7 @@ impl Rounds {
         let kinds = world.scenario().protocol.message_kinds();
         for mark in (marks..trace.milestones.len()).map(|i| &trace.milestones[i]) {
             let MilestoneKind::Delivered { position } = mark.kind else { continue };
-            let Some(delivery) = crate::events::detail::delivery(world, mark.node, position) else { continue };
+            let Some(delivery) = crate::state::deliveries::delivery(world, mark.node, position) else { continue };
             let confirms = |round: &&mut Round| {
                 round.from == mark.node && round.confirmed.is_none() && round.commands.last() == Some(&delivery.command)
             };

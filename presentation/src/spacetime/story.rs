@@ -1,8 +1,8 @@
 //! Reduces a stretch to the story that its beats tell.
 
+use super::causes::trigger;
 use super::coins;
 use super::stretch::{Heading, Mark, MarkKind, Message, Stretch, Title};
-use super::transcript::trigger;
 use crate::beats::{Beat, BeatClaim};
 use consensus_engine::protocol::Problem;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};

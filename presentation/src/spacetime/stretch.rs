@@ -1,7 +1,7 @@
 //! What a space–time diagram shows of a stretch of a run, before anything has a place.
 
+use super::causes::trigger;
 use super::shapes::Ink;
-use super::transcript::trigger;
 use crate::beats::{Beat, BeatClaim};
 use consensus_engine::protocol::{MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, Trace};

@@ -1,6 +1,7 @@
 //! The messages of a part of a run with what they carry, and its deliveries. The trace has neither, so that part is played
 //! again. What has been read is kept from frame to frame.
 
+use super::causes::trigger;
 use super::stretch::{Mark, MarkKind, Message, Weight};
 use super::{coins, contents};
 use crate::colour;
@@ -193,16 +194,6 @@ impl Transcript {
             self.marks.push(Mark { event, node, kind: MarkKind::Delivery, text: text.into() });
         }
     }
-}
-
-/// Returns the event to which a node reacts in `event`. It may have written to its disk first.
-pub(crate) fn trigger(trace: &Trace, mut event: u32) -> u32 {
-    while let Some(write) =
-        trace.events.get(event as usize).filter(|it| it.kind == EventKind::Write && it.cause < event)
-    {
-        event = write.cause;
-    }
-    event
 }
 
 /// Returns the mark of `event` if it is a timeout, unless that is the `last` mark.

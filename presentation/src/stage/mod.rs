@@ -1,14 +1,11 @@
 //! The stage: a row for each node, the logs, and the messages between the rows.
 
-pub mod cluster;
-pub mod elections;
-pub mod flights;
 pub mod inboxes;
 pub mod layout;
-pub mod logs;
-pub mod sides;
+pub(crate) mod scene;
 pub mod signs;
 pub mod traffic;
-pub mod violation;
-pub mod waiting;
 pub mod words;
+
+pub use crate::protocols::logs;
+pub use crate::state::{cluster, elections, flights, sides, violation, waiting};

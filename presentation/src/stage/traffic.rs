@@ -1,15 +1,15 @@
 //! The messages of one frame, before they have places: which move, which wait, and what is written beside them.
 
-use super::elections::elections;
-use super::flights::{Flight, News, flights, is_answer, is_delivered, matters};
 use super::inboxes::{Inboxes, Waiting};
+use super::scene::{CLIENT_MS, Scene};
 use super::signs::{Glyph, Sign};
 use super::words;
 use crate::beats::{Beat, BeatClaim, Fate};
 use crate::colour::{self, Names};
 use crate::english::short_seconds;
 use crate::network;
-use crate::player::scene::{CLIENT_MS, Scene};
+use crate::state::elections::elections;
+use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matters};
 use consensus_engine::protocol::{MessageKind, NodeId, NodeSet};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
 

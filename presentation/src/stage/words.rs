@@ -1,10 +1,10 @@
 //! The stage: the nodes, their logs, and what is between them.
 
 use crate::perspective::LastSeen;
-use crate::stage::cluster::{Node, Status};
-use crate::stage::flights::News;
-use crate::stage::logs::{Holders, Line};
+use crate::protocols::logs::{Holders, Line};
 use crate::stage::signs::Glyph;
+use crate::state::cluster::{Node, Status};
+use crate::state::flights::News;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 
 pub const LABEL: &str = "The nodes and their logs";
@@ -73,7 +73,7 @@ pub fn is_of_client(name: &str) -> bool {
 }
 
 /// What one of two nodes that disagree about a log has committed.
-pub fn confirmed(broken: &crate::stage::violation::BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
+pub fn confirmed(broken: &crate::state::violation::BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
     let found = broken.disagreement.as_ref()?;
     let place = found.sides.iter().position(|(side, _)| *side == node)?;
     let more = match (place, found.told) {
@@ -85,7 +85,7 @@ pub fn confirmed(broken: &crate::stage::violation::BrokenGuarantee, node: NodeId
 }
 
 /// Returns the heading of a broken guarantee, what it says, and where that is written.
-pub fn broken(broken: &crate::stage::violation::BrokenGuarantee) -> [String; 3] {
+pub fn broken(broken: &crate::state::violation::BrokenGuarantee) -> [String; 3] {
     let promise = if broken.outside.is_some() { HOLDS_IN_MODEL } else { SHOULD_HOLD };
     [
         format!("{BROKEN}: {}", crate::details::words::guarantee(broken.name)),
@@ -298,7 +298,7 @@ pub fn writes(name: &str) -> String {
 }
 
 /// What a message says. `name`: the command that it is about.
-pub fn says(flight: &crate::stage::flights::Flight<'_>, name: Option<&str>) -> String {
+pub fn says(flight: &crate::state::flights::Flight<'_>, name: Option<&str>) -> String {
     use consensus_engine::protocol::Purpose;
     let (from, to) = (flight.flight.from, flight.flight.to);
     match (flight.contents.purpose, flight.news, name) {
@@ -353,4 +353,9 @@ pub fn status(node: &Node) -> String {
         Status::Follows if node.restarted => RESTARTED.to_owned(),
         Status::Follows => String::new(),
     }
+}
+
+/// The mark of a node that the learner bets on, as the first one, the second one, and so on.
+pub fn your_bet(place: usize) -> String {
+    if place == 0 { "your bet".to_owned() } else { format!("your bet number {}", place + 1) }
 }

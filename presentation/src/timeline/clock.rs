@@ -1,10 +1,12 @@
 //! The time of the run, and its branches.
 
-use crate::player::goal::RunUntil;
-use crate::player::status::PlaybackStatus;
+use crate::timeline::goal::RunUntil;
+use crate::timeline::status::PlaybackStatus;
 use crate::{interventions, timeline};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Branch, EndReason};
+
+pub use super::branch::BranchLine;
 
 /// The clock.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,17 +39,6 @@ pub struct Clock {
     pub changes: usize,
     /// The last goal, and whether the run has reached it.
     pub run_until: Option<RunUntil>,
-}
-
-/// A branch of the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BranchLine {
-    /// The branch that it left, and the time, µs; `None` for the original run.
-    pub left: Option<(usize, u64)>,
-    /// The end of its computed part, µs.
-    pub until: u64,
-    /// Its last intervention in words.
-    pub last_action: String,
 }
 
 impl Clock {

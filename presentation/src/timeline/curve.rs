@@ -1,6 +1,6 @@
 //! The story of the run: how many commands were committed over time, and what happened.
 
-use crate::player::status::PlaybackStatus;
+use crate::timeline::status::PlaybackStatus;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scheduler;

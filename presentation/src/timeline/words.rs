@@ -1,7 +1,7 @@
 //! The bar at the bottom.
 
-use crate::player::goal::Goal;
 use crate::timeline::curve::{MarkKind, StretchKind};
+use crate::timeline::goal::Goal;
 use consensus_engine::protocol::{NodeId, Problem};
 
 pub const LABEL: &str = "Time";
@@ -92,7 +92,7 @@ pub fn goal(goal: Goal, problem: Problem) -> String {
     }
 }
 
-pub fn branch(number: usize, line: &crate::timeline::clock::BranchLine) -> String {
+pub fn branch(number: usize, line: &super::branch::BranchLine) -> String {
     let name = match line.left {
         None => "original run".to_owned(),
         Some((_, at)) => format!("branch {number}, from {}", crate::english::short_seconds(at)),

@@ -1,7 +1,7 @@
 //! `headless check --walks`.
 
-use crate::arguments::number;
 use crate::exit::{Exit, Result};
+use crate::numbers::number;
 use crate::output::print;
 use crate::progress::Progress;
 use consensus_engine::checker::walks::{Plan, Walks};

@@ -8,8 +8,8 @@ use crate::beats::observer::{Handler, Observation};
 use crate::beats::reasons::{self, Use};
 use crate::perspective::Perspective;
 use crate::protocols;
-use crate::stage::cluster::Cluster;
-use crate::stage::violation::BrokenGuarantee;
+use crate::state::cluster::Cluster;
+use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind};
 

@@ -4,8 +4,8 @@ use super::logs;
 use super::table::{GAP, Table};
 use crate::figure::sheet::Sheet;
 use crate::figure::svg::{ALARM, INK, Pen, SOLID};
+use crate::protocols::logs::Logs;
 use crate::stage::layout::{Board, Note, NoteKind};
-use crate::stage::logs::Logs;
 use crate::stage::words as stage;
 use crate::text::{BODY, SMALL};
 

@@ -6,10 +6,10 @@ use crate::figure::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pe
 use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
 use crate::geometry::{Point, Rect};
-use crate::stage::flights::flights;
 use crate::stage::layout::{Board, Card, End, Flow, Way, WayKind};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::words as stage;
+use crate::state::flights::flights;
 use crate::text::{Font, LINE};
 use consensus_engine::protocol::{NodeSet, ProtocolInfo};
 use consensus_engine::simulation::World;

@@ -6,9 +6,9 @@ use crate::figure::sheet::Sheet;
 use crate::figure::svg::ALARM;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use crate::stage::cluster::Cluster;
-use crate::stage::logs::{self, Logs, Look};
+use crate::protocols::logs::{self, Logs, Look};
 use crate::stage::words as stage;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
 
 /// The corner of a command that was sent twice.

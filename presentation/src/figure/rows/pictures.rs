@@ -10,12 +10,12 @@ use crate::figure::words;
 use crate::protocols::ben_or::votes::{Reason, Votes};
 use crate::protocols::broadcast::orders::Orders;
 use crate::protocols::floodset::known_values::Knowledge;
+use crate::protocols::logs::Look;
 use crate::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use crate::protocols::words::DECIDES;
 use crate::protocols::{ben_or, broadcast, floodset, paxos};
-use crate::stage::cluster::Cluster;
-use crate::stage::logs::Look;
 use crate::stage::words as stage;
+use crate::state::cluster::Cluster;
 use crate::text::shortened;
 use consensus_engine::protocol::NodeId;
 

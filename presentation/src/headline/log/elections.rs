@@ -6,7 +6,7 @@ use crate::headline::account::Situation;
 use crate::headline::faults::Faults;
 use crate::headline::network;
 use crate::protocols;
-use crate::stage::cluster::Status;
+use crate::state::cluster::Status;
 use consensus_engine::protocol::NodeId;
 
 /// Returns why there is or was an election, and then how many there have been. `leader` is the node that the title names as

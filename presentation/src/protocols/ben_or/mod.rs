@@ -1,6 +1,5 @@
 //! Ben-Or.
 
-pub(crate) mod headline;
 pub mod votes;
 pub mod words;
 

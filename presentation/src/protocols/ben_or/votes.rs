@@ -3,7 +3,7 @@
 use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::{NodeState, Past};
-use crate::stage::cluster::Cluster;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{Message, NodeId, Value};
 use consensus_engine::protocols::ben_or::message::BenOrMessage;
 use consensus_engine::protocols::ben_or::variant::{Broken, VARIANTS};

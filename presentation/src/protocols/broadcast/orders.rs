@@ -3,7 +3,7 @@
 use super::comparison::{Deliveries, Inversion};
 use crate::colour::{Label, Names};
 use crate::perspective::Perspective;
-use crate::stage::cluster::Cluster;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! FloodSet: why a value took more than one round to reach a node.
 
-use super::known_values::Flooding;
+use super::flooding::Flooding;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::simulation::{MessageStatus, World};
 

@@ -1,7 +1,7 @@
 //! FloodSet.
 
 pub mod concealment;
-pub(crate) mod headline;
+mod flooding;
 pub mod known_values;
 pub mod words;
 

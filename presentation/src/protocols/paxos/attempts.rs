@@ -3,7 +3,7 @@
 use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::{NodeState, Past};
-use crate::stage::cluster::Cluster;
+use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::protocols::ballot::Ballot;
 use consensus_engine::simulation::World;

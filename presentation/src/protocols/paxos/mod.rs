@@ -1,7 +1,6 @@
 //! Paxos.
 
 pub mod attempts;
-pub(crate) mod headline;
 pub mod words;
 
 use super::Presenter;

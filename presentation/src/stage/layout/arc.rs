@@ -1,6 +1,6 @@
 //! The way of a message: two quarter ellipses to the left of the nodes, from row to row.
 
-use super::board::Gutter;
+use super::gutter::Gutter;
 use crate::geometry::Point;
 use consensus_engine::protocol::NodeId;
 use std::f64::consts::PI;

@@ -1,13 +1,14 @@
 //! The words between the rows. Above each side of the network is a band with its wall, its note and the label of its commit
 //! line. A band keeps its height while the commit line moves.
 
-use super::board::{Content, Row};
+use super::content::{Content, NAMED};
+use super::row::Row;
 use super::sizes::{self, Room, Sizes};
 use crate::geometry::{Point, Rect};
+use crate::protocols::logs::{Holders, Line};
 use crate::protocols::picture::Picture;
-use crate::stage::logs::{Holders, Line};
-use crate::stage::sides::SideNote;
 use crate::stage::words;
+use crate::state::sides::SideNote;
 use crate::text::{self, LINE};
 use consensus_engine::protocol::Problem;
 
@@ -115,8 +116,8 @@ impl<'a> Bands<'a> {
             Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
         let own_line =
             self.side_note(side, 0.0).is_some_and(|it| !labelled || it.area.right() + 3.0 * BESIDE > leftmost);
-        let named = content.cluster.nodes.len() > sizes::NAMED
-            && matches!(content.picture, Picture::Lists | Picture::Orders(_));
+        let named =
+            content.cluster.nodes.len() > NAMED && matches!(content.picture, Picture::Lists | Picture::Orders(_));
         let headed = side == 0 && !content.unrolled && (named || content.shows_terms());
         [side > 0, own_line, labelled, headed].map(|shown| if shown { line } else { 0.0 })
     }

@@ -1,10 +1,11 @@
 //! The legend: it explains what is on the stage, and nothing else. It keeps its height while entries come and go.
 
-use super::board::{Content, Row};
+use super::content::Content;
+use super::entry::{Entry, Sample};
+use super::row::Row;
 use super::sizes::{self, Room};
 use crate::geometry::Rect;
-use crate::stage::logs::{List, Look};
-use crate::stage::signs::Glyph;
+use crate::protocols::logs::{List, Look};
 use crate::stage::words;
 use crate::text;
 use consensus_engine::protocol::Problem;
@@ -16,32 +17,6 @@ const SAMPLE: f64 = 1.9;
 const GAP: f64 = 1.3;
 /// The number of lines that a stage wider than a phone has.
 const LINES: usize = 2;
-
-/// What an entry shows before its words. The order is that of the legend.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum Sample {
-    /// The name of what the picture shows.
-    Caption,
-    Committed,
-    Unheard,
-    Uncommitted,
-    Replaced,
-    NoOp,
-    Again,
-    Sign(Glyph),
-    Lost,
-    /// Words without a sample. They are left out where they would need a further line.
-    Hint,
-}
-
-/// An entry of the legend.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub struct Entry {
-    pub sample: Sample,
-    pub words: String,
-}
 
 /// The entries with their places, from the upper left corner of the legend.
 #[derive(Clone, Debug, Default, PartialEq)]

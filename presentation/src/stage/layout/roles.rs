@@ -1,14 +1,13 @@
 //! The words beside a node: what it does, and as many further facts as its row has room for.
 
-use super::board::Content;
+use super::content::Content;
 use super::sizes::Sizes;
 use crate::geometry::Rect;
-use crate::learning;
+use crate::protocols::logs::List;
 use crate::protocols::paxos;
 use crate::protocols::picture::Picture;
-use crate::stage::cluster::Status;
-use crate::stage::logs::List;
 use crate::stage::words;
+use crate::state::cluster::Status;
 use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
@@ -45,7 +44,7 @@ pub(super) fn lines(content: &Content<'_>, id: NodeId, area: Rect, font: f64, si
     let tally = content.inboxes.tally.filter(|(asker, ..)| *asker == id);
     facts.extend(tally.map(|(_, have, need)| (words::tally(have, need), RoleKind::Fact)));
     let bet = content.bets.iter().position(|bet| *bet == id);
-    facts.extend(bet.map(|place| (learning::words::your_bet(place).to_string(), RoleKind::Bet)));
+    facts.extend(bet.map(|place| (words::your_bet(place), RoleKind::Bet)));
     // The list of a crashed node shows its disk.
     let is_empty = |list: &List| !list.earlier && list.before.is_none() && list.cells.iter().all(Option::is_none);
     let has_no_log = node.status == Status::Crashed

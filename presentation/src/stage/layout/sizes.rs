@@ -1,12 +1,10 @@
 //! The widths of the stage's parts, and the sizes of nodes and cells. No width depends on the height, so the columns stay where
 //! they are when a headline gains a line.
 
-use super::board::Content;
+use super::content::{Content, NAMED};
 use crate::protocols::picture::Picture;
 use crate::text;
 
-/// The most nodes for which rows are high enough for words.
-pub(super) const NAMED: usize = 9;
 /// The size of the page's small font, px. Lengths below are given for it, and grow with the font.
 const FONT: f64 = 13.5;
 /// The width below which a role has no column of its own.

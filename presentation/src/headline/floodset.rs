@@ -1,0 +1,50 @@
+//! The headline of FloodSet.
+
+use super::account::{Account, Situation};
+use super::suggestion::{Suggestion, Try};
+use super::{decision, words};
+use crate::claims::RoundClaim;
+use crate::claims::rounds::Hider;
+use crate::protocols::floodset::known_values::Knowledge;
+use crate::state::violation;
+
+/// The variant that stops one round too early.
+const ROUND_LESS: &str = "one-round-less";
+
+/// Tells about the round or the decision, and about a value that was hidden.
+pub(crate) fn account(situation: Situation<'_>, known: &Knowledge) -> Account {
+    let round = known.rounds.last().map_or(0, |round| round.number);
+    let sound = situation.correct() && violation::outside_model(situation.world).is_none();
+    let hidden = hidden(known);
+    if let Some(decided) = decision::decided(situation) {
+        let suggestion = match hidden {
+            Some(RoundClaim::Hidden { by: Hider::Crashes(_), .. }) if sound => {
+                Suggestion::new(words::STOP_EARLIER, Try::BreakRule(ROUND_LESS, 0))
+            }
+            _ => Suggestion::new(words::HIDE, Try::Open("floodset-rounds")),
+        };
+        return decided.stressing(hidden).suggesting([suggestion]);
+    }
+    if round == 0 || situation.world.frontier() > 0 {
+        return decision::account(situation);
+    }
+    let rule = if sound { Some(RoundClaim::FloodGoal) } else { situation.correct().then_some(RoundClaim::FloodRule) };
+    Account::titled(RoundClaim::Floods(round))
+        .stressing(hidden)
+        .saying(rule)
+        .saying(situation.absences())
+        .saying(situation.cut())
+}
+
+/// Returns the value that a node has lacked longest. A crash is the cause only if no message was late or lost.
+fn hidden(known: &Knowledge) -> Option<RoundClaim> {
+    let found = known.concealment.as_ref()?;
+    let by = match (found.late.len(), found.lost.len(), found.crashed.len()) {
+        (0, 0, 0) => return None,
+        (0, 0, crashes) => Hider::Crashes(crashes),
+        (0, ..) => Hider::Lost,
+        _ => Hider::Late,
+    };
+    let value = known.values[found.value].text.to_string();
+    Some(RoundClaim::Hidden { value, from: found.from, rounds: found.rounds as usize, by })
+}

@@ -1,0 +1,117 @@
+//! What the stage shows, before anything has a place.
+
+use super::entry::Entry;
+use crate::protocols::logs::{Cell, Logs};
+use crate::protocols::picture::Picture;
+use crate::stage::inboxes::Inboxes;
+use crate::state::cluster::Cluster;
+use crate::state::violation::{BrokenGuarantee, Disagreement};
+use crate::text;
+use consensus_engine::protocol::{NodeId, Problem};
+
+/// The most nodes for which rows are high enough for words.
+pub(super) const NAMED: usize = 9;
+
+/// The greatest width of a name, as a multiple of its font's size. Longer ones are cut off.
+const LONGEST_NAME: f64 = 12.0;
+
+/// What the stage shows.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Content<'a> {
+    pub cluster: &'a Cluster,
+    pub logs: &'a Logs,
+    pub picture: &'a Picture,
+    pub problem: Problem,
+    pub inboxes: &'a Inboxes,
+    /// The broken guarantee that is shown with the lists.
+    pub broken: Option<&'a BrokenGuarantee>,
+    /// The node whose inbox is open.
+    pub opened: Option<NodeId>,
+    /// The nodes that the learner bets on, in this order.
+    pub bets: &'a [NodeId],
+    /// Whether the algorithm is open, so that entries show their index and term.
+    pub numbered: bool,
+    /// Whether the history takes the place of the messages.
+    pub unrolled: bool,
+    /// The width of a name that was shown a moment ago; see [`Content::name_width`].
+    pub earlier_name: f64,
+    /// The entries of the legend that were shown a moment ago, and stay.
+    pub earlier_entries: &'a [Entry],
+}
+
+impl<'a> Content<'a> {
+    pub fn new(
+        cluster: &'a Cluster,
+        logs: &'a Logs,
+        picture: &'a Picture,
+        problem: Problem,
+        inboxes: &'a Inboxes,
+    ) -> Content<'a> {
+        Content {
+            cluster,
+            logs,
+            picture,
+            problem,
+            inboxes,
+            broken: None,
+            opened: None,
+            bets: &[],
+            numbered: false,
+            unrolled: false,
+            earlier_name: 0.0,
+            earlier_entries: &[],
+        }
+    }
+
+    pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
+        let lists = if *self.picture == Picture::Lists { &self.logs.lists[..] } else { &[] };
+        lists.iter().flat_map(|list| list.cells.iter().flatten())
+    }
+
+    pub(super) fn disagreement(&self) -> Option<&'a Disagreement> {
+        self.broken?.disagreement.as_ref().filter(|_| *self.picture == Picture::Lists)
+    }
+
+    /// Returns whether each entry shows the term in which it was written, and each column its index.
+    pub fn shows_terms(&self) -> bool {
+        let has_terms = *self.picture == Picture::Lists && !self.cluster.epoch_word.is_empty();
+        let has_room = self.cluster.nodes.len() <= NAMED && self.disagreement().is_none() && !self.unrolled;
+        has_terms && has_room && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
+    }
+
+    /// Returns the names in the columns.
+    pub fn names(&self) -> Vec<&'a str> {
+        let mut names: Vec<&str> = match self.picture {
+            Picture::Orders(orders) => {
+                orders.sequences.iter().flat_map(|it| it.messages.iter().flatten()).map(|it| &*it.text).collect()
+            }
+            _ => self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect(),
+        };
+        names.sort_unstable();
+        names.dedup();
+        names
+    }
+
+    /// Returns the width of the widest name, as a multiple of its font's size. A name of several words has two lines, unless
+    /// a term takes one of them.
+    pub fn name_width(&self) -> f64 {
+        let one_line = self.shows_terms();
+        let width = |line: &str| text::width(line, 100.0, true) / 100.0;
+        let needed = |name: &str| {
+            let breaks = name.match_indices(' ').filter(|_| !one_line);
+            breaks.map(|(at, _)| width(&name[..at]).max(width(&name[at + 1..]))).fold(width(name), f64::min)
+        };
+        self.names().into_iter().map(needed).fold(self.earlier_name, f64::max).min(LONGEST_NAME)
+    }
+
+    /// Returns the nodes of each group of rows. Two nodes that disagree stand together, above all others.
+    pub(super) fn groups(&self) -> Vec<Vec<NodeId>> {
+        let Some(found) = self.disagreement() else {
+            return self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect();
+        };
+        let mut nodes: Vec<NodeId> = self.cluster.rows().collect();
+        nodes.sort_by_key(|node| found.sides.iter().all(|(own, _)| own != node));
+        vec![nodes]
+    }
+}

@@ -1,0 +1,268 @@
+//! What moves on the stage: the ways of the messages, their signs and their labels.
+
+mod labels;
+
+pub use labels::Label;
+
+use super::arc::Arc;
+use super::gutter::{BEAT_MARGIN, Gutter};
+use crate::geometry::{Point, Rect};
+use crate::stage::signs::{Glyph, Sign};
+use crate::stage::traffic::{DETAILED, Moving, Traffic};
+use crate::stage::words;
+use crate::text;
+use consensus_engine::protocol::NodeId;
+use labels::Labeller;
+
+/// The size of an arrowhead that stands for a message, px.
+const SMALL: f64 = 9.0;
+/// The smallest font for the name of a command, px.
+const LEGIBLE: f64 = 11.0;
+/// The distance between the places that a sign tries on its way, px.
+const STEP: f64 = 6.0;
+/// The time for which a countdown has its full length, µs.
+const COUNTDOWN_US: f64 = 300_000.0;
+
+/// Why a way is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WayKind {
+    /// It is a link, whatever it carries.
+    Link,
+    /// It is a link that is cut.
+    Cut,
+    /// A message takes it: one with this glyph, and with a command of this colour.
+    Message(Glyph, Option<u8>),
+}
+
+/// How a way ends.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum End {
+    Open,
+    Arrowhead,
+    /// With a cross at this part of its length: the message gets no further.
+    Stop(f64),
+}
+
+/// A line from one row to another.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Way {
+    pub arc: Arc,
+    pub kind: WayKind,
+    pub end: End,
+}
+
+/// The sign of a moving message, in its place.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Mark {
+    /// The message, if a click can open it.
+    pub id: Option<u32>,
+    pub area: Rect,
+    pub sign: Sign,
+    /// The size of the font of its name.
+    pub font: f64,
+    /// Where it goes, as a vector of length 1.
+    pub direction: Point,
+    /// Whether an arrowhead in front of the sign shows that.
+    pub pointed: bool,
+    /// Whether it steps back, because nothing will come of it or because another message is selected.
+    pub faint: bool,
+    pub selected: bool,
+}
+
+/// The time that a node still waits before it times out.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Countdown {
+    pub bar: Rect,
+    pub words: String,
+    pub area: Rect,
+}
+
+/// The places of all that moves, in the order of painting.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Flow {
+    /// The nodes that the beat is about.
+    pub highlighted: Vec<Rect>,
+    pub ways: Vec<Way>,
+    pub countdowns: Vec<Countdown>,
+    pub marks: Vec<Mark>,
+    pub labels: Vec<Label>,
+}
+
+impl Flow {
+    /// Places the moving messages in the gutter. Where the two do not have the same nodes, nothing is placed.
+    pub fn of(gutter: &Gutter, traffic: &Traffic) -> Flow {
+        let mut flow = Flow::default();
+        let nodes = traffic.moving.iter().flat_map(|it| [it.from, it.to]).chain(traffic.highlighted.iter());
+        let nodes = nodes.chain(traffic.links.iter().flat_map(|(from, to, _)| [*from, *to]));
+        let nodes = nodes.chain(traffic.requests.iter().map(|it| it.to)).chain(traffic.timeouts.iter().map(|it| it.0));
+        if nodes.max().is_none_or(|node| node.index() >= gutter.discs.len()) {
+            return flow;
+        }
+        flow.highlighted = traffic.highlighted.iter().map(|node| gutter.discs[node.index()]).collect();
+        // The labels of a beat stand to the left of its ways.
+        let room = gutter.clear - gutter.area.x;
+        let half_sign = sign_size(gutter) / 2.0;
+        let margin = if traffic.inboxes.told { BEAT_MARGIN } else { 0.1 } * room;
+        let margin = margin.max(gutter.stepped_back + half_sign);
+        for (from, to, cut) in &traffic.links {
+            let (arc, kind) = (Arc::between(gutter, *from, *to, false, margin), [WayKind::Link, WayKind::Cut]);
+            flow.ways.push(Way { arc, kind: kind[usize::from(*cut)], end: End::Open });
+        }
+        let mut taken = gutter.taken.clone();
+        flow.place_messages(gutter, traffic, margin, &mut taken);
+        let mut captions = traffic.captions.clone();
+        for request in &traffic.requests {
+            let (mut mark, disc) = (Mark::new(gutter, &request.sign), gutter.discs[request.to.index()]);
+            let x = (gutter.tails[request.to.index()] - mark.area.width - gutter.area.x).max(0.0) * request.part;
+            (mark.area.x, mark.area.y) = (gutter.area.x + x, disc.middle().y - mark.area.height / 2.0);
+            if traffic.still && taken.iter().any(|area| area.meets(mark.area)) {
+                continue;
+            }
+            let of = vec![flow.marks.len()];
+            captions.extend(request.caption.clone().map(|text| crate::stage::traffic::Caption { text, of }));
+            taken.push(mark.area);
+            flow.marks.push(mark);
+        }
+        let mut labeller = Labeller::new(gutter, &flow, taken);
+        let labels = captions.iter().filter_map(|caption| labeller.place(caption)).collect();
+        let countdown = |(node, left): &(NodeId, u64)| Countdown::new(gutter, *node, *left);
+        let countdowns = traffic.timeouts.iter().filter_map(countdown).filter(|it| labeller.is_free(it.area)).collect();
+        Flow { labels, countdowns, ..flow }
+    }
+
+    /// Adds a mark for each moving message, in their order. The places that they take are added to `taken`.
+    fn place_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64, taken: &mut Vec<Rect>) {
+        let told = traffic.inboxes.told;
+        let has_selected = traffic.selected.is_some() && traffic.moving.iter().any(|it| it.id == traffic.selected);
+        let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
+        let arc = |it: &Moving| Arc::between(gutter, it.from, it.to, it.answer && !told, margin);
+        let arcs: Vec<Arc> = traffic.moving.iter().map(arc).collect();
+        let stops: Vec<Option<f64>> = arcs.iter().zip(&traffic.moving).map(|(arc, it)| stop(gutter, arc, it)).collect();
+        for (arc, stop) in arcs.iter().zip(&stops) {
+            taken.extend(stop.map(|part| Rect::around(arc.at(part), gutter.font, gutter.font)));
+        }
+        // Signs choose their places before arrowheads do.
+        let (signs, plain): (Vec<usize>, Vec<usize>) =
+            (0..marks.len()).partition(|place| traffic.moving[*place].sign.glyph != Glyph::Plain);
+        for place in signs.into_iter().chain(plain) {
+            let (message, arc, stop) = (&traffic.moving[place], &arcs[place], stops[place]);
+            let mut mark = Mark::new(gutter, &message.sign);
+            let (first, last) = mark.stretch(arc, stop);
+            let wanted = if told { last.min(0.5) } else { first + (last - first) * message.part };
+            let mut part = wanted;
+            if traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED) {
+                let found = mark.free_part(gutter, arc, stop, wanted, taken).or_else(|| {
+                    mark = Mark::new(gutter, &Sign { glyph: Glyph::Plain, ..message.sign.clone() });
+                    mark.free_part(gutter, arc, stop, wanted, taken)
+                });
+                part = found.unwrap_or(wanted);
+                taken.push(mark.area_at(gutter, arc, part));
+            }
+            if told {
+                part = first + (part - first) * message.part;
+            }
+            mark.area = mark.area_at(gutter, arc, part);
+            mark.selected = has_selected && message.id == traffic.selected;
+            mark.faint = !mark.selected && (message.idle || has_selected);
+            (mark.id, mark.direction, mark.pointed) = (message.id, arc.direction(part), !told);
+            marks[place] = Some(mark);
+            if message.traced {
+                let end = stop.map_or(End::Arrowhead, End::Stop);
+                self.ways.push(Way { arc: *arc, kind: WayKind::Message(message.sign.glyph, message.sign.colour), end });
+            }
+        }
+        self.marks = marks.into_iter().flatten().collect();
+    }
+
+    /// Returns the message whose sign is nearest to a point, if one is within `distance`.
+    pub fn hit(&self, at: Point, distance: f64) -> Option<u32> {
+        let near = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), mark.id?)));
+        near.filter(|(own, _)| *own <= distance).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, id)| id)
+    }
+}
+
+/// Returns the part of its way at which a lost message is stopped: at a wall, or else shortly before its receiver.
+fn stop(gutter: &Gutter, arc: &Arc, message: &Moving) -> Option<f64> {
+    let at_wall = || gutter.walls.iter().filter_map(|wall| arc.crosses(*wall)).reduce(f64::min);
+    message.lost.then(|| at_wall().unwrap_or((1.0 - 1.6 * gutter.font / arc.length()).max(0.6)))
+}
+
+/// Returns the size of a command's sign.
+fn sign_size(gutter: &Gutter) -> f64 {
+    let node = gutter.discs.first().map_or(0.0, |disc| disc.height);
+    (0.68 * node).min(0.4 * gutter.area.width).clamp(16.0, 3.0 * gutter.font)
+}
+
+impl Mark {
+    /// Returns a mark of the right size, without a place.
+    fn new(gutter: &Gutter, sign: &Sign) -> Mark {
+        let size = sign_size(gutter);
+        let font = gutter.font.min(0.5 * size);
+        let room = (0.6 * gutter.area.width).min(7.0 * font);
+        let name = sign.name.as_ref().filter(|_| sign.glyph == Glyph::Command);
+        let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
+        // A name that cannot be read is left out. The colour still tells whose command it is.
+        let name =
+            name.map(|name| if font < LEGIBLE { String::new() } else { text::truncated(&name, font, true, room) });
+        let (width, height) = match sign.glyph {
+            Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
+            Glyph::Plain => (SMALL, SMALL),
+            Glyph::Commit => (0.4 * size, 0.4 * size),
+            Glyph::Ask | Glyph::Yes | Glyph::No | Glyph::Stored => ((0.74 * size).max(16.0), (0.74 * size).max(16.0)),
+        };
+        Mark {
+            id: None,
+            area: Rect::new(0.0, 0.0, width, height),
+            sign: Sign { name: name.map(Into::into), ..sign.clone() },
+            font,
+            direction: Point { x: 1.0, y: 0.0 },
+            pointed: true,
+            faint: false,
+            selected: false,
+        }
+    }
+
+    /// Returns the first and the last part of a way at which the mark is clear of the way's ends.
+    fn stretch(&self, arc: &Arc, stop: Option<f64>) -> (f64, f64) {
+        let half = self.area.width / 2.0;
+        let last = (stop.unwrap_or(1.0) - (half + 14.0) / arc.length()).max(0.0);
+        (((half + 3.0) / arc.length()).min(last), last)
+    }
+
+    fn area_at(&self, gutter: &Gutter, arc: &Arc, part: f64) -> Rect {
+        let area = Rect::around(arc.at(part), self.area.width, self.area.height);
+        let x = area.x.min(gutter.area.right() - area.width).max(gutter.area.x);
+        Rect { x, y: area.y.min(gutter.area.bottom() - area.height).max(gutter.area.y), ..area }
+    }
+
+    /// Returns the free part of the way that is nearest to `wanted`.
+    fn free_part(&self, gutter: &Gutter, arc: &Arc, stop: Option<f64>, wanted: f64, taken: &[Rect]) -> Option<f64> {
+        let ((first, last), step) = (self.stretch(arc, stop), STEP / arc.length());
+        let wanted = wanted.clamp(first, last);
+        let steps = (0..=((last - first) / step) as u32).map(|steps| f64::from(steps) * step);
+        let mut parts = steps.flat_map(|away| [wanted + away, wanted - away]).filter(|it| (first..=last).contains(it));
+        parts.find(|part| {
+            let area = self.area_at(gutter, arc, *part).grown(3.0);
+            !taken.iter().any(|other| other.meets(area))
+        })
+    }
+}
+
+impl Countdown {
+    /// Returns the countdown beside a node, if its row has room for the words.
+    fn new(gutter: &Gutter, node: NodeId, left_us: u64) -> Option<Countdown> {
+        let (disc, right) = (gutter.discs[node.index()], gutter.tails[node.index()] - 12.0);
+        let (words, full) = (words::asks_in(left_us / 1000), text::width(&words::asks_in(300), gutter.font, false));
+        let (width, height) = (full.max(text::width(&words, gutter.font, false)), text::LINE * gutter.font + 8.0);
+        let area = Rect::new(right - width, disc.middle().y - height / 2.0, width, height);
+        let length = (left_us as f64 / COUNTDOWN_US * full).clamp(3.0, full);
+        let bar = Rect::new(right - length, area.bottom() - 6.0, length, 6.0);
+        (height <= disc.height).then_some(Countdown { bar, words, area })
+    }
+}

@@ -1,0 +1,52 @@
+//! The row of a node: its inbox, its disc and its role.
+
+use super::cards::Inbox;
+use super::content::Content;
+use super::gutter::BEAT_MARGIN;
+use super::roles::{self, RoleLine};
+use super::sizes::{Room, Sizes};
+use crate::geometry::{Point, Rect};
+use consensus_engine::protocol::NodeId;
+
+/// The row of a node.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Row {
+    pub node: NodeId,
+    pub area: Rect,
+    /// The place of the node itself.
+    pub disc: Rect,
+    /// What the node does, and the room for these words.
+    pub role: Vec<RoleLine>,
+    pub role_area: Rect,
+    pub inbox: Inbox,
+}
+
+impl Row {
+    pub(super) fn new(content: &Content<'_>, room: Room, sizes: &Sizes, node: NodeId, y: f64) -> Row {
+        let area = Rect::new(0.0, y, room.width, sizes.row);
+        let disc =
+            Rect::around(Point { x: sizes.gutter + sizes.slot / 2.0, y: area.middle().y }, sizes.node, sizes.node);
+        let role_area = match sizes.compact {
+            true => {
+                let top = y + (sizes.row - sizes.head - sizes.cell) / 2.0;
+                Rect::new(sizes.list(), top, room.width - sizes.list(), sizes.head)
+            }
+            false => Rect::new(sizes.gutter + sizes.slot + 10.0, y, sizes.role - 12.0, sizes.row),
+        };
+        let (gutter, unit) = (sizes.gutter, room.unit());
+        let (x, width) = match (content.inboxes.told, content.inboxes.stand_back()) {
+            (false, false) => (0.0, gutter),
+            // The buttons stay at their node, and leave a part of the gutter to the beat.
+            (true, false) => {
+                let width = (0.6 * gutter).max(gutter.min(180.0 * unit));
+                (gutter - width, width)
+            }
+            (true, true) => (0.0, (BEAT_MARGIN * gutter).max(52.0 * unit).min(gutter)),
+            // A question may be about the messages that wait.
+            (false, true) => (0.0, 0.68 * gutter),
+        };
+        let inbox = Inbox::of(content.inboxes, node, Rect::new(x, y, width, sizes.row), sizes.card);
+        Row { node, area, disc, role: roles::lines(content, node, role_area, room.font, sizes), role_area, inbox }
+    }
+}

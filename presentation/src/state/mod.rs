@@ -1,0 +1,12 @@
+//! What a run is like at one moment, as every feature needs it. Nothing here knows how it is shown.
+
+pub mod cluster;
+pub mod deliveries;
+pub mod elections;
+pub mod flights;
+pub mod names;
+pub mod origin;
+pub mod safety;
+pub mod sides;
+pub mod violation;
+pub mod waiting;

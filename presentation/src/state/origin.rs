@@ -1,0 +1,21 @@
+//! Whether the protocol of a run is built in, or a program that a visitor has written.
+
+use consensus_engine::erased::program::JAVASCRIPT;
+use consensus_engine::protocol::ProtocolInfo;
+use consensus_engine::scenario::Scenario;
+use consensus_engine::simulation::World;
+
+/// Returns whether a protocol was written in JavaScript.
+pub fn is_script(protocol: &ProtocolInfo) -> bool {
+    protocol.id == JAVASCRIPT
+}
+
+/// Returns whether the protocol of a run is known to be correct: it is one of ours, with all its rules.
+pub fn is_correct_built_in(scenario: &Scenario) -> bool {
+    scenario.variant == "correct" && !is_script(scenario.protocol)
+}
+
+/// Returns whether the protocol may have no leaders at all: it was written in JavaScript, and none of its nodes has led.
+pub fn may_be_leaderless(world: &World) -> bool {
+    is_script(world.scenario().protocol) && world.leaderships().is_empty()
+}

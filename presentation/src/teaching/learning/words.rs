@@ -1,0 +1,143 @@
+//! Lessons and challenges.
+
+use crate::english::{number, short_seconds, upper};
+
+pub use crate::stage::words::your_bet;
+
+pub const NOTE: &str = "In every lesson you say what happens next, see it, and then do it yourself.";
+pub const LOADING: &str = "One moment …";
+pub const CHALLENGES: &str = "Challenges";
+pub const BACK: &str = "Back to the run";
+pub const OPEN_FILE: &str = "Open a file, or your students' links";
+pub const CLASS_FILE: &str =
+    "To mark a class, open a text file or a table with a line for each student: the name, a comma, and the link.";
+pub const SAVE: &str = "Take your progress with you";
+pub const DONE: &str = "done";
+pub const NO_CHALLENGE: &str = "None of these links belongs to a challenge that is open here";
+pub const MARKS: [&str; 3] = ["Name", "Solved", "Why not"];
+pub const SAVE_MARKS: &str = "Save as a table (CSV)";
+pub const YES: &str = "yes";
+pub const NO: &str = "no";
+pub const NOT_IN_COLLECTION: &str =
+    "This lesson or challenge is not in the collection. If you have its file, open it under “Lessons”.";
+pub const NOT_READ: &str = "This file holds neither lessons nor your progress";
+
+pub fn title(lessons: usize) -> String {
+    let questions = if lessons == 1 { "question" } else { "questions" };
+    format!("{} {questions}, about five minutes each", upper(&number(lessons)))
+}
+
+/// How many of a class have solved a challenge.
+pub fn marks(met: usize, all: usize) -> String {
+    format!("{met} of {all} have solved it.")
+}
+
+/// The button that opens the next lesson.
+pub fn next_lesson(title: &str, first: bool) -> String {
+    if first { format!("Begin: {title}") } else { format!("Go on: {title}") }
+}
+
+pub fn progress(lessons: [usize; 2], challenges: [usize; 2]) -> String {
+    let ([done, all], [met, every]) = (lessons, challenges);
+    format!("{done} of {all} lessons done, {met} of {every} challenges solved")
+}
+
+pub const LESSON: &str = "Lesson";
+pub const ALL: &str = "All lessons";
+pub const PREVIOUS: &str = "Back";
+pub const NEXT: &str = "Next";
+pub const SKIP: &str = "Skip this step";
+pub const FINISH: &str = "Finish the lesson";
+pub const CLICK_A_NODE: &str = "Click the node that you bet on.";
+pub const CLICK_IN_ORDER: &str = "Click one node after the other.";
+pub const CLICK_A_COMMAND: &str = "Click the command that you bet on.";
+pub const THIS_MOMENT: &str = "This is the moment";
+pub const HURRY: &str = "Show me at once";
+pub const ASK_AGAIN: &str = "Back to the question";
+pub const RIGHT: &str = "Right.";
+pub const WRONG: &str = "Not this time.";
+pub const ALL_DONE: &str = "Done.";
+pub const YOUR_TURN: &str = "Your turn.";
+pub const REMEMBER: &str = "What to remember";
+pub const REMEMBER_ALL: &str = "What to remember, from all lessons";
+pub const READ_ON: &str = "Read on: ";
+pub const PRINT: &str = "Print this page";
+pub const TRY_ONE: &str = "Now try this.";
+pub const TRY_IT: &str = "Now try to solve one of these.";
+
+pub fn step(step: usize, steps: usize) -> String {
+    format!("{} of {steps}", step + 1)
+}
+
+pub fn your_answer(answer: &str) -> String {
+    format!("You said: {answer}")
+}
+
+pub const CHALLENGE: &str = "Challenge";
+pub const HINT: &str = "Give me a hint";
+pub const NEXT_HINT: &str = "Give me another hint";
+pub const HINTS: &str = "Hints";
+pub const SHOW_SOLUTION: &str = "Show me the solution";
+pub const SOLUTION: &str = "The solution";
+pub const SOLUTION_NOTE: &str = "Click a step to see the run just after it.";
+pub const NOT_SOLVED_BY_WATCHING: &str = "Watching does not solve the challenge.";
+pub const TRY_YOURSELF: &str = "Now try it yourself";
+pub const IMPOSSIBLE: &str = "It cannot be done.";
+pub const DEAD_END: &str = "This attempt is over.";
+pub const TRY_AGAIN: &str = "Try again";
+pub const NO_MESSAGE_LEFT: &str = "No message is left to deliver.";
+pub const NO_MOVE_LEFT: &str = "All interventions are used up.";
+pub const RUN_ENDED: &str = "The run has ended before the goal was reached.";
+pub const GO_BACK: &str = "Go back to where I can still win";
+pub const WHY: &str = "Why can it not be done?";
+pub const WHY_NOTE: &str = "Write your reason in a sentence. Afterwards you can compare it with the author’s.";
+pub const WHY_TOO_SHORT: &str = "That is too short for a reason. Write at least three words.";
+pub const SUBMIT: &str = "Make the claim";
+pub const WITHDRAW: &str = "Withdraw the claim";
+pub const AGAIN: &str = "Start again";
+pub const RESCUE: &str = "Can I still win?";
+pub const STILL_POSSIBLE: &str = "Yes, it can still be won from here.";
+pub const POSSIBLE_AGAIN: &str = "Perhaps not. From this earlier moment, you surely can.";
+pub const MESSAGES: &str = "Messages in flight";
+pub const CLAIM: &str = "Claim that it cannot be done";
+pub const CLAIM_NOTE: &str =
+    "Some challenges are impossible. Say so, and the checker searches for a counterexample within bounds.";
+pub const EXAMINING: &str = "Checking the claim …";
+pub const POSSIBLE: &str = "It can be done. Try again.";
+pub const NOT_SETTLED: &str = "Inconclusive: the checker reached a bound before it had seen every state.";
+pub const HAND_IN: &str = "Get the link to hand it in";
+pub const SOLVED: &str = "Solved.";
+pub const WHICH_RULE: &str = "Which rule is missing?";
+pub const THIS_RULE: &str = "Yes, this rule is missing.";
+pub const ANOTHER_RULE: &str = "No, this protocol keeps that rule. Which one does it break?";
+pub const RESTORE: &str = "See the same steps with the rule";
+pub const SEE: &str = "See the moment";
+
+pub fn counter(name: &str, used: usize, most: usize) -> String {
+    format!("{name}: {used} of {most}")
+}
+
+/// Why an intervention is not allowed.
+pub fn refused(why: &str) -> String {
+    format!("This challenge does not allow that: {why}.")
+}
+
+/// The time of the run, which some missions name.
+pub fn now(us: u64) -> String {
+    format!("{} so far", short_seconds(us))
+}
+
+/// The delay that a message may have at most.
+pub fn late(us: u64) -> String {
+    format!("no message later than {}", short_seconds(us))
+}
+
+/// The reason that a learner wrote for a claim.
+pub fn your_reason(reason: &str) -> String {
+    format!("Your reason: {reason}")
+}
+
+/// The title of practice questions among challenges.
+pub fn practice(title: &str) -> String {
+    format!("Practice: {title}")
+}

@@ -1,0 +1,7 @@
+//! Teaching: lessons and challenges, practice, slides, homework and its marks. It builds on the views, and none of them knows it.
+
+pub mod deck;
+pub mod homework;
+pub mod learning;
+pub mod marks;
+pub mod practice;

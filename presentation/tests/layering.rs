@@ -1,0 +1,97 @@
+//! The layers of the presentation and of the command line: a module imports only from lower ones, and no files import each
+//! other in a circle.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+/// The modules of each crate, from the lowest to the highest. `docs/architecture.md` says what they do.
+const PRESENTATION: &str = "english geometry text colour site glossary perspective state claims clients protocols network \
+    setup map algorithm details check events interventions compare timeline headline workbench scenarios beats stage \
+    spacetime figure view player teaching";
+const COMMAND_LINE: &str = "exit output input png progress numbers commands arguments";
+
+/// The path of a module, such as `["stage", "layout"]`.
+type Module = Vec<String>;
+
+/// Reads the code of every module below `folder`, without comments and tests.
+fn read(folder: &Path, parent: &Module, sources: &mut BTreeMap<Module, String>) {
+    for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let module = parent.iter().cloned().chain((name != "mod").then(|| name.to_owned())).collect();
+        if path.is_dir() {
+            read(&path, &module, sources);
+        } else if !["lib", "main", "tests"].contains(&name) {
+            let text = std::fs::read_to_string(&path).unwrap();
+            let lines = text.lines().take_while(|line| *line != "mod tests {");
+            sources.insert(module, lines.map(|line| line.split("//").next().unwrap()).collect::<Vec<_>>().join("\n"));
+        }
+    }
+}
+
+/// Returns the paths with which `code` begins: `a::{b, c::d}` has two.
+fn paths(code: &str) -> Vec<Module> {
+    let code = code.trim_start();
+    if code.starts_with('{') {
+        let (mut all, mut depth) = (Vec::new(), 0);
+        for (at, letter) in code.char_indices() {
+            depth += i32::from(letter == '{') - i32::from(letter == '}');
+            match (depth, letter) {
+                (0, _) => break,
+                (1, '{' | ',') => all.extend(paths(&code[at + 1..])),
+                _ => {}
+            }
+        }
+        return all;
+    }
+    let rest = code.trim_start_matches(|letter: char| letter.is_alphanumeric() || letter == '_');
+    let name = vec![code[..code.len() - rest.len()].to_owned()];
+    let tails = rest.strip_prefix("::").map_or(vec![Vec::new()], paths);
+    tails.into_iter().map(|tail| [name.clone(), tail].concat()).collect()
+}
+
+/// Returns the modules that each module imports. Those that contain it do not count: it is a part of them.
+fn imports(folder: &str) -> BTreeMap<Module, BTreeSet<Module>> {
+    let mut sources = BTreeMap::new();
+    read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &Vec::new(), &mut sources);
+    let of = |(module, code): (&Module, &String)| {
+        let starts = code.match_indices("crate::").chain(code.match_indices("super::")).map(|(at, _)| at);
+        let written = starts.filter(|at| !code[..*at].ends_with("::")).flat_map(|at| paths(&code[at..]));
+        let resolve = |path: Module| {
+            let up = path.iter().take_while(|name| *name == "super").count();
+            let whole = [&module[..if up == 0 { 0 } else { module.len() - up }], &path[up.max(1)..]].concat();
+            let mut beginnings = (1..=whole.len()).rev().map(|length| whole[..length].to_vec());
+            beginnings.find(|it| sources.contains_key(it)).unwrap_or_else(|| panic!("{module:?} imports {path:?}"))
+        };
+        (module.clone(), written.map(resolve).filter(|other| !module.starts_with(other)).collect())
+    };
+    sources.iter().map(of).collect()
+}
+
+#[test]
+fn modules_import_only_from_lower_layers() {
+    for (folder, layers) in [("src", PRESENTATION), ("../cli/src", COMMAND_LINE)] {
+        let layer = |module: &Module| {
+            layers.split(' ').position(|name| name == module[0]).unwrap_or_else(|| panic!("{module:?} has no layer"))
+        };
+        let imports = imports(folder);
+        assert!(imports.values().flatten().count() > 30, "{folder}");
+        for (module, imported) in &imports {
+            for other in imported {
+                assert!(layer(other) <= layer(module), "{module:?} must not import {other:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn no_files_import_each_other_in_a_circle() {
+    for folder in ["src", "../cli/src"] {
+        // Removes the files that import none of the remaining ones. A circle remains to the end.
+        let mut files = imports(folder);
+        while !files.is_empty() {
+            let before = files.clone();
+            files.retain(|_, imported| imported.iter().any(|other| before.contains_key(other)));
+            assert!(files.len() < before.len(), "{folder} has a circle among {:?}", files.keys());
+        }
+    }
+}
