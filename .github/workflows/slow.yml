@@ -12,9 +12,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [packages, other-browsers, fresh-seeds, ignored, mutants, deny]
+        stage: [packages, other-browsers, fresh-seeds, ignored, mutants, semver, deny]
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The stage semver builds the last release.
+          fetch-depth: 0
       - uses: ./.github/actions/set-up
       - uses: actions/cache@v5
         with:

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, choose, moment, open, reaches, setUp } from "./lib.mjs";
+import { assertQuiet, choose, moment, open, reaches, says, setUp } from "./lib.mjs";
+import { editor } from "./workbench.mjs";
 
 const stored = (path) => readFileSync(new URL(`../released/${path}`, import.meta.url), "utf8");
 const pages = { "/course.html": `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">` };
@@ -35,6 +36,16 @@ test("the progress that 94759b9 stored in the browser is shown", async () => {
   const progress = JSON.parse(text);
   for (const id of progress.lessons) await page.locator(`[data-lesson="${id}"] .done`).waitFor();
   await page.getByText(new RegExp(`\\b${progress.challenges.length} of \\d+`)).first().waitFor();
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("a draft in the form that 84d26dc stored is opened", async () => {
+  const text = stored("84d26dc/draft.json");
+  const page = await open(stage, { reducedMotion: "reduce" });
+  await page.evaluate((text) => localStorage.setItem("workbench:broadcast", text), text);
+  await page.goto(`${stage.host.url}?workbench=broadcast`);
+  await says(editor(page), /my draft/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -36,7 +36,8 @@ Usage: cargo xtask <task>
                   archive, as one HTML file whose links lead to URL, and as an npm package
   test [stage…]   run the stages format, javascript, clippy, clippy-wasm, doc, native, page,
                   browser, workbench and end-to-end, or the named ones
-  test slow       run the stages packages, other-browsers, fresh-seeds, ignored, mutants and deny
+  test slow       run the stages packages, other-browsers, fresh-seeds, ignored, mutants, semver
+                  and deny
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
   bench           measure the engine beside its peers, and the page

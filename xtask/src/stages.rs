@@ -74,6 +74,7 @@ const SLOW: &[Stage] = &[
         run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
     },
     Stage { name: "mutants", beside: false, needs: Tool::FOR_PAGE, run: mutants },
+    Stage { name: "semver", beside: false, needs: &[Tool::SemverChecks], run: semver },
     Stage { name: "deny", beside: false, needs: &[Tool::CargoDeny], run: deny },
 ];
 
@@ -131,7 +132,7 @@ fn javascript() -> Result<()> {
 
 /// Protocols in JavaScript under Node, with the built site: the interpreter, the exercises, the guide and the npm commands.
 fn workbench() -> Result<()> {
-    let tests = ["exercises", "from-lines", "command", "guide", "interpreter"];
+    let tests = ["exercises", "from-lines", "command", "guide", "interpreter", "released"];
     let tests = tests.map(|name| format!("tests/workbench/{name}.test.mjs"));
     run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
 }
@@ -153,6 +154,15 @@ fn fresh_seeds() -> Result<()> {
 fn mutants() -> Result<()> {
     page::build(Optimise::Yes)?;
     run(command("node").arg("tests/workbench/mutation/run.mjs"))
+}
+
+/// Compares the public items of the libraries with those of the last release, which must be in the clone's history.
+fn semver() -> Result<()> {
+    const RELEASE: &str = "84d26dc";
+    const LIBRARIES: [&str; 4] = ["engine", "presentation", "workbench", "playground"];
+    // Before version 1, the tool would let a new minor version break programs. The project never does.
+    let mut check = cargo(&["semver-checks", "--release-type", "minor", "--baseline-rev", RELEASE]);
+    run(check.args(LIBRARIES.map(|name| format!("--package=consensus-{name}"))))
 }
 
 /// The licences and advisories of all dependencies.

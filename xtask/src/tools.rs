@@ -21,6 +21,7 @@ const LIGHTHOUSE: &str = "12.8.2";
 const GECKODRIVER: &str = "0.37.1";
 /// The newest that conda-forge has compiled.
 const CARGO_DENY: &str = "0.19.0";
+const SEMVER_CHECKS: &str = "0.51.0";
 const MDBOOK: &str = "0.5.2";
 
 /// One thing that a task needs.
@@ -37,6 +38,7 @@ pub enum Tool {
     EndToEnd,
     NpmPackages,
     CargoDeny,
+    SemverChecks,
     Lighthouse,
     Firefox,
     Geckodriver,
@@ -85,6 +87,7 @@ impl Tool {
             Tool::EndToEnd => "playwright-core and axe-core".into(),
             Tool::NpmPackages => "the packages of package.json".into(),
             Tool::CargoDeny => format!("cargo-deny {CARGO_DENY}"),
+            Tool::SemverChecks => format!("cargo-semver-checks {SEMVER_CHECKS}"),
             Tool::Lighthouse => format!("lighthouse {LIGHTHOUSE}"),
             Tool::Firefox => "Firefox".into(),
             Tool::Geckodriver => "geckodriver".into(),
@@ -110,6 +113,7 @@ impl Tool {
             Tool::EndToEnd => "npm ci --prefix tests/e2e".into(),
             Tool::NpmPackages => "npm ci".into(),
             Tool::CargoDeny => describe(&crates::from_source("cargo-deny", CARGO_DENY, &["--locked"])),
+            Tool::SemverChecks => describe(&crates::from_source("cargo-semver-checks", SEMVER_CHECKS, &["--locked"])),
             Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
             Tool::Firefox => apt::source(FIREFOX),
             Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER, &["--locked"])),
@@ -135,6 +139,7 @@ impl Tool {
             Tool::EndToEnd => has_locked_packages(&project::end_to_end()),
             Tool::NpmPackages => has_locked_packages(&project::root()),
             Tool::CargoDeny => has_version("cargo-deny", CARGO_DENY),
+            Tool::SemverChecks => has_version("cargo-semver-checks", SEMVER_CHECKS),
             Tool::Lighthouse => has_version("lighthouse", LIGHTHOUSE),
             Tool::Firefox => firefox().is_some(),
             Tool::Geckodriver => prints("geckodriver", "geckodriver").is_some(),
@@ -156,6 +161,7 @@ impl Tool {
             Tool::EndToEnd => install_end_to_end(),
             Tool::NpmPackages => install_locked_packages(&project::root()),
             Tool::CargoDeny => crates::install("cargo-deny", CARGO_DENY, &["--locked"]),
+            Tool::SemverChecks => crates::install("cargo-semver-checks", SEMVER_CHECKS, &["--locked"]),
             Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
             Tool::Firefox => apt::install(FIREFOX),
             Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER, &["--locked"]),
@@ -167,8 +173,14 @@ impl Tool {
 
 /// Installs what is missing among these, after telling what that is.
 pub fn ensure(needed: &[Tool]) -> Result<()> {
-    let order =
-        Tool::ALL.iter().chain(&[Tool::CargoDeny, Tool::Lighthouse, Tool::Firefox, Tool::Geckodriver, Tool::WebKit]);
+    let order = Tool::ALL.iter().chain(&[
+        Tool::CargoDeny,
+        Tool::SemverChecks,
+        Tool::Lighthouse,
+        Tool::Firefox,
+        Tool::Geckodriver,
+        Tool::WebKit,
+    ]);
     let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_there()).copied().collect();
     if missing.is_empty() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Command lines as scripts wrote them for 94759b9. See `tests/released/README.md`.
+//! Command lines and files of earlier releases. See `tests/released/README.md`.
 
 use super::*;
 
@@ -29,5 +29,22 @@ fn released_command_lines_keep_their_exit_codes_and_fields() {
         for (name, value) in released["values"].as_object().into_iter().flatten() {
             assert_eq!(&printed[name], value, "{arguments:?}: {name}");
         }
+    }
+}
+
+#[test]
+fn homework_that_84d26dc_has_handed_out_gets_the_same_marks() {
+    let path = |name: &str| repository(&format!("tests/released/84d26dc/{name}"));
+    for (task, class) in
+        [("homework.json", "class.csv"), ("handout.json", "class.csv"), ("practice.json", "practice.csv")]
+    {
+        let (code, rows, notices) = outcome(&["grade", &path(task), "--submissions", &path(class), "--json"]);
+        assert_eq!(code, 0, "{notices}");
+        let rows: Vec<Value> = serde_json::from_str(&rows).unwrap();
+        // The third student has handed in the link of the first.
+        assert_eq!(rows.iter().map(|row| &row["status"]).collect::<Vec<_>>(), ["met", "met", "not-met"], "{task}");
+    }
+    for name in ["handout.json", "deck.json"] {
+        assert!(good(&["lesson", &path(name)]).contains("without mistakes"), "{name}");
     }
 }
