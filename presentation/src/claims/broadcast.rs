@@ -71,7 +71,7 @@ impl BroadcastClaim {
                 "Nothing new is broadcast: every client still waits for its last message.".to_owned()
             }
             BroadcastClaim::Stranded(set) => {
-                format!("{} {} missing a message, and no node will send it again.", nodes(set), are(set))
+                format!("{} {} missing a message, and no node is sending it again.", nodes(set), are(set))
             }
         }
     }

@@ -6,6 +6,7 @@ use super::suggestion::Suggestion;
 use crate::claims::{Claim, DecisionClaim, NetworkClaim, NodeClaim};
 use crate::setup;
 use crate::state::cluster::Status;
+use crate::state::safety::rests_on_bounds;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
@@ -27,6 +28,10 @@ pub(super) fn trouble(world: &World) -> Option<NetworkClaim> {
 }
 
 fn stalls(world: &World) -> bool {
+    // Synchronous rounds end by the clock: they miss a late message, and never wait for it.
+    if rests_on_bounds(world.scenario().protocol) {
+        return false;
+    }
     let trace = world.trace();
     let delivered = trace.milestones.iter().rev().find(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }));
     if delivered.is_some() && world.scenario().protocol.problem == Problem::Consensus {

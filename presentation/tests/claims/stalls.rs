@@ -42,3 +42,28 @@ fn the_guarantees_say_that_a_search_has_given_up() {
     let line = view.properties.lines.iter().find(|line| line.name == "Linearizability").unwrap();
     assert!(line.status == "inconclusive" && line.why.as_ref().unwrap().contains("bound"), "{line:?}");
 }
+
+#[test]
+fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock() {
+    let troubles = [
+        ("partially-synchronous", json!({ "do": "destabilize", "min_ms": 400, "max_ms": 800 })),
+        ("asynchronous", json!({ "do": "start-adversary" })),
+    ];
+    let propose = |node: u8| json!({ "do": "propose", "node": node, "value": "1" });
+    let mut wrong = Vec::new();
+    for protocol in ["floodset", "floodset-log"] {
+        for (model, trouble) in &troubles {
+            let script: Vec<Value> = [trouble.clone()].into_iter().chain((0..5).map(propose)).collect();
+            let mut texts = (20..400).step_by(20).map(|at_ms| {
+                let file = json!({
+                    "version": 1, "protocol": protocol, "nodes": 5, "network": { "model": model }, "script": script,
+                    "stop": { "at_ms": at_ms }
+                });
+                let headline = view(&mut run(&file.to_string())).headline;
+                format!("{protocol}, {at_ms} ms: {} {} {}", headline.title, headline.lead.0, headline.lead.1)
+            });
+            wrong.extend(texts.find(|text| text.contains("stalls") || text.contains("holds up")));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
