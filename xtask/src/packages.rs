@@ -10,7 +10,7 @@ use std::process::Command;
 const LIBRARIES: [&str; 3] = ["consensus-engine", "consensus-presentation", "consensus-workbench"];
 const COMMAND_LINE: &str = "consensus-cli";
 
-/// Packages and verifies the crates, and installs the command line from the packages and from the last commit.
+/// Packages the crates, and installs the command line from the packages and from the last commit.
 pub fn check() -> Result<()> {
     // Outside the checkout, Cargo finds neither the workspace nor its configuration.
     let outside = std::env::temp_dir().join(format!("consensus-packages-{}", std::process::id()));
@@ -34,7 +34,9 @@ fn unoptimised(arguments: &[&str]) -> Command {
 fn package() -> Result<()> {
     let _ = fs::remove_dir_all(build_folder().join("package"));
     let packages = LIBRARIES.iter().chain([&COMMAND_LINE]).map(|name| format!("--package={name}"));
-    run(unoptimised(&["package", "--locked", "--allow-dirty"]).args(packages))
+    // Cargo's own check would use its cached copies of an earlier run, which have the same version numbers.
+    // `from_packages` builds every package.
+    run(unoptimised(&["package", "--locked", "--allow-dirty", "--no-verify"]).args(packages))
 }
 
 fn from_packages(outside: &Path) -> Result<()> {
