@@ -65,3 +65,17 @@ fn a_backup_that_has_left_its_view_alone_keeps_asking_and_keeps_up() {
     assert_eq!((summary.role, summary.epoch, delivered(&soon, 3)), ("view change", 1, 3));
     assert!(sent(&later) > sent(&soon));
 }
+
+/// The liar's second face sends its request only to two backups. They wait for it, so the primary must hear of it.
+#[test]
+fn a_request_that_only_backups_get_does_not_depose_an_honest_primary() {
+    let script = ["red", "blue"].map(|value| json!({"at_ms": 10, "do": "propose", "node": 0, "value": value}));
+    let more = json!({
+        "settings": {"view_timeout_ms": [70, 80], "liars": 1}, "clients": null, "script": script, "stop": {"at_ms": 2000},
+        "network": {"model": "synchronous", "min_ms": 5, "delta_ms": 10}
+    });
+    let session = run("pbft", 5, "synchronous", more);
+    let summaries = (1..5).map(|node| session.world().cluster().summary(NodeId(node)).unwrap());
+    assert_eq!(summaries.map(|it| it.epoch).collect::<Vec<_>>(), [1; 4]);
+    assert_eq!(delivered(&session, 1), 2);
+}

@@ -234,16 +234,17 @@ impl Protocol for Pbft {
             return ctx.reply(command);
         }
         self.keep(command, ctx);
-        if !self.disk.changing && !self.leads() {
-            ctx.report(rule::FORWARD, (command, self.primary()));
-            ctx.send(self.primary(), Message::Request { command });
-        }
+        self.forward(command, ctx);
         self.advance(config, ctx);
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: Message, ctx: &mut Context<Self>) {
         match message {
-            Message::Request { command } => self.keep(command, ctx),
+            Message::Request { command } => {
+                if self.keep(command, ctx) && from != self.primary() {
+                    self.forward(command, ctx);
+                }
+            }
             Message::PrePrepare { view, .. } if from != self.primary_of(view) => {
                 ctx.report(rule::NOT_PRIMARY, (from, view))
             }

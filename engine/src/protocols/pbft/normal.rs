@@ -9,10 +9,20 @@ use crate::protocol::{Command, Context, LogEntry, NodeId, NodeSet, liars};
 const WINDOW: usize = 64;
 
 impl Pbft {
-    pub(super) fn keep(&mut self, command: Command, ctx: &mut Context<Self>) {
+    /// Begins to wait for `command`. Returns whether it is new.
+    pub(super) fn keep(&mut self, command: Command, ctx: &mut Context<Self>) -> bool {
         let is_new = !self.clients.has(&command) && self.is_pending.insert(command);
         ctx.report(if is_new { rule::KEEP } else { rule::KNOWN_REQUEST }, command);
         self.pending.extend(is_new.then_some(command));
+        is_new
+    }
+
+    /// Tells the primary of a command for which this backup waits, and would otherwise blame it.
+    pub(super) fn forward(&self, command: Command, ctx: &mut Context<Self>) {
+        if !self.disk.changing && !self.leads() {
+            ctx.report(rule::FORWARD, (command, self.primary()));
+            ctx.send(self.primary(), Message::Request { command });
+        }
     }
 
     pub(super) fn on_vote(&mut self, from: NodeId, ballot: Ballot, ctx: &mut Context<Self>) {
