@@ -268,6 +268,8 @@ fn timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Ch
         Silence::Unexecuted { leader } => {
             let variables = before.cluster().variables(node, &|_| "x".to_owned());
             let waits = variables.iter().any(|it| ["pending", "accepted"].contains(&it.name) && it.value != "{}");
+            // A command is executed only once the disk has it.
+            let waits = waits || before.application(node).position < summary.committed;
             ensure!(before.lying().contains(node) || summary.leader == Some(leader) && leader != node && waits);
         }
         Silence::Election => ensure!(before.cluster().role(node) != Some(NodeRole::Follower) && !summary.leads),
@@ -345,7 +347,8 @@ fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Che
 fn has_had(witness: &Witness, node: NodeId, command: Command, end: u32) -> bool {
     let has = |world: &World| {
         let last = world.cluster().summary(node).map_or(0, |it| it.last);
-        let mut log = (1..=last).rev().take(80).filter_map(|at| world.cluster().log_entry(node, at));
+        // PBFT accepts commands beyond a gap, where its summary ends.
+        let mut log = (1..=last + 64).rev().take(144).filter_map(|at| world.cluster().log_entry(node, at));
         let mut second = (1..=last + 80).filter_map(|at| world.cluster().second_log_entry(node, at));
         log.any(|entry| entry.command == command)
             || world.lying().contains(node) && second.any(|entry| entry.command == command)
@@ -400,6 +403,10 @@ fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
     let sent = || witness.messages(beat.events.end).filter(|(record, _)| record.sent >= beat.events.start);
     let epochs: BTreeSet<u64> = sent().map(|(_, contents)| contents.epoch).collect();
     ensure!(fold.rounds <= epochs.len());
+    if beat.sentence.contains("more epochs begin") {
+        let last = epochs.iter().rev().take(fold.rounds);
+        ensure!(last.clone().zip(last.skip(1)).all(|(later, earlier)| *later == earlier + 1));
+    }
     let commands: BTreeSet<Command> = sent().flat_map(|(_, contents)| &contents.commands).map(|(_, it)| *it).collect();
     ensure!(fold.broadcast <= commands.len());
     Ok(())

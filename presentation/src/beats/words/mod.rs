@@ -16,6 +16,7 @@ use super::template::{self, Blanks};
 use crate::colour;
 use crate::english::{count, joined, number, short_seconds, upper};
 use crate::state::origin::is_leaderless_log;
+use crate::state::safety::rests_on_bounds;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{MessageRecord, MilestoneKind, World};
@@ -268,6 +269,10 @@ impl Words<'_> {
             },
             failed,
             match protocol.problem {
+                // An epoch without commands sends no message there, so it is not counted.
+                Problem::Replication if rests_on_bounds(protocol) => {
+                    more(fold.rounds, "epoch with commands begins", "epochs with commands begin")
+                }
                 Problem::Replication => more(fold.rounds, "epoch begins", "epochs begin"),
                 _ => more(fold.rounds, "round begins", "rounds begin"),
             },
