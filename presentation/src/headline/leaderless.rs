@@ -4,9 +4,10 @@ use super::account::{Account, Situation};
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
 use super::{network, words};
-use crate::claims::{Claim, LogClaim, NetworkClaim, OrderClaim};
-use crate::state::origin::is_leaderless_log;
+use crate::claims::{Claim, LogClaim, NetworkClaim, OrderClaim, Verdict};
+use crate::state::origin::{is_correct_built_in, is_leaderless_log};
 use crate::state::safety::rests_on_bounds;
+use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::World;
 
@@ -33,6 +34,14 @@ pub(super) fn account(situation: Situation<'_>) -> Account {
         Account::titled(title).stressing(claims.into_iter().last()).saying(news).suggesting(in_its_network(world));
     let suggestion = repair.or(crash).map(Suggestion::verb).or(restart);
     account.suggesting(suggestion.filter(|_| !(cluster.manual && cluster.scripted)))
+}
+
+/// Says why two FloodSet logs differ, if no node has crashed: every command was flooded to all, so a flood was missed.
+pub(super) fn missed_floods(world: &World) -> Option<Verdict> {
+    let scenario = world.scenario();
+    let all_ran = world.up().len() == usize::from(scenario.nodes) && !world.ledger().is_broken(Assumption::CrashStop);
+    (all_ran && scenario.protocol.id == "floodset-log" && is_correct_built_in(scenario))
+        .then(|| Verdict::Because(words::MISSED_FLOODS.to_owned()))
 }
 
 /// Returns the way to a synchronous run, for a log that needs synchrony and does not have it.

@@ -1,7 +1,7 @@
 //! The page gives the reason of a stall that the picture does not show, and never takes unknown for yes.
 
 use crate::known_cases::{assert_says, view};
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
 use serde_json::{Value, json};
 
@@ -66,4 +66,15 @@ fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock(
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_fork_of_the_floodset_log_is_put_down_to_missed_floods_only_if_no_node_has_crashed() {
+    let partition = library::find("floodset-log-outside").unwrap().json;
+    assert_says(&mut run(partition), &["had missed a flood"], &[]);
+    let challenge: Value =
+        serde_json::from_str(include_str!("../../../www/challenges/one-crash-too-many.json")).unwrap();
+    let mut crashes = challenge["scenario"].clone();
+    crashes["script"].as_array_mut().unwrap().extend(challenge["solution"].as_array().unwrap().clone());
+    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["missed a flood"]);
 }
