@@ -45,11 +45,13 @@ pub struct Work {
     pub notes: Vec<String>,
     /// The note as a picture. The stage prefers it where it has room.
     pub tallies: Vec<Tally>,
+    /// The name of the command whose votes the tallies count.
+    pub subject: Option<String>,
 }
 
 impl Work {
     pub(crate) fn new(chips: Vec<Chip>, notes: Vec<String>) -> Work {
-        Work { chips, notes, tallies: Vec::new() }
+        Work { chips, notes, ..Work::default() }
     }
 
     /// Returns all of it as a sentence, for those who do not see the picture.

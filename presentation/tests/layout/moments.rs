@@ -69,7 +69,7 @@ impl Moment<'_> {
     }
 
     /// Returns how much the moment has of each thing that the checks are about.
-    pub fn features(&self) -> [(&'static str, usize); 14] {
+    pub fn features(&self) -> [(&'static str, usize); 15] {
         let Layout { board, flow, .. } = &self.layout;
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
         let roomy = self.room.width > 55.0 * self.room.font && board.rows.len() <= 5 && cards().next().is_none();
@@ -88,6 +88,7 @@ impl Moment<'_> {
             ("open inboxes", board.tray.iter().count()),
             ("second faces", board.second_faces.len()),
             ("tallies", board.work.iter().map(|work| work.tallies.len()).sum()),
+            ("named tallies", board.work.iter().filter(|work| !work.tallies.is_empty() && work.note.is_some()).count()),
             ("walls", board.walls.len()),
             ("moving messages", flow.marks.len()),
             ("labels", flow.labels.len()),

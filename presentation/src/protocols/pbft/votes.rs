@@ -9,9 +9,10 @@ use consensus_engine::protocols::pbft::{Config, Pbft, Phase};
 use consensus_engine::simulation::World;
 
 const TITLE: &str = "Votes";
-const KEY: &str = "A replica executes its next command after a quorum of PREPARE, and then a quorum of COMMIT.";
+const KEY: &str =
+    "A replica executes its next command once it has received a quorum of PREPARE (P), then of COMMIT (C).";
 const KEY_WITHOUT_COMMIT: &str =
-    "In this variant, a replica executes its next command after a quorum of PREPARE alone.";
+    "In this variant, a replica executes its next command once it has received a quorum of PREPARE (P).";
 
 /// Returns the votes of all replicas. A `viewer` sees only its own.
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
@@ -36,11 +37,8 @@ fn work(world: &World, config: &Config, node: NodeId, face: u8) -> Option<Work> 
         let have = leavers.len();
         let count = format!("VIEW-CHANGE: {}", counted(have));
         let notes = vec![format!("{count}, from {}", nodes(leavers)), count];
-        return Some(Work {
-            chips: Vec::new(),
-            notes,
-            tallies: vec![Tally { names: ["VIEW-CHANGE", "V"], have, need }],
-        });
+        let tallies = vec![Tally { names: ["VIEW-CHANGE", "V"], have, need }];
+        return Some(Work { notes, tallies, ..Work::default() });
     }
     let (number, command) = state.open()?;
     let name = if command.is_noop() { "no-op".into() } else { Names::new(world.values()).of(command).0 };
@@ -53,5 +51,5 @@ fn work(world: &World, config: &Config, node: NodeId, face: u8) -> Option<Work> 
     let against = Some(state.dissenters()).filter(|it| !it.is_empty());
     let against = against.map(|it| format!("; another command has the votes of {}", nodes(it))).unwrap_or_default();
     let notes = vec![format!("for {name}, {}{against}", both(0)), both(0), both(1)];
-    Some(Work { chips: Vec::new(), notes, tallies })
+    Some(Work { chips: Vec::new(), notes, tallies, subject: Some(name.to_string()) })
 }

@@ -41,8 +41,8 @@ pub struct WorkArea {
     pub area: Rect,
     /// The chips that fit. The last one counts the others, if there are any.
     pub chips: Vec<(Rect, Chip)>,
-    /// The tallies, or else the note.
     pub tallies: Vec<PlacedTally>,
+    /// What the tallies count the votes for. Without tallies, the note stands in their place.
     pub note: Option<(Rect, String)>,
 }
 
@@ -70,10 +70,25 @@ impl WorkArea {
         let notes =
             work.notes.iter().map(|note| (Rect::new(left, top + above, text::width(note, font, false), line), note));
         let note = notes.into_iter().find(|(area, _)| area.width <= width).map(|(area, note)| (area, note.clone()));
-        let tallies = tallies(&work.tallies, Rect::new(left, top + above, width, line), font);
-        let note = note.filter(|_| tallies.is_empty());
+        let line = Rect::new(left, top + above, width, line);
+        let (note, tallies) = match named_tallies(work, line, font) {
+            Some((subject, tallies)) => (Some(subject), tallies),
+            None => {
+                let tallies = tallies(&work.tallies, line, font);
+                (note.filter(|_| tallies.is_empty()), tallies)
+            }
+        };
         (area.height > 0.0).then_some(WorkArea { node: row.node, face: row.face, area, chips, tallies, note })
     }
+}
+
+/// Places the subject of the tallies, and the tallies after it, if all of that fits.
+fn named_tallies(work: &Work, line: Rect, font: f64) -> Option<((Rect, String), Vec<PlacedTally>)> {
+    let subject = format!("{}:", work.subject.as_ref()?);
+    let area = Rect { width: text::width(&subject, font, false).ceil(), ..line };
+    let taken = area.width + GAP;
+    let tallies = tallies(&work.tallies, Rect { x: line.x + taken, width: line.width - taken, ..line }, font);
+    (!tallies.is_empty()).then_some(((area, subject), tallies))
 }
 
 /// Places all tallies side by side, with the longest names that fit, or none of them.
