@@ -7,8 +7,10 @@ let stage;
 before(async () => (stage = await setUp()));
 after(() => stage?.tearDown());
 
-async function visit(t, query) {
-  const page = await open(stage, { url: `${stage.host.url}?${query}`, reducedMotion: "reduce" });
+const PHONE = { viewport: { width: 390, height: 844 } };
+
+async function visit(t, query, options = {}) {
+  const page = await open(stage, { url: `${stage.host.url}?${query}`, reducedMotion: "reduce", ...options });
   t.after(() => page.context().close());
   return page;
 }
@@ -55,6 +57,29 @@ test("Undo takes back a lie, and then the crash before it", async (t) => {
   assert.equal(await page.locator(".down").count(), 1);
   await button(page, "Undo").click();
   await page.locator(".down").waitFor({ state: "detached" });
+  assertQuiet(page);
+});
+
+test("a phone takes back a lie under More", async (t) => {
+  const page = await visit(t, "protocol=raft", PHONE);
+  await page.locator("#more").click();
+  await page.locator("#lie").click();
+  await page.locator(".second-face").waitFor();
+  await page.locator("#more").click();
+  await button(page, "Undo").click();
+  await page.locator(".second-face").waitFor({ state: "detached" });
+  assertQuiet(page);
+});
+
+test("on a phone, the two long suggestions after a fork stay below the clock", async (t) => {
+  const page = await visit(t, "scenario=pbft-majority-quorum", PHONE);
+  await button(page, /^Play/).first().click();
+  await button(page, "Go back, and step through the lie").waitFor();
+  const clock = await page.locator(".clock").boundingBox();
+  for (const id of ["#suggestion", "#second"]) {
+    const { y, height } = await page.locator(id).boundingBox();
+    assert(y >= clock.y + clock.height && y + height <= PHONE.viewport.height, `${id} spans ${y} to ${y + height}`);
+  }
   assertQuiet(page);
 });
 
