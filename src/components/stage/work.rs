@@ -18,7 +18,7 @@ pub fn all(board: &Board, work: &OpenWork) -> Html {
             <>
                 <Placed class={if work.has_chips { "work" } else { "votes-of" }} area={placed.area}>
                     if !said.is_empty() {
-                        <span class="nowhere">{ format!("{}{face}, {}: {said}.", placed.node, work.title) }</span>
+                        <span class="hidden">{ format!("{}{face}, {}: {said}.", placed.node, work.title) }</span>
                     }
                 </Placed>
                 <>{ for placed.chips.iter().map(chip) }</>
