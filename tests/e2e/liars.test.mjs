@@ -71,9 +71,11 @@ test("a phone takes back a lie under More", async (t) => {
   assertQuiet(page);
 });
 
-test("on a phone, the two long suggestions after a fork stay below the clock", async (t) => {
+test("on a phone, the two long suggestions after a fork stay below the clock, beside a notice too", async (t) => {
   const page = await visit(t, "scenario=pbft-majority-quorum", PHONE);
-  await button(page, /^Play/).first().click();
+  await page.locator("#more").click();
+  await button(page, /a guarantee is broken/).click();
+  await says(page.locator(".notice"), /^Stopped/);
   await button(page, "Go back, and step through the lie").waitFor();
   const clock = await page.locator(".clock").boundingBox();
   for (const id of ["#suggestion", "#second"]) {
@@ -81,6 +83,14 @@ test("on a phone, the two long suggestions after a fork stay below the clock", a
     assert(y >= clock.y + clock.height && y + height <= PHONE.viewport.height, `${id} spans ${y} to ${y + height}`);
   }
   assertQuiet(page);
+});
+
+test("a screen reader gets the votes of each replica", async (t) => {
+  const page = await visit(t, "scenario=pbft-lying-primary");
+  await button(page, /^Next/).click();
+  await button(page, /^Next/).click();
+  await page.locator(".work-tally").first().waitFor();
+  assert.match(await page.locator("main").ariaSnapshot(), /n0, Votes: for red, PREPARE: 1 of 4, COMMIT: 0 of 4/);
 });
 
 test("PBFT replaces a lying primary", async (t) => {
