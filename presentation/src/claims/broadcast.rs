@@ -30,7 +30,7 @@ pub enum BroadcastClaim {
     SendersDown(NodeSet),
     /// Every client waits for its last message, and no client's message is broadcast any more.
     ClientsWait,
-    /// This node has delivered less than another one, or holds a message back, and nothing will be delivered any more.
+    /// This node has delivered less than another one, or holds a message back, and nothing is under way that would change that.
     Stranded(NodeSet),
 }
 

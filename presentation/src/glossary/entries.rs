@@ -355,7 +355,7 @@ pub const ENTRIES: &[Entry] = &[
         "position",
         "Position",
         "The number of an entry in a log, counted from 1. Raft calls it the index, Multi-Paxos the slot and \
-         Viewstamped Replication the op-number. A no-op has a position too, but it is not counted as a command.",
+         Viewstamped Replication the op-number. A no-op has a position too, so a position can exceed the number of clients’ commands.",
     )
     .forms(&["index", "slot", "slots", "op-number"]),
     Entry::new(

@@ -36,12 +36,12 @@ pub(super) fn account(situation: Situation<'_>) -> Account {
     account.suggesting(suggestion.filter(|_| !(cluster.manual && cluster.scripted)))
 }
 
-/// Says why two FloodSet logs differ, if no node has crashed: every command was flooded to all, so a flood was missed.
-pub(super) fn missed_floods(world: &World) -> Option<Verdict> {
+/// Says why two FloodSet logs differ, if no node has crashed: with rounds that waited for all floods, they could not.
+pub(super) fn unequal_sets(world: &World) -> Option<Verdict> {
     let scenario = world.scenario();
     let all_ran = world.up().len() == usize::from(scenario.nodes) && !world.ledger().is_broken(Assumption::CrashStop);
     (all_ran && scenario.protocol.id == "floodset-log" && is_correct_built_in(scenario))
-        .then(|| Verdict::Because(words::MISSED_FLOODS.to_owned()))
+        .then(|| Verdict::Because(words::UNEQUAL_SETS.to_owned()))
 }
 
 /// Returns the way to a synchronous run, for a log that needs synchrony and does not have it.

@@ -135,7 +135,7 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Account {
             Account::titled(Verdict::Disagree { position: found.place, sides: found.sides.clone() })
                 .stressing(Some(Verdict::Violated(guarantee.name)))
                 .saying(told.then(|| Verdict::Answered(found.sides[0].1.clone())))
-                .saying(leaderless::missed_floods(world))
+                .saying(leaderless::unequal_sets(world))
         }
         None => Account::titled(Verdict::Violated(guarantee.name))
             .saying([Verdict::Because(name_commands(&guarantee.why, world))]),

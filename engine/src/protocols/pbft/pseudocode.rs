@@ -39,8 +39,8 @@ crate::pseudocode! {
             KEEP: "I wait for {0} to be executed";
             KNOWN_REQUEST: "I already know {0}";
             ANSWER_AGAIN: "{0} is already executed";
-        "as a backup: if m is from a client, or is new and from another backup,"
-        "  send REQUEST(m) to the primary"
+        "as a backup, unless changing: if m is from a client, or is new and from"
+        "  another backup, send REQUEST(m) to the primary"
             FORWARD: "I pass {0} on to {1}";
     }
     Core, "On PRE-PREPARE, PREPARE or COMMIT(v, n, m)", "§4.2" {

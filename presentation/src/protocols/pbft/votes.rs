@@ -10,9 +10,9 @@ use consensus_engine::simulation::World;
 
 const TITLE: &str = "Votes";
 const KEY: &str =
-    "A replica executes its next command once it has received a quorum of PREPARE (P), then of COMMIT (C).";
+    "A replica executes its next accepted command once it holds a quorum of PREPARE (P) for it, then of COMMIT (C).";
 const KEY_WITHOUT_COMMIT: &str =
-    "In this variant, a replica executes its next command once it has received a quorum of PREPARE (P).";
+    "In this variant, a replica executes its next accepted command once it holds a quorum of PREPARE (P) for it.";
 
 /// Returns the votes of all replicas. A `viewer` sees only its own.
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
