@@ -73,6 +73,11 @@ impl Actions {
         Actions { playback, state, root }
     }
 
+    /// Returns whether the visitor has changed the run, by a step or by a lie.
+    pub fn can_undo(&self, state: &State) -> bool {
+        state.view.clock.changes > 0 || self.playback.query(|player| player.is_revised())
+    }
+
     /// Returns the state as it is now.
     pub fn state(&self) -> Rc<State> {
         self.state.borrow().clone()

@@ -189,7 +189,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
             <>
                 { beats::trail(actions) }
                 <headline::Headline headline={view.headline.clone()} notice={state.notice.clone()} tool={state.tool}
-                    changed={view.clock.changes > 0 || actions.playback.query(|player| player.is_revised()) || state.making.is_some()} {embed} rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} />
+                    changed={actions.can_undo(state) || state.making.is_some()} {embed} rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} />
                 { lookahead::line(&state.lookahead) }
                 { broken_rule(&state.scenario) }
             </>

@@ -53,7 +53,6 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                 onclick={move |_| actions.show(next)}>{ words::HISTORY }</button>
         }
     };
-    let is_revised = playback.query(Player::is_revised);
     let undo = {
         let playback = playback.clone();
         move |_| playback.change(Player::undo)
@@ -75,7 +74,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
             </div>
             if !embed {
                 <nav class="closer" aria-label={words::CLOSER}>
-                    if clock.changes > 0 || is_revised {
+                    if actions.can_undo(state) {
                         <button type="button" class="link" id="undo" onclick={undo}>{ words::UNDO }</button>
                     }
                     // The editor shows the algorithm of a program.

@@ -73,7 +73,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
     html! {
         <Dialog key="more" title={words::MORE}>
             <ul class="action-list">
-                if state.view.clock.changes > 0 || actions.playback.query(Player::is_revised) {
+                if actions.can_undo(state) {
                     <li class="phone"><button type="button" onclick={undo}>{ timeline::words::UNDO }</button></li>
                 }
                 <li class="phone"><button type="button" onclick={history}>{ timeline::words::HISTORY }</button></li>
