@@ -51,7 +51,7 @@ test("the browser's back button leads back from lists, scenarios and lessons", a
   const page = await openPaused();
   const there = await moment(page);
   await choose(page, "Scenarios");
-  await page.getByRole("button", { name: /^Two leaders/ }).first().click();
+  await page.getByRole("button", { name: /^Split brain: two leaders/ }).first().click();
   await run(page).waitFor();
   assert.notEqual((await moment(page)).hash, there.hash);
   await page.goBack();
@@ -64,7 +64,7 @@ test("the browser's back button leads back from lists, scenarios and lessons", a
   await until(page, (event) => Number(document.querySelector("[data-event]").dataset.event) > event + 20, there.event);
   const left = (await moment(page)).event;
   await choose(page, "Lessons");
-  await page.getByRole("button", { name: /^Electing a leader/ }).click();
+  await page.getByRole("button", { name: /^Leader election/ }).click();
   const step = page.locator(".where span");
   const first = await step.innerText();
   await page.locator("#next-step").click();

@@ -11,15 +11,15 @@ import { call, elements, frameOf, overflow, scheme, setUpExample } from "./notes
 
 const TITLES = [
   "The first leader crashes",
-  "Two leaders",
-  "Three different logs",
+  "Split brain: two leaders",
+  "The commit rule: Raft’s Figure 8",
   "Tea or coffee",
-  "A gap in the log",
-  "The next in line",
-  "Back with the wrong past",
-  "One round more than crashes",
-  "Coins end it",
-  "The answer waits",
+  "A no-op fills a gap in the log",
+  "View change: the next primary",
+  "An old leader truncates its log",
+  "FloodSet: f + 1 rounds for f crashes",
+  "Randomised consensus: Ben-Or",
+  "Causal order: the reply waits",
 ];
 
 let stage;

@@ -105,7 +105,7 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
     for (const list of all) assert.deepEqual(list.slice(0, least), all[0].slice(0, least));
   });
   await button(page, "Find out why, in a lesson").click();
-  await page.getByRole("region", { name: "Lesson" }).getByText("Two leaders").waitFor();
+  await page.getByRole("region", { name: "Lesson" }).getByText("Split brain", { exact: true }).waitFor();
   await page.goBack();
   await leaders(page);
   assertQuiet(page);

@@ -90,7 +90,7 @@ test("inside a lesson, a reload and Share keep the step and what is open beside 
   await page.waitForURL(/\?lesson=electing-a-leader&step=1#details=algorithm$/);
   assert.equal(await shared(page), page.url());
   await page.reload();
-  await says(page.locator(".where"), /Electing a leader\s+1 of/);
+  await says(page.locator(".where"), /Leader election\s+1 of/);
   await details(page).waitFor();
   assertQuiet(page);
 });

@@ -264,10 +264,10 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
     };
     let at = |ms: u64| Request { to: Some(Moment::Time(ms * 1000)), ..Request::default() };
     let (title, advice) = rows(Request::default());
-    assert_eq!(title, "The end of the scenario “Three different logs”");
+    assert_eq!(title, "The end of the scenario “The commit rule: Raft’s Figure 8”");
     assert!(advice.contains("--at-ms 142"), "{advice}");
-    assert_eq!(rows(at(142)), ("Three different logs".to_owned(), String::new()));
-    assert!(rows(at(50)).0.ends_with("into the scenario “Three different logs”"));
+    assert_eq!(rows(at(142)), ("The commit rule: Raft’s Figure 8".to_owned(), String::new()));
+    assert!(rows(at(50)).0.ends_with("into the scenario “The commit rule: Raft’s Figure 8”"));
     assert_eq!(
         rows(Request { title: Some("Mine".to_owned()), ..Request::default() }),
         ("Mine".to_owned(), String::new())

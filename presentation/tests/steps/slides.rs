@@ -100,7 +100,7 @@ fn the_default_caption_names_the_run_and_not_one_of_its_moments() {
     }
 
     let mut page = player(&library::find("floodset-one-round-less").unwrap().scenario().unwrap());
-    assert_eq!(caption(&page), "One round too few");
+    assert_eq!(caption(&page), "FloodSet with one round too few");
     assert!(page.act(Action::Step(Verb::Crash { node: NodeId(1) })));
     assert_eq!(caption(&page), "FloodSet without one rule on three nodes");
     let changed = slide::with_caption(&json!(link::encode(&page.session().recording()).unwrap())).unwrap();
