@@ -22,5 +22,6 @@ export async function run(words) {
   const { scormPackage } = await load("scorm.js");
   writeFileSync(zip, scormPackage({ document, page: readFileSync(new URL("consensus-playground.html", SITE), "utf8") }));
   console.log(`The package is ${zip}.`);
+  console.error("Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.");
   return 0;
 }

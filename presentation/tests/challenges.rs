@@ -317,6 +317,11 @@ fn marking_says_which_challenge_the_links_name() {
     let link = consensus_engine::scenario::link::encode(&own.solved().unwrap()).unwrap();
     let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", own.id).as_bytes()).unwrap();
     let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
-    assert!(doubt(None).unwrap().contains(&format!("“{}”, which this page does not have", own.id)));
+    assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));
+    let stamped = consensus_engine::learning::internal::Stamp::of(&own).solution(&link);
+    let stamped = Table::read(format!("Ada,https://a.org/?challenge={}{stamped}", own.id).as_bytes()).unwrap();
+    let other = Class::new(stamped, [Challenge { id: "other".to_owned(), ..own.clone() }.into()].into_iter());
+    assert_eq!(other.first_choice(), None, "another challenge with the same scenario must not be taken");
+    assert!(other.doubt(None).unwrap().contains(&format!("“{}”, which this browser does not have", own.title)));
     assert!(doubt(Some(own.with_seed(own.scenario.seed + 1))).unwrap().contains("another version"));
 }

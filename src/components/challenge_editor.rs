@@ -11,6 +11,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_presentation::authoring::Draft;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
 use consensus_presentation::authoring::internal::{ChallengeFile, Fields, Limits};
+use consensus_presentation::homework::words::ID_FIELD;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -214,6 +215,7 @@ fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
     let rule = |place: usize| {
         text_field(editing.actions, editing.key, &words::rule(place), &format!("/rules/{place}"), words::HINT.most)
     };
+    let is_personal = !file.personal.is_null() && file.personal != false;
     let personal = editing.on_change(|draft, field| {
         ChallengeFile::edit(&mut draft.file, |file| file.personal = field.checked().then_some(true).into())
     });
@@ -233,9 +235,12 @@ fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
                 <details open=true><summary>{ words::RULES }</summary>{ for (0..file.rules.len()).map(rule) }</details>
             }
             <label class="check">
-                <input type="checkbox" id="personal" checked={!file.personal.is_null() && file.personal != false} onchange={personal} />
+                <input type="checkbox" id="personal" checked={is_personal} onchange={personal} />
                 { words::PERSONAL }
             </label>
+            if is_personal {
+                { text_field(editing.actions, editing.key, ID_FIELD, "/student_id", 60) }
+            }
         </>
     }
 }

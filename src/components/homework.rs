@@ -20,14 +20,18 @@ const STORED_ID: &str = "student";
 /// Returns the screen on which a personal challenge asks for the ID.
 pub fn identify(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
     let (actions, own) = (actions.clone(), challenge.clone());
-    frame(&challenge.title, ask_for_id(Callback::from(move |student| actions.begin_as(own.clone(), student))))
+    let asked = challenge.personal.as_ref().and_then(|personal| personal.student_id.as_deref());
+    frame(&challenge.title, ask_for_id(asked, Callback::from(move |student| actions.begin_as(own.clone(), student))))
 }
 
 /// Returns the screen of a practice set.
 pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
     let (actions, set) = (actions.clone(), sheet.set.clone());
     let content = match sheet.student {
-        None => ask_for_id(Callback::from(move |student| actions.fill_in(Sheet::new(set.clone(), Some(student))))),
+        None => ask_for_id(
+            sheet.set.student_id.as_deref(),
+            Callback::from(move |student| actions.fill_in(Sheet::new(set.clone(), Some(student)))),
+        ),
         Some(_) => html! { <Questions key={Sheet::new(set, sheet.student.clone()).link()} sheet={sheet.clone()} /> },
     };
     frame(&sheet.set.title, content)
@@ -59,7 +63,8 @@ fn id_line(actions: &Actions, student: Option<&Student>) -> Html {
     }
 }
 
-fn ask_for_id(begin: Callback<Student>) -> Html {
+/// Returns the form for the ID that the lecturer has `asked` for.
+fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
     let field = NodeRef::default();
     let onsubmit = {
         let field = field.clone();
@@ -82,10 +87,10 @@ fn ask_for_id(begin: Callback<Student>) -> Html {
     html! {
         <>
             <h1>{ words::PERSONAL }</h1>
-            <p class="lead">{ words::ID_NOTE }</p>
+            <p class="lead">{ asked.is_none().then_some(words::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }</p>
             <form class="reason" {onsubmit}>
                 <label>
-                    { words::ID }
+                    { words::your_id(asked) }
                     <input type="text" id="student-id" ref={field} required=true autocapitalize="none" spellcheck="false"
                         ~defaultValue={storage::read(STORED_ID).unwrap_or_default()} {oninput} />
                 </label>

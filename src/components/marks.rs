@@ -1,15 +1,14 @@
 //! The marks of a class. Rows are marked between frames, and a claim is checked in the worker, so the page stays usable.
 
 use super::claim::judge_claim;
-use super::file::save;
 use super::table_columns::TableColumns;
-use super::worksheet::{SaveWorksheet, sentence};
+use super::worksheet::{Results, note, sentence};
 use crate::actions::use_actions;
-use crate::route::{Destination, Page, Route};
-use crate::{address, courses, dom};
+use crate::dom;
+use crate::route::Page;
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::{self, Mark, Role, Row, Status, Table};
+use consensus_engine::learning::class::{Mark, Role, Table};
 use consensus_engine::learning::grade::grade_claim;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::marks::{Class, Marking, columns, words};
@@ -27,7 +26,7 @@ pub struct MarksProps {
 /// The class with the choice of its challenge and of its columns.
 #[component]
 pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
-    let chosen = use_state_eq(|| class.likely.first().copied());
+    let chosen = use_state_eq(|| class.first_choice());
     let onchange = dom::bind(&chosen, |event| dom::value(event).parse().ok());
     let option = |place: usize| {
         let title = class.assignment(place).title().to_owned();
@@ -47,8 +46,10 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
         })
     };
     let question = chosen.and_then(|_| columns::question(&table));
-    let notices: Vec<&String> =
-        table.notices.iter().filter(|notice| Some(notice.as_str()) != table.roles_notice()).collect();
+    let notices = table.notices.iter().filter(|notice| Some(notice.as_str()) != table.roles_notice());
+    let cannot_judge =
+        assignment.as_ref().and_then(Assignment::challenge).is_some_and(|own| own.handout) && table.has_claims();
+    let doubt = class.doubt(*chosen).or_else(|| cannot_judge.then(|| words::NEEDS_OWN_COPY.to_owned()));
     html! {
         <>
             <h1>{ assignment.as_ref().map_or(words::TITLE, Assignment::title) }</h1>
@@ -59,16 +60,14 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
                     { for (0..class.choices()).map(option) }
                 </select>
             </p>
-            if let Some(doubt) = class.doubt(*chosen) {
+            if let Some(doubt) = doubt {
                 <p id="marks-doubt" role="status">{ doubt }</p>
             }
             <TableColumns table={table.clone()} {guessed} {choose} />
             <p id="marks-question" aria-live="polite">
                 { question.as_ref().map(|(_, clause)| format!("{} {}", sentence(clause), words::CHOOSE_COLUMN)) }
             </p>
-            if !notices.is_empty() {
-                <ul class="notices soft">{ for notices.iter().map(|notice| html! { <li>{ sentence(notice) }</li> }) }</ul>
-            }
+            <div class="notices">{ for notices.map(|notice| note(notice)) }</div>
             <div>
                 if let Some(assignment) = assignment.clone() && question.is_none() {
                     <Claim key={format!("{:?}{:?}", *chosen, *choices)} {table} {assignment} file={class.file.clone()} />
@@ -138,30 +137,12 @@ fn Rows(RowsProps { table, assignment, claim, file }: &RowsProps) -> Html {
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let close = use_close();
-    let save_marks = {
-        let (table, marking) = (table.clone(), marking.clone());
-        move |_| save("marks.csv", &class::to_csv(&table, marking.borrow().marks()))
-    };
     let marking = marking.borrow();
     let (rows, marks) = (&table.rows, marking.marks());
     if marks.len() < rows.len() {
         return progress(words::MARKING, Some((marks.len(), rows.len())), close);
     }
-    html! {
-        <>
-            <p class="lead" role="status">{ words::summary(marks) }</p>
-            <p class="marking">
-                <button type="button" class="link" id="save-marks" onclick={save_marks}>{ words::SAVE }</button>
-            </p>
-            if let Some(file) = file.clone() {
-                <SaveWorksheet {file} table={table.clone()} marks={Rc::<[Mark]>::from(marks)} />
-            }
-            <table class="marks">
-                <thead><tr>{ for words::COLUMNS.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
-                <tbody>{ for rows.iter().zip(marks).map(|(own, mark)| row(assignment, own, mark)) }</tbody>
-            </table>
-        </>
-    }
+    html! { <Results file={file.clone()} table={table.clone()} assignment={assignment.clone()} marks={Rc::<[Mark]>::from(marks)} /> }
 }
 
 /// Returns the callback that closes the class, which also ends its marking.
@@ -185,34 +166,5 @@ fn progress(work: &'static str, done: Option<(usize, usize)>, cancel: Callback<M
                 }
             </p>
         </>
-    }
-}
-
-fn row(assignment: &Assignment, row: &Row, mark: &Mark) -> Html {
-    let destination = match assignment.challenge() {
-        Some(challenge) if courses::site_has_challenge(challenge) => Destination::Challenge(challenge.id.clone()),
-        // A new tab does not know a challenge from the lecturer's disk, so it shows the bare run.
-        _ => Destination::Run,
-    };
-    let run = mark.link.as_ref().map(|link| address::href(&Route { destination, ..Route::of_link(link) }));
-    let open = matches!(mark.status, Status::Unreadable | Status::Inconclusive | Status::OtherId);
-    html! {
-        <tr class={classes!(open.then_some("open"))}>
-            <th scope="row" translate="no">
-                if let Some(run) = run {
-                    <a href={run} target="_blank">{ &row.name }</a>
-                } else {
-                    { &row.name }
-                }
-                if mark.student.is_some() && !row.name.contains(&row.id) {
-                    <p class="soft">{ &row.id }</p>
-                }
-            </th>
-            <td class="solved">{ mark.status.word() }{ mark.score.map(|score| format!(", {}", words::score(score))) }</td>
-            <td>
-                { mark.reason() }
-                { for mark.notes.iter().map(|note| html! { <p class="soft">{ sentence(note) }</p> }) }
-            </td>
-        </tr>
     }
 }

@@ -15,7 +15,7 @@ pub struct TableColumnsProps {
     pub choose: Callback<(Role, Vec<usize>)>,
 }
 
-/// A list of the columns for each role. A table with one column has none.
+/// A list of the columns for each role, folded away unless a column is in doubt. A table with one column has none.
 #[component]
 pub fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsProps) -> Html {
     let list = |role: Role| {
@@ -45,10 +45,10 @@ pub fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsP
     };
     html! {
         if table.width() > 1 {
-            <fieldset class="columns-taken">
-                <legend>{ words::ROLES }</legend>
-                { for Role::ALL.iter().copied().map(list) }
-            </fieldset>
+            <details id="columns" open={Role::ALL.iter().any(|role| !guessed.doubt(*role).is_empty())}>
+                <summary class="soft">{ table.roles_notice().map_or(words::ROLES.to_owned(), upper) }</summary>
+                <div class="columns-taken">{ for Role::ALL.iter().copied().map(list) }</div>
+            </details>
         }
     }
 }

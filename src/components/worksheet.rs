@@ -1,99 +1,182 @@
-//! Saves a grading worksheet with the points of its marks.
+//! The marks of a class in one table, with the lecturer's decisions and the points of a worksheet.
 
 use super::file::save;
-use crate::dom;
+use crate::route::{Destination, Route};
+use crate::{address, courses, dom};
 use consensus_engine::InputError;
-use consensus_engine::learning::class::{Mark, Table};
+use consensus_engine::learning::class::{self, Flag, Mark, Row, Table};
 use consensus_presentation::english::upper;
-use consensus_presentation::marks::words;
-use consensus_presentation::marks::worksheet::{Decisions, Points, Worksheet, check_links};
+use consensus_presentation::homework::Assignment;
+use consensus_presentation::marks::worksheet::{Outcome, Points, Policy, Worksheet, check_links};
+use consensus_presentation::marks::{Submissions, words};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct SaveWorksheetProps {
+pub struct ResultsProps {
     /// The file from which the table was read.
-    pub file: Rc<[u8]>,
+    pub file: Option<Rc<[u8]>>,
     pub table: Rc<Table>,
+    pub assignment: Assignment,
     pub marks: Rc<[Mark]>,
 }
 
-/// The lecturer's decisions, the field for the points, and the button. A table that is no worksheet has none of them.
+/// The totals, the settings, the buttons that save, and a row for each student. Only a worksheet has points.
 #[component]
-pub fn SaveWorksheet(SaveWorksheetProps { file, table, marks }: &SaveWorksheetProps) -> Html {
-    let worksheet = use_memo((file.clone(), table.clone()), |(file, table)| Worksheet::read(file, table));
-    let maximum = worksheet.as_ref().as_ref().ok().and_then(Worksheet::maximum);
+pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
+    let read = use_memo((), |()| (Submissions::of(table), Worksheet::read(file.as_deref().unwrap_or_default(), table)));
+    let (submissions, worksheet) = &*read;
+    let maximum = worksheet.as_ref().ok().and_then(Worksheet::maximum);
     let typed = use_state(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
-    let decisions = use_state(Decisions::new);
-    let worksheet = match &*worksheet {
-        Ok(worksheet) => worksheet,
+    let (deadline, policy) = (use_state(String::new), use_state(Policy::default));
+    let mut marks = marks.to_vec();
+    submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
+
+    let points = worksheet.as_ref().map_err(Clone::clone).and_then(|worksheet| {
+        check_links(&marks)?;
+        Ok((worksheet, worksheet.points(Some(Points::read(&typed)?))?))
+    });
+    let remark = match &points {
+        Ok((worksheet, _)) => Some(worksheet.next_step().to_owned()),
         // Only a table with grades is meant for points.
-        Err(InputError::Refused(cause)) if ![words::NO_GRADES, words::NOT_UTF_8].contains(&cause.as_str()) => {
-            return html! { <p class="soft">{ sentence(cause) }</p> };
+        Err(InputError::Refused(cause)) if [words::NO_GRADES, words::NOT_UTF_8].contains(&cause.as_str()) => None,
+        Err(error) => Some(error.to_string()),
+    };
+    let points = points.ok();
+    let outcome = |row: usize| points.map(|(worksheet, points)| worksheet.outcome(row, &marks[row], points, &policy));
+    let is_undecided = |row: usize| {
+        outcome(row).map_or(marks[row].is_undecided(&[]), |outcome| outcome.is_open && outcome.earned.is_none())
+    };
+
+    let mut boxes = Vec::new();
+    if points.is_some() {
+        for &flag in Flag::ACCEPTABLE.iter().filter(|flag| marks.iter().any(|mark| mark.flags.contains(flag))) {
+            let onchange = change(&policy, move |policy, event| {
+                policy.accepted.retain(|other| *other != flag);
+                policy.accepted.extend(dom::checked(event).then_some(flag));
+            });
+            boxes.push(checkbox(words::accept(flag), policy.accepted.contains(&flag), onchange));
         }
-        Err(_) => return html! {},
-    };
-    if let Err(cause) = check_links(marks) {
-        return html! { <p class="refusal" role="alert">{ sentence(&cause.to_string()) }</p> };
     }
-    let points = Points::read(&typed).and_then(|points| worksheet.points(Some(points)));
-    let (text, remarks) = match points.map(|points| worksheet.fill_decided(marks, points, &decisions)) {
-        Ok(filled) => (Some(filled.text), filled.notices),
-        Err(error) => (None, vec![error.to_string()]),
+    if policy.regrade || (0..marks.len()).filter_map(outcome).any(|own| own.given.is_some() && own.earned != own.saved)
+    {
+        let onchange = change(&policy, |policy, event| policy.regrade = dom::checked(event));
+        boxes.push(checkbox(words::REGRADE, policy.regrade, onchange));
+    }
+    let saver = |kind: &str, text: Option<String>| {
+        let name = words::file_name(assignment.title(), kind);
+        Callback::from(move |_: MouseEvent| text.iter().for_each(|text| save(&name, text)))
     };
-    let oninput = dom::bind(&typed, dom::value);
-    let is_refused = text.is_none();
-    let onclick = move |_| text.iter().for_each(|text| save("worksheet.csv", text));
-    let open = worksheet.open_rows(marks);
+    let filled = points.and_then(|(worksheet, points)| worksheet.fill_by(&marks, points, &policy).ok());
+    let line = |place: usize| {
+        let (row, outcome) = (&table.rows[place], outcome(place));
+        let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
+        student(assignment, row, &marks[place], is_undecided(place), points, outcome.and_then(words::existing_grade))
+    };
     html! {
         <>
-            if !open.is_empty() {
-                <fieldset class="decisions">
-                    <legend>{ words::DECIDE }</legend>
-                    { for open.iter().map(|row| decision(*row, &table.rows[*row].name, &marks[*row], &decisions)) }
-                </fieldset>
-            }
+            <p class="lead" role="status">{ words::totals(&marks, (0..marks.len()).filter(|row| is_undecided(*row)).count()) }</p>
             <p class="marking">
-                <label for="points">{ words::POINTS }</label>
-                <input id="points" class="short" inputmode="decimal" value={(*typed).clone()} {oninput}
-                    aria-invalid={is_refused.then_some("true")} aria-describedby="worksheet-remarks" />
-                <button type="button" class="button" id="save-worksheet" disabled={is_refused} {onclick}>{ words::SAVE_WORKSHEET }</button>
-            </p>
-            <ul class="notices soft" id="worksheet-remarks" aria-live="polite">
-                if !is_refused {
-                    <li>{ words::WORKSHEET_NOTE }</li>
+                if worksheet.is_ok() {
+                    <label>
+                        { words::POINTS }{ " " }
+                        <input id="points" class="short" inputmode="decimal" value={(*typed).clone()} oninput={dom::bind(&typed, dom::value)}
+                            aria-invalid={points.is_none().then_some("true")} aria-describedby="worksheet-remarks" />
+                    </label>
                 }
-                { for remarks.iter().map(|remark| html! { <li>{ sentence(remark) }</li> }) }
-            </ul>
+                if submissions.have_times() {
+                    <label>
+                        { words::DEADLINE }{ " " }
+                        <input id="deadline" class="short" type="datetime-local" oninput={dom::bind(&deadline, dom::value)} />
+                    </label>
+                }
+                <>{ for boxes }</>
+            </p>
+            <p class="marking">
+                if worksheet.is_ok() {
+                    <button type="button" class="button" id="save-worksheet" disabled={filled.is_none()}
+                        onclick={saver("points", filled.map(|filled| filled.text))}>{ words::SAVE_WORKSHEET }</button>
+                }
+                <button type="button" class="link" id="save-marks" onclick={saver("marks", Some(class::to_csv(table, &marks)))}>{ words::SAVE }</button>
+            </p>
+            <div id="worksheet-remarks" aria-live="polite">{ for words::ids_lacking(&marks).iter().chain(&remark).map(|own| note(own)) }</div>
+            <table class="marks">
+                <thead><tr>{ for words::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                <tbody>{ for (0..marks.len()).map(line) }</tbody>
+            </table>
         </>
     }
 }
 
-/// Returns the list with which the lecturer gives or denies the points of a row.
-fn decision(row: usize, name: &str, mark: &Mark, decisions: &UseStateHandle<Decisions>) -> Html {
-    let (id, why) = (format!("decision-{row}"), format!("decision-{row}-why"));
-    let chosen = decisions.get(&row).copied();
-    let option = |(gives, label): (Option<bool>, &'static str)| {
-        html! { <option value={gives.map_or(String::new(), |gives| gives.to_string())} selected={gives == chosen}>{ label }</option> }
-    };
-    let decisions = decisions.clone();
-    let onchange = move |event: Event| {
-        let mut next = (*decisions).clone();
-        match dom::value(&event).parse() {
-            Ok(gives) => next.insert(row, gives),
-            Err(_) => next.remove(&row),
-        };
-        decisions.set(next);
-    };
-    html! {
-        <p class="marking">
-            <label for={id.clone()} translate="no">{ name }</label>
-            <select {id} aria-describedby={why.clone()} {onchange}>
-                { for [None, Some(true), Some(false)].into_iter().zip(words::DECISIONS).map(option) }
-            </select>
-            <span id={why} class="soft">{ mark.reason() }</span>
-        </p>
+/// Returns the listener that changes the policy.
+fn change(policy: &UseStateHandle<Policy>, edit: impl Fn(&mut Policy, &Event) + 'static) -> Callback<Event> {
+    let policy = policy.clone();
+    Callback::from(move |event| {
+        let mut next = (*policy).clone();
+        edit(&mut next, &event);
+        policy.set(next);
+    })
+}
+
+fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
+    html! { <label><input type="checkbox" {checked} {onchange} />{ " " }{ label }</label> }
+}
+
+/// Returns the points of a row, or the list with which the lecturer gives or denies them.
+fn points_cell(row: usize, name: &str, outcome: Outcome, policy: &UseStateHandle<Policy>) -> Html {
+    if !outcome.is_open {
+        return Html::from(outcome.saved.map(|points| points.to_string()).unwrap_or_default());
     }
+    const CHOICES: [Option<bool>; 3] = [None, Some(true), Some(false)];
+    let option = |(gives, label): (Option<bool>, &'static str)| {
+        html! { <option selected={gives == policy.decision(row)}>{ label }</option> }
+    };
+    let onchange = change(policy, move |policy, event| {
+        policy.decisions.retain(|(other, _)| *other != row);
+        policy.decisions.extend(CHOICES[dom::chosen(event)].map(|gives| (row, gives)));
+    });
+    html! {
+        <select aria-label={words::points_of(name)} {onchange}>{ for CHOICES.into_iter().zip(words::YOUR_DECISION).map(option) }</select>
+    }
+}
+
+fn student(
+    assignment: &Assignment,
+    row: &Row,
+    mark: &Mark,
+    is_undecided: bool,
+    points: Option<Html>,
+    grade: Option<String>,
+) -> Html {
+    let destination = match assignment.challenge() {
+        Some(challenge) if courses::site_has_challenge(challenge) => Destination::Challenge(challenge.id.clone()),
+        // A new tab does not know a challenge from the lecturer's disk, so it shows the bare run.
+        _ => Destination::Run,
+    };
+    let run = mark.link.as_ref().map(|link| address::href(&Route { destination, ..Route::of_link(link) }));
+    html! {
+        <tr class={classes!(is_undecided.then_some("open"))}>
+            <th scope="row" translate="no">
+                if let Some(run) = run {
+                    <a href={run} target="_blank">{ &row.name }</a>
+                } else {
+                    { &row.name }
+                }
+                if mark.student.is_some() && !row.name.contains(&row.id) {
+                    <p class="soft">{ &row.id }</p>
+                }
+            </th>
+            <td class="solved">{ words::verdict(mark) }</td>
+            if let Some(points) = points {
+                <td class="points">{ points }</td>
+            }
+            <td>{ mark.reason() }{ for mark.notes.iter().chain(&grade).map(|own| note(own)) }</td>
+        </tr>
+    }
+}
+
+pub(super) fn note(clause: &str) -> Html {
+    html! { <p class="soft">{ sentence(clause) }</p> }
 }
 
 pub(super) fn sentence(clause: &str) -> String {

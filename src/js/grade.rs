@@ -4,7 +4,7 @@ use super::options::Options;
 use super::{error, object, table, text, text_or_object};
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Source, Student};
-use consensus_presentation::marks::{columns, report, terminal};
+use consensus_presentation::marks::{Submissions, columns, report, terminal};
 use js_sys::Reflect;
 use serde_json::json;
 use std::cell::Cell;
@@ -32,6 +32,12 @@ export interface GradeClassOptions extends ChallengeOptions {
   worksheet?: boolean;
   /** The points for a right answer; by default the worksheet's "Maximum Grade". */
   points?: number | string;
+  /** The kinds of flagged answer that get points in the worksheet. */
+  accept?: ("late" | "draft" | "other-id")[];
+  /** Replaces the grades that the worksheet already has. */
+  regrade?: boolean;
+  /** Flags answers after this time, such as "2026-12-27 18:00", in the time zone of the table. */
+  deadline?: string;
   /** Is called after each row. */
   progress?: (done: number, all: number) => void;
   /** The column with the students' IDs. */
@@ -73,6 +79,10 @@ export interface Mark extends Grade {
   id: string;
   status: "met" | "not-met" | "missing" | "unreadable" | "inconclusive" | "other-id";
   notes: string[];
+  /** The reasons why the status alone does not settle the points. The notes explain them. */
+  flags: ("no-link" | "draft" | "late" | "changed" | "other-id" | "shared-id")[];
+  /** Whether the lecturer has to decide on the points. */
+  undecided: boolean;
   line: number;
   cells: { column: string; text: string }[];
 }
@@ -115,7 +125,19 @@ pub fn grade_class(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeClassOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let known = ["challenge", "idColumn", "nameColumn", "answerColumn", "files", "worksheet", "points", "progress"];
+    let known = [
+        "challenge",
+        "idColumn",
+        "nameColumn",
+        "answerColumn",
+        "files",
+        "worksheet",
+        "points",
+        "accept",
+        "regrade",
+        "deadline",
+        "progress",
+    ];
     let options = Options::of("gradeClass", options, &known)?;
     let source = source(file, &options)?;
     let bytes = table::bytes(table, "gradeClass expects the text of a table")?;
@@ -125,12 +147,17 @@ pub fn grade_class(
         return Err(table::ask(question));
     }
     let worksheet = table::worksheet(&bytes, &table, &options)?;
+    let (policy, submissions) = (table::policy(&options)?, Submissions::of(&table));
+    let deadline = options.word("deadline")?.map(|text| submissions.deadline(&text)).transpose().map_err(error)?;
     let (progress, done) = (options.progress()?, Cell::new(0));
-    let marks = report::mark_table(&assignment, &table, 1, &|| {
+    let mut marks = report::mark_table(&assignment, &table, 1, &|| {
         done.set(done.get() + 1);
         progress(done.get(), table.rows.len());
     });
-    let filled = worksheet.map(|(worksheet, points)| worksheet.fill(&marks, points)).transpose().map_err(error)?;
+    submissions.flag(&mut marks, deadline);
+    table.notices.extend(submissions.notices(&marks, deadline));
+    let filled =
+        worksheet.map(|(worksheet, points)| worksheet.fill_by(&marks, points, &policy)).transpose().map_err(error)?;
     table.notices.extend(filled.iter().flat_map(|filled| filled.notices.clone()));
     let (rows, csv) = (report::rows_json(&table, &marks), class::to_csv(&table, &marks));
     let (columns, text) = (report::columns_json(&table), terminal::table(&assignment, &table, &marks));

@@ -5,7 +5,7 @@ use super::{error, is_binary};
 use consensus_engine::learning::class::{Role, Table};
 use consensus_presentation::homework::ClassList;
 use consensus_presentation::marks::columns;
-use consensus_presentation::marks::worksheet::{Points, Worksheet};
+use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 
@@ -48,6 +48,17 @@ pub fn worksheet(bytes: &[u8], table: &Table, options: &Options) -> Result<Optio
     let worksheet = Worksheet::read(bytes, table).map_err(error)?;
     let points = worksheet.points(points.as_deref().map(Points::read).transpose().map_err(error)?).map_err(error)?;
     Ok(Some((worksheet, points)))
+}
+
+/// Returns what the options decide about flagged answers and existing grades.
+pub fn policy(options: &Options) -> Result<Policy, JsError> {
+    let accepted =
+        options.columns("accept").map_err(|_| JsError::new("the option accept must be an array of strings"))?;
+    let policy = Policy::read(&accepted, options.get("regrade").is_truthy()).map_err(error)?;
+    if policy != Policy::default() && !options.get("worksheet").is_truthy() {
+        return Err(JsError::new("the options accept and regrade need the option worksheet"));
+    }
+    Ok(policy)
 }
 
 /// Reads the class list among the options.

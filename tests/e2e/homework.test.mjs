@@ -20,8 +20,8 @@ function saved(name, content) {
   return join(folder, name);
 }
 
-async function begin(page, id) {
-  await page.getByLabel("Your student ID").fill(id);
+async function begin(page, id, asked = "e-mail address") {
+  await page.getByLabel(`Your ${asked}`).fill(id);
   await button(page, "Begin").click();
 }
 
@@ -197,7 +197,7 @@ test("a class list gives the handout of the command line, and its embedding open
   await page.route("**/notes.html", (route) => route.fulfill({ body, contentType: "text/html" }));
   await page.goto(`${stage.host.url}notes.html`);
   const frame = page.frameLocator("consensus-playground iframe");
-  await begin(frame, "a1");
+  await begin(frame, "a1", "student ID");
   await says(frame.locator(".lead").first(), /<\/script>$/);
   await page.context().close();
 });
@@ -208,14 +208,14 @@ test("a worksheet is saved with points, as the command line prints it", async ()
   const table = (own, copy) => `\uFEFFID number,Grade,Maximum Grade,Online text,Changed\r\n4711,${own},10.00,${link},-\r\n4712,${copy},10.00,${link},-\r\n`;
   const page = await prepare(stage, file);
   await upload(page, table("", ""));
-  assert.equal((await download(page, "Save the worksheet with points")).toString(), table("10.00", "0.00"));
+  assert.equal((await download(page, "Save with points")).toString(), table("10.00", "0.00"));
   await page.getByLabel("Points for a right answer").fill("12");
   await says(page.locator("#worksheet-remarks"), /more than the maximum grade/);
   assert(await page.locator("#save-worksheet").isDisabled());
   await assertAccessible(page);
   await page.getByLabel("Points for a right answer").fill("4");
   const printed = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4");
-  assert.equal((await download(page, "Save the worksheet with points")).toString(), printed);
+  assert.equal((await download(page, "Save with points")).toString(), printed);
   assertQuiet(page);
   await page.context().close();
 });
@@ -229,14 +229,38 @@ test("the lecturer gives or denies the points of open rows", async () => {
       .join("")}`;
   const page = await prepare(stage, file);
   await upload(page, table());
-  const decide = (name, choice) => page.getByLabel(name, { exact: true }).selectOption(choice);
-  await decide("Ada, 1001", "Give full points");
+  const decide = (name, choice) => page.getByLabel(`Points for ${name}`).selectOption(choice);
+  await decide("Ada, 1001", "Give the points");
   await decide("Bob, 1002", "Give 0 points");
-  await decide("Cat, 1003", "Give full points");
-  await decide("Cat, 1003", "Leave the grade empty");
-  await says(page.locator("#worksheet-remarks"), /decide: “Cat, 1003”\..*without a submission get 0: “Eve, 1004”/s);
+  await decide("Cat, 1003", "Give the points");
+  await decide("Cat, 1003", "Decide …");
+  await says(page.locator(".lead"), /^3 of 4 have solved it, but their IDs could not be checked\. Decide on 1 answer/);
   await assertAccessible(page);
-  assert.equal((await download(page, "Save the worksheet with points")).toString(), table("10.00", "0.00", "", "0.00"));
+  assert.equal((await download(page, "Save with points")).toString(), table("10.00", "0.00", "", "0.00"));
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("drafts, late answers and existing grades are settled on the page as on the command line", async () => {
+  const file = JSON.stringify(CHALLENGE);
+  const rows = [["Submitted for grading", ""], ["Draft (not submitted)", ""], ["Submitted for grading - Graded", "3.00"], ["Submitted for grading", ""]];
+  const row = ([status, grade], n) => {
+    const link = headless("grade", saved("file.json", file), "--solution", "--student", `s${n}@example.org`).trim();
+    return `s${n}@example.org,${status} -  - ,${grade},10.00,"Monday, ${n + 1} March 2027, 1:30 PM",${link}\n`;
+  };
+  const table = `Email address,Status,Grade,Maximum grade,Last modified (submission),Online text\n${rows.map(row).join("")}`;
+  const page = await prepare(stage, file);
+  await upload(page, table);
+  await page.getByLabel("Deadline").fill("2027-03-03T18:00");
+  await says(page.locator(".lead"), /^4 of 4 have solved it\. Decide on 2 answers/);
+  assert.deepEqual(await page.locator("tbody .solved").allTextContents(), ["yes", "yes, draft", "yes", "yes, late"]);
+  await page.getByLabel("Count drafts").check();
+  await page.getByLabel("Replace existing grades").check();
+  await assertAccessible(page);
+  const filled = (await download(page, "Save with points")).toString();
+  assert.deepEqual(filled.trim().split("\n").slice(1).map((line) => line.split(",")[2]), ["10.00", "10.00", "10.00", ""]);
+  const flags = ["--worksheet", "--deadline", "2027-03-03 18:00", "--accept", "draft", "--regrade"];
+  assert.equal(filled, headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags));
   assertQuiet(page);
   await page.context().close();
 });
@@ -252,7 +276,7 @@ test("a challenge, a personal handout and a practice set from a file survive a r
     await choose(page, "Lessons");
     await upload(page, file);
     if (id) {
-      await page.getByLabel("Your student ID").waitFor();
+      await page.getByLabel("Your e-mail address").waitFor();
       await page.reload();
       await begin(page, id);
     }

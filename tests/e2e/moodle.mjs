@@ -1,9 +1,11 @@
 // A learning platform with the rules of Moodle's `mod/scorm` for SCORM 1.2, as far as a package can notice them.
 
 /**
- * Runs in the page of the platform, which gets `API`, its `server` and the switch `offline`.
+ * Runs in the page of the platform, which gets `API`, its `server` and the switch `refuses`.
  *
  * - A request has the values that changed since the last request, whether or not that one arrived.
+ * - A request that cannot reach the server is repeated as a beacon, whose fate is unknown, and counts as a success. Only an
+ *   answer of the server that is an error counts as a failure.
  * - An attempt that is passed, completed or failed opens for review.
  * - Comments are appended, and the end of a visit turns "not attempted" into "completed".
  * - In its standard mode, a response has at most 255 characters.
@@ -20,12 +22,21 @@ function platform({ stored = {}, preview = false, standard = false }) {
     "cmi.core.credit": mode === "normal" ? "credit" : "no-credit",
   };
   let requested = { ...cmi };
-  const host = Object.assign(window, { server: { ...stored }, offline: false, ended: false });
+  const host = Object.assign(window, { server: { ...stored }, refuses: false, closing: false, ended: false });
   const commit = () => {
     const changed = Object.entries(cmi).filter(([name, value]) => requested[name] !== value && name !== "cmi.core.session_time");
     requested = { ...cmi };
-    if (!host.offline) Object.assign(host.server, Object.fromEntries(changed));
-    return String(!host.offline);
+    try {
+      // Browsers forbid such a request while a page closes. The beacon then arrives if there is a connection.
+      if (host.closing && !navigator.onLine) return "true";
+      const request = new XMLHttpRequest();
+      request.open("GET", "/package/imsmanifest.xml?store", false);
+      if (!host.closing) request.send();
+    } catch {
+      return "true";
+    }
+    if (!host.refuses) Object.assign(host.server, Object.fromEntries(changed));
+    return String(!host.refuses);
   };
   const API = {
     LMSInitialize: () => "true",
@@ -34,6 +45,7 @@ function platform({ stored = {}, preview = false, standard = false }) {
       const question = Number(/^cmi\.interactions\.(\d+)/.exec(name)?.[1] ?? 0);
       if (question > 0 && !(`cmi.interactions.${question - 1}.id` in cmi)) return "false";
       if (standard && name.endsWith(".student_response") && value.length > 255) return "false";
+      host.closing ||= name === "cmi.core.session_time";
       const text = name.startsWith("cmi.core.score.") ? String(Number(value)) : value;
       Object.assign(cmi, { [name]: name === "cmi.comments" ? API.LMSGetValue(name) + text : text });
       return "true";

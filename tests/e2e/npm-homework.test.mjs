@@ -35,7 +35,12 @@ test("a lecturer without Rust makes a handout and a package, and marks a class",
   const [list, worksheet] = ["list.csv", "worksheet.csv"].map((name) => join(own.folder, name));
   own.write("list.csv", `Name,Login\n${[..."abcdefgh"].map((letter) => `X,${letter}1\n`).join("")}`);
   own.write("worksheet.csv", `\uFEFFID number,Grade,Maximum Grade,Online text\r\nStrauß,,10.00,${link}\r\n`);
+  const timed = join(own.folder, "timed.csv");
+  const row = (status, grade, day) => `Strauß,${status},${grade},10.00,2027-03-0${day} 10:00,${link}\n`;
+  own.write("timed.csv", `ID number,Status,Grade,Maximum Grade,Submitted,Online text\n${row("Draft", "", 1)}${row("Done", "2", 1)}${row("Done", "", 5)}`);
   for (const words of [
+    ["grade", file, "--submissions", timed, "--worksheet", "--deadline", "2027-03-02", "--accept", "draft", "--regrade"],
+    ["grade", file, "--submissions", timed, "--json", "--deadline", "2027-03-02"],
     ["handout", file, "--class", list, "--id-column", "Login"],
     ["grade", file, "--submissions", worksheet, "--worksheet", "--points", "2.5"],
     ["grade", ...chosen, "--json"],

@@ -82,6 +82,7 @@ test("the page packages a challenge as a handout, which passes only when it is s
     const all = (name) => [...xml.querySelectorAll(name)];
     return [all("parsererror").length, all("title").map((it) => it.textContent), all("file").map((it) => it.getAttribute("href"))];
   }, files["imsmanifest.xml"]);
+  await lecturer.getByText(/leave “Maximum grade” at 100/).first().waitFor();
   await lecturer.context().close();
   const shown = title.replace("\u0007", " ");
   assert.deepEqual(manifest, [0, [shown, shown], Object.keys(files).slice(1)]);
@@ -165,29 +166,61 @@ async function visitMoodle(activity = {}) {
 const rightAnswers = () => headless("grade", saved(SET), "--solution", "--student", "s1");
 const result = (stored) => [stored["cmi.core.lesson_status"], stored["cmi.core.score.raw"]];
 
-test("a result that Moodle has lost keeps its warning until it is sent again", async () => {
+/** Answers the set in Moodle after `fail` has broken something, and returns the visit once it warns. */
+async function loseResult(fail) {
   install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
-  const { page, launcher, frame, status, server, leave } = await visitMoodle();
-  await frame.locator(".answers").waitFor();
-  await page.evaluate(() => (window.offline = true));
-  await answerSet(frame, rightAnswers());
-  await says(status, /has not recorded your result. To hand it in again/);
-  await button(launcher, "Send again").click();
-  await page.evaluate(() => (window.offline = false));
-  // The student looks at another tab. That request arrives, but without the score.
-  await status.evaluate(() => {
-    Object.defineProperty(document, "hidden", { value: true });
-    document.dispatchEvent(new Event("visibilitychange"));
-  });
-  assert.deepEqual(result(await server()), ["incomplete", undefined]);
-  await says(status, /has not recorded your result/);
-  await button(launcher, "Send again").click();
-  await says(status, /has now recorded your result/);
+  const visit = await visitMoodle();
+  await visit.frame.locator(".answers").waitFor();
+  await fail(visit.page);
+  await answerSet(visit.frame, rightAnswers());
+  await says(visit.status, /has not received your result/);
+  assert.deepEqual(result(await visit.server()), ["incomplete", undefined]);
+  return visit;
+}
+
+async function assertReceived({ page, status, server }) {
+  await says(status, /has received your result: 100 of 100 points/);
   const stored = await server();
   assert.deepEqual([...result(stored), stored["cmi.core.score.max"], stored["cmi.core.exit"]], ["passed", "100", "100", "suspend"]);
   assert.match(stored["cmi.interactions.0.student_response"], /^#\S+$/);
   assert.equal(stored["cmi.comments"].trim(), stored["cmi.interactions.0.student_response"]);
-  await leave();
+  await page.context().close();
+}
+
+/** Makes the server unreachable, while the browser believes that it is online. */
+const dropRequests = (page) => page.route("**/package/*", (route) => route.abort());
+
+test("a result that is lost without a connection is sent again on reconnecting", async () => {
+  const visit = await loseResult((page) => page.context().setOffline(true));
+  await visit.page.context().setOffline(false);
+  await assertReceived(visit);
+});
+
+test("a result that is lost on its way is sent with the exit", async () => {
+  const { page, server } = await loseResult(dropRequests);
+  page.on("dialog", (dialog) => dialog.accept());
+  await page.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
+  await page.waitForFunction(() => window.ended);
+  assert.deepEqual(result(await server()), ["passed", "100"]);
+  await page.context().close();
+});
+
+test("a result that is lost until the exit is sent at the next visit", async () => {
+  const visit = await loseResult(dropRequests);
+  visit.page.on("dialog", (dialog) => dialog.accept());
+  await visit.page.evaluate(() => (window.refuses = true));
+  await visit.page.route("**/moodle", (route) => visit.page.unroute("**/package/*").then(() => route.continue()));
+  await visit.page.reload();
+  await assertReceived(visit);
+});
+
+test("a result that Moodle refuses keeps its warning until it is received", async () => {
+  const visit = await loseResult((page) => page.evaluate(() => (window.refuses = true)));
+  await button(visit.launcher, "Send again").click();
+  await says(visit.status, /has not received your result/);
+  await visit.page.evaluate(() => (window.refuses = false));
+  await button(visit.launcher, "Send again").click();
+  await assertReceived(visit);
 });
 
 test("a visit for review or as a preview says that it does not count", async () => {
@@ -195,7 +228,7 @@ test("a visit for review or as a preview says that it does not count", async () 
   const failed = { "cmi.core.lesson_status": "failed", "cmi.core.score.raw": "0" };
   for (const [activity, reason, left] of [
     [{ stored: failed }, /does not count: your attempt has ended as “failed”.*start a new attempt/, failed],
-    [{ preview: true }, /does not count: it is a preview/, { "cmi.core.lesson_status": "browsed" }],
+    [{ preview: true }, /does not count: it is a preview.*“Maximum grade” at 100/, { "cmi.core.lesson_status": "browsed" }],
   ]) {
     const { frame, status, leave } = await visitMoodle(activity);
     await answerSet(frame, rightAnswers());
@@ -213,7 +246,7 @@ test("Moodle's interactions report can be marked, unless its standard mode refus
   for (const standard of [false, true]) {
     const { frame, status, leave } = await visitMoodle({ standard, stored: { "cmi.suspend_data": "00?challenge=second&student=s1" } });
     await solve(frame);
-    assert.equal(await status.textContent(), "");
+    await says(status, /has received your result: 50 of 100 points/);
     const stored = await leave();
     assert.deepEqual(result(stored), ["incomplete", "50"]);
     reports.push([interactionsReport(stored), stored["cmi.comments"].trim()]);

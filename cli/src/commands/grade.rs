@@ -7,8 +7,8 @@ use crate::output::{self, notice, print, print_json};
 use crate::progress::StatusLine;
 use consensus_engine::learning::class::{self, CLAIM};
 use consensus_presentation::homework::Student;
-use consensus_presentation::marks::worksheet::{Points, Worksheet};
-use consensus_presentation::marks::{columns, report, terminal};
+use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
+use consensus_presentation::marks::{Submissions, columns, report, terminal};
 
 /// Decide whether a run meets a challenge, or grade a whole class
 #[derive(clap::Args)]
@@ -37,6 +37,15 @@ pub struct Arguments {
     /// The points for a right answer; by default the worksheet's "Maximum Grade"
     #[arg(long, value_name = "NUMBER", requires = "worksheet")]
     points: Option<String>,
+    /// Give points to flagged answers of this kind; repeat the option for several
+    #[arg(long, value_name = "KIND", requires = "worksheet", value_parser = ["late", "draft", "other-id"])]
+    accept: Vec<String>,
+    /// Replace the grades that the worksheet already has
+    #[arg(long, requires = "worksheet")]
+    regrade: bool,
+    /// Flag answers after this time, such as "2026-12-27 18:00", in the time zone of the table
+    #[arg(long, value_name = "TIME", requires = "submissions")]
+    deadline: Option<String>,
     /// Print the link of the reference solution
     #[arg(long)]
     solution: bool,
@@ -87,12 +96,20 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
                 points.map(|points| (worksheet, points))
             });
             let worksheet = worksheet.transpose().map_err(|error| format!("{name}: {error}"))?;
+            let (policy, submissions) = (Policy::read(&arguments.accept, arguments.regrade)?, Submissions::of(&table));
+            let deadline = arguments.deadline.map(|text| submissions.deadline(&text)).transpose();
+            let deadline = deadline.map_err(|error| format!("{name}: {error}"))?;
             table.notices.iter().for_each(|sentence| notice(format_args!("{name}: {sentence}")));
             let progress = StatusLine::bar(table.rows.len() as u64, "submissions");
-            let marks = report::mark_table(&assignment, &table, threads(), &|| progress.advance());
+            let mut marks = report::mark_table(&assignment, &table, threads(), &|| progress.advance());
             drop(progress);
+            submissions.flag(&mut marks, deadline);
+            submissions
+                .notices(&marks, deadline)
+                .iter()
+                .for_each(|sentence| notice(format_args!("{name}: {sentence}")));
             if let Some((worksheet, points)) = worksheet {
-                let filled = worksheet.fill(&marks, points).map_err(|error| format!("{name}: {error}"))?;
+                let filled = worksheet.fill_by(&marks, points, &policy).map_err(|error| format!("{name}: {error}"))?;
                 filled.notices.iter().for_each(|sentence| notice(format_args!("{name}: {sentence}")));
                 output::text(&filled.text)?;
             } else if arguments.csv {

@@ -15,6 +15,7 @@ mod lesson;
 mod linearize;
 mod link;
 mod list;
+mod moodle;
 mod released;
 mod run;
 mod scenario;

@@ -35,6 +35,7 @@ const FIELDS: &[&str] = &[
     "dead_ends",
     "after",
     "personal",
+    "student_id",
     "handout",
     "seeds",
     "class_seeds",

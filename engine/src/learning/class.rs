@@ -9,6 +9,7 @@ mod broken_lines;
 mod cell;
 mod column;
 mod export;
+mod flag;
 mod heading;
 mod id_column;
 mod marks;
@@ -21,6 +22,7 @@ mod table;
 
 pub use column::Role;
 pub use export::{MARK_COLUMNS, csv, to_csv};
+pub use flag::Flag;
 pub use id_column::Fits;
 pub use marks::{Mark, Score, Status, likely_challenges, mark, mark_link, mark_row, named_challenge};
 pub use row::{Row, id_within};

@@ -12,6 +12,7 @@
 //! - [`practice`]: the kinds of practice question, and sets of them.
 //! - `rescue`: the last moment at which a challenge could still be won.
 //! - `solution`: plays the steps of a reference solution as a person would.
+//! - `stamp`: the title and the version of a challenge, in a link that is handed in.
 //!
 //! `docs/teaching.md` describes the files. Each error is one sentence that begins with the path of the field.
 
@@ -34,11 +35,13 @@ pub mod practice;
 pub mod rescue;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod solution;
+mod stamp;
 
 /// What the playground's other crates need. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use super::deck::file::{DeckEntry, DeckFile, Slide};
+    pub use super::stamp::Stamp;
 }
 
 pub use challenge::Challenge;
@@ -88,6 +91,13 @@ fn text(object: &Object<'_>, name: &str, most: usize) -> Result<String, String> 
 fn sentence(json: &Value, path: &Path<'_>, most: usize) -> Result<String, String> {
     let text = json.as_str().filter(|text| (1..=most).contains(&text.chars().count()));
     text.map(str::to_owned).ok_or_else(|| unexpected(path, format_args!("a string of 1 to {most} characters"), json))
+}
+
+/// Reads the field `student_id`, which names the ID that students are asked for. An empty text names none.
+fn student_id(object: &Object<'_>) -> Result<Option<String>, String> {
+    let is_given =
+        object.get("student_id").is_some_and(|json| json.as_str().is_none_or(|text| !text.trim().is_empty()));
+    is_given.then(|| text(object, "student_id", 60)).transpose()
 }
 
 /// Reads the name of a lesson or a challenge, which is also the name of its file.

@@ -1,6 +1,6 @@
 //! The fields of a challenge that give each student an instance of it.
 
-use super::optional_elements;
+use super::{optional_elements, student_id};
 use crate::scenario::fields::{Object, unexpected};
 use crate::scenario::json::unsigned;
 use serde_json::Value;
@@ -22,10 +22,12 @@ pub struct Personal {
     /// In a handout for a class list, the students who would share an instance with a classmate: a code that is computed from
     /// the ID, and the student's own seed.
     pub class_seeds: Vec<(String, u64)>,
+    /// The ID that students are asked for, such as "student number".
+    pub student_id: Option<String>,
 }
 
 impl Personal {
-    /// Reads the fields `personal`, `seeds` and `class_seeds`.
+    /// Reads the fields `personal`, `student_id`, `seeds` and `class_seeds`.
     pub(super) fn read(challenge: &Object<'_>, handout: bool) -> Result<Option<Personal>, String> {
         let instances = |json: &Value| match json {
             Value::Bool(personal) => Some(personal.then_some(INSTANCES)),
@@ -46,6 +48,7 @@ impl Personal {
         if class_seeds.is_some() && seeds.is_empty() {
             return Err(challenge.says("class_seeds", "expected only in a personal handout, beside seeds"));
         }
-        Ok(instances.map(|instances| Personal { instances, seeds, class_seeds: class_seeds.unwrap_or_default() }))
+        let (class_seeds, student_id) = (class_seeds.unwrap_or_default(), student_id(challenge)?);
+        Ok(instances.map(|instances| Personal { instances, seeds, class_seeds, student_id }))
     }
 }

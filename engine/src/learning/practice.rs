@@ -1,6 +1,6 @@
 //! The kinds of practice question that a lesson can name, and sets of them as homework. `docs/practice.md` describes both.
 
-use super::{AN_ID, elements, id, text, versioned};
+use super::{AN_ID, elements, id, student_id, text, versioned};
 use crate::scenario::fields::{Object, list, unexpected};
 use crate::scenario::json::{Path, is_word};
 use serde_json::{Value, json};
@@ -35,7 +35,7 @@ pub const KINDS: &[&str] = &[
 /// The greatest number of questions in a set.
 pub const MOST_QUESTIONS: usize = 50;
 
-const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass"];
+const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass", "student_id"];
 
 /// Practice questions as homework. The set names their kinds, and each student gets other questions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +49,8 @@ pub struct PracticeSet {
     pub questions: Vec<&'static str>,
     /// The number of right answers with which the set is met.
     pub pass: usize,
+    /// The ID that students are asked for, such as "student number".
+    pub student_id: Option<String>,
 }
 
 impl PracticeSet {
@@ -68,12 +70,18 @@ impl PracticeSet {
         }
         let (id, title) = (object.required("id", AN_ID, id)?, text(&object, "title", 60)?);
         let pass = object.integer("pass", "a number of right answers", 1, count as u64)?;
-        Ok(PracticeSet { id, title, questions, pass: pass.map_or(count, |pass| pass as usize) })
+        let pass = pass.map_or(count, |pass| pass as usize);
+        Ok(PracticeSet { id, title, questions, pass, student_id: student_id(&object)? })
     }
 
     /// Returns the content of its file.
     pub fn to_value(&self) -> Value {
-        json!({"version": 1, "id": self.id, "title": self.title, "questions": self.questions, "pass": self.pass})
+        let mut json =
+            json!({"version": 1, "id": self.id, "title": self.title, "questions": self.questions, "pass": self.pass});
+        if let Some(asked) = &self.student_id {
+            json["student_id"] = asked.as_str().into();
+        }
+        json
     }
 }
 

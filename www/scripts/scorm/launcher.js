@@ -22,6 +22,8 @@
 export function launch({ start, tasks }) {
   /** The greatest length of `cmi.suspend_data` and of `cmi.comments`. */
   const LONG_TEXT = 4096;
+  /** How long the server may take to answer, and how often a lost result is sent again. */
+  const PATIENCE_MS = 10_000;
   const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
   const status = /** @type {HTMLElement} */ (document.querySelector("p"));
   const again = /** @type {HTMLButtonElement} */ (document.querySelector("button"));
@@ -50,11 +52,13 @@ export function launch({ start, tasks }) {
     String(api?.LMSSetValue(name, `${value}`)) === "true";
   const send = () => String(api?.LMSCommit("")) === "true";
 
-  /** What this visit has set, in case it must be sent again. @type {Map<string, string>} */
+  /** The values that the platform may not have received. @type {Map<string, string>} */
   const values = new Map();
-  /** Whether a request has failed. Moodle sends a value only once after it has changed, so later requests lack it. */
+  /** The results that the platform may not have received. @type {Result[]} */
+  let unconfirmed = [];
+  /** The number of requests so far, and that number at the last loss. */
+  let [requests, requestsAtLoss] = [0, 0];
   let lost = false;
-  let hasResult = false;
 
   /**
    * @param {string} name
@@ -79,7 +83,12 @@ export function launch({ start, tasks }) {
   if (!counts) status.textContent = `This visit does not count: ${whyNotCounted()}`;
 
   function whyNotCounted() {
-    if (mode === "browse") return "it is a preview. To be marked, leave the activity and enter it without the preview.";
+    if (mode === "browse") {
+      return (
+        "it is a preview. To be marked, leave the activity and enter it without the preview. " +
+        "Teachers: scores are out of 100, so leave Moodle’s “Maximum grade” at 100."
+      );
+    }
     if (mode !== "review") return "the learning platform has opened the activity without credit. Ask your teacher.";
     return (
       `your attempt has ended as “${get("cmi.core.lesson_status")}”, so the learning platform has opened it for review. ` +
@@ -100,13 +109,54 @@ export function launch({ start, tasks }) {
     return name.endsWith(".id") ? `${value}_` : `${value} `;
   }
 
-  /** Changes each value and changes it back, so that the platform sends it again. Returns whether that has worked. */
-  function sendAgain() {
+  /**
+   * Makes the next request carry all unconfirmed values. Moodle sends a value only once after it has changed, so each value
+   * is changed for one request, and then changed back.
+   */
+  function prepareRepeat() {
     values.forEach((value, name) => setOnce(name, standIn(name, value)));
     send();
     values.forEach((value, name) => setOnce(name, value));
     if (get("cmi.comments")) appendComment(" ");
-    return send();
+  }
+
+  async function serverAnswers() {
+    try {
+      const response = await fetch("launcher.js", { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) });
+      // A session that has expired leads to the login page.
+      return response.ok && !response.redirected;
+    } catch {
+      return false;
+    }
+  }
+
+  /** The package has just been loaded, so a failure now means that the platform forbids such requests. */
+  const canAskServer = api && counts && serverAnswers();
+  const isConnected = async () => ((await canAskServer) ? serverAnswers() : navigator.onLine);
+
+  const storedName = `consensus-playground:unconfirmed:${location.pathname}:${student}`;
+
+  /**
+   * Keeps the unconfirmed results for the student's next visit.
+   * @param {Result[]} results
+   */
+  function keep(results) {
+    unconfirmed = results;
+    try {
+      if (student && results.length > 0) localStorage.setItem(storedName, JSON.stringify(results));
+      else localStorage.removeItem(storedName);
+    } catch {
+      // Without storage, the warning still tells the student what to do.
+    }
+  }
+
+  /** @returns {Result[]} */
+  function keptResults() {
+    try {
+      return [...JSON.parse(localStorage.getItem(storedName) ?? "[]")];
+    } catch {
+      return [];
+    }
   }
 
   /** The last address within the homework. The student may go on to the search, or to a run that is no part of it. */
@@ -117,20 +167,53 @@ export function launch({ start, tasks }) {
     if (/[?&](lesson|challenge|set)=/.test(search)) lastPlace = search + hash;
   }
 
-  /** @param {boolean} insists whether to send again what an earlier request has lost */
-  function commit(insists) {
+  function commit() {
     if (!api || !counts) return;
     notePlace();
     const texts = [lastPlace, lastPlace.split("#")[0], ""].map((place) => done.map(Number).join("") + place);
     set("cmi.suspend_data", texts.find((text) => text.length <= LONG_TEXT) ?? "");
     // Some platforms drop that data unless the visit ends this way.
     set("cmi.core.exit", "suspend");
-    lost = lost && insists ? !sendAgain() : !send() || lost;
-    const warning =
-      `The learning platform has not recorded your ${hasResult ? "result" : "progress"}. To hand it in again, check your ` +
-      "connection and choose “Send again”. If this message stays, copy your link and give it to your teacher.";
-    status.textContent = lost ? warning : "";
-    again.hidden = !lost;
+    requests += 1;
+    const request = requests;
+    if (!send()) return noteLoss();
+    // Moodle also reports success if its request has failed, so the launcher checks the connection itself.
+    const connected = isConnected();
+    checks = checks.then(async () => {
+      const arrived = await connected;
+      if (!api || request <= requestsAtLoss) return;
+      if (!arrived) noteLoss();
+      else if (request === requests) noteArrival();
+    });
+  }
+
+  /** The checks of the requests so far. They end in their order, so a success cannot hide an earlier loss. */
+  let checks = Promise.resolve();
+
+  const subject = () => (unconfirmed.length > 0 ? "result" : "progress");
+
+  function noteLoss() {
+    [lost, requestsAtLoss] = [true, requests];
+    prepareRepeat();
+    status.textContent =
+      `The learning platform has not received your ${subject()}. Check your connection and keep this page open: it ` +
+      "will try again. If this message stays, copy your link and give it to your teacher.";
+    again.hidden = false;
+  }
+
+  function noteArrival() {
+    const score = values.get("cmi.core.score.raw");
+    if (lost || unconfirmed.length > 0) {
+      status.textContent = `The learning platform has received your ${subject()}${score ? `: ${score} of 100 points` : ""}.`;
+    }
+    if (document.activeElement === again) frame.focus();
+    [lost, again.hidden] = [false, true];
+    values.clear();
+    keep([]);
+  }
+
+  async function retry() {
+    if (lost && (await isConnected())) commit();
   }
 
   /** @param {number} share from 0 to 1 */
@@ -164,14 +247,16 @@ export function launch({ start, tasks }) {
     if (done[tasks.indexOf(task)] && link.endsWith("&impossible")) return;
     // A platform takes its questions only in order.
     questions.slice(0, number + 1).forEach((task, number) => set(`cmi.interactions.${number}.id`, task.split(":")[1]));
-    set(`cmi.interactions.${number}.student_response`, link);
+    // The link may be short enough without the version of its task.
+    for (const text of [link.replace(/&task=[^&]*/, ""), link]) set(`cmi.interactions.${number}.student_response`, text);
   }
 
   /** @param {Result} result */
-  function report({ kind, id, link, score }) {
+  function report(result) {
+    const { kind, id, link, score } = result;
     const place = tasks.indexOf(`${kind === "claim" ? "challenge" : kind}:${id}`);
-    if (place < 0 || !counts) return;
-    hasResult = true;
+    if (place < 0 || !api || !counts) return;
+    keep([...unconfirmed.filter((earlier) => earlier.kind !== kind || earlier.id !== id), result]);
     if (link) handIn(tasks[place], link);
     if (score) {
       setScore(score.right / score.of);
@@ -182,14 +267,14 @@ export function launch({ start, tasks }) {
       if (challenges.length > 0) setScore(challenges.filter(Boolean).length / challenges.length);
       if (done.every(Boolean)) set("cmi.core.lesson_status", challenges.length > 0 ? "passed" : "completed");
     }
-    commit(true);
+    commit();
   }
 
   function finish() {
     const seconds = Math.round((Date.now() - began) / 1000);
     const parts = [Math.min(seconds / 3600, 9999), (seconds / 60) % 60, seconds % 60];
     setOnce("cmi.core.session_time", parts.map((part) => `${Math.floor(part)}`.padStart(2, "0")).join(":"));
-    commit(true);
+    commit();
     api?.LMSFinish("");
     api = undefined;
   }
@@ -201,14 +286,15 @@ export function launch({ start, tasks }) {
     });
   });
   frame.src = `playground.html${address || opening}`;
-  lost = api !== undefined && !send();
-  again.addEventListener("click", () => {
-    commit(true);
-    if (lost) return;
-    status.textContent = `The learning platform has now recorded your ${hasResult ? "result" : "progress"}.`;
-    frame.focus();
-  });
+  send();
+  if (counts) keptResults().forEach(report);
+  // An attempt that has ended has its result.
+  else if (mode === "review") keep([]);
+  again.addEventListener("click", commit);
+  addEventListener("online", retry);
+  setInterval(retry, PATIENCE_MS);
   // Browsers may refuse a platform's requests while the page is closing.
-  document.addEventListener("visibilitychange", () => document.hidden && commit(false));
+  document.addEventListener("visibilitychange", () => document.hidden && commit());
+  addEventListener("beforeunload", (event) => lost && unconfirmed.length > 0 && event.preventDefault());
   addEventListener("pagehide", finish);
 }

@@ -2,9 +2,11 @@
 
 use super::bounds;
 use super::cell::{Answer, carries_claim};
+use super::flag::Flag;
 use super::row::Row;
 use crate::learning::challenge::{Challenge, Solution};
 use crate::learning::grade::{Grade, belongs, grade};
+use crate::learning::stamp::Stamp;
 use crate::scenario::link::{self, Found};
 use crate::sorting::Arrange;
 use serde::Serialize;
@@ -62,6 +64,10 @@ pub struct Mark {
     pub score: Option<Score>,
     /// Whether the link can be read, but was made for other homework, or for another version of this one.
     pub is_foreign: bool,
+    /// The reasons why the status alone does not settle the points.
+    pub flags: Vec<Flag>,
+    /// The right answers to a practice set, if its link has an ID that is not this student's.
+    pub other_score: Option<Score>,
 }
 
 /// How many questions a student has answered correctly.
@@ -82,6 +88,23 @@ impl Mark {
         }
     }
 
+    /// Returns whether the lecturer has to decide on the points. Answers with only the `accepted` flags count.
+    pub fn is_undecided(&self, accepted: &[Flag]) -> bool {
+        let earns_points = matches!(self.status, Status::Met | Status::OtherId)
+            || self.score.or(self.other_score).is_some_and(|score| score.right > 0);
+        let matters =
+            |flag: &Flag| !accepted.contains(flag) && (earns_points || !matches!(flag, Flag::Draft | Flag::Late));
+        matches!(self.status, Status::Unreadable | Status::Inconclusive)
+            || self.status == Status::OtherId && !accepted.contains(&Flag::OtherId)
+            || self.flags.iter().any(matters)
+    }
+
+    /// Adds a flag, and the note that explains it.
+    pub fn flag(&mut self, flag: Flag, note: impl Into<String>) {
+        self.flags.push(flag);
+        self.notes.push(note.into());
+    }
+
     /// Returns a mark without a grade, and with the `sentence` that says why.
     pub fn ungraded(status: Status, sentence: impl Into<String>) -> Mark {
         Mark { status, ..Mark::graded(Err(sentence.into())) }
@@ -94,7 +117,8 @@ impl Mark {
             Ok(grade) if !grade.is_inconclusive() => Status::NotMet,
             _ => Status::Inconclusive,
         };
-        Mark { status, grade, link: None, notes: Vec::new(), student: None, score: None, is_foreign: false }
+        let (link, notes, student, score, is_foreign, flags, other_score) = Default::default();
+        Mark { status, grade, link, notes, student, score, is_foreign, flags, other_score }
     }
 }
 
@@ -133,7 +157,7 @@ fn mark_answers(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)
     let marks = (1..).zip(row.links()).map(|(number, link)| (number, judge(Some(link))));
     let rank = |(_, (mark, belongs)): &(usize, (Mark, bool))| {
         let wrong = mark.score.map_or(0, |score| score.of - score.right);
-        (mark.status != Status::Met, mark.status == Status::NotMet, !belongs, wrong)
+        (mark.status != Status::Met, mark.status == Status::NotMet && mark.flags.is_empty(), !belongs, wrong)
     };
     let (number, (mut best, _)) = marks.min_by_key(rank).expect("the other answers are links");
     if row.answers.len() > 1 {
@@ -157,7 +181,18 @@ pub fn mark_link(
     let mut mark = Mark { link: Some(link.fragment()), ..Mark::graded(grade) };
     mark.notes.extend(notice.map(|notice| notice.to_string()));
     mark.is_foreign = !belongs;
-    if let Some(other) = named_challenge(link).filter(|id| *id != challenge.id) {
+    let named = named_challenge(link);
+    if mark.status == Status::NotMet
+        && let Some(stamp) = Stamp::read(link)
+        && named.as_ref().map_or(belongs || stamp.title == challenge.title, |id| *id == challenge.id)
+        && stamp.version != Stamp::of(challenge).version
+    {
+        mark.flag(
+            Flag::Changed,
+            "the task has changed since this link was made, and the student may have solved the earlier version",
+        );
+    }
+    if let Some(other) = named.filter(|id| *id != challenge.id) {
         mark.is_foreign |= mark.status == Status::NotMet;
         mark.notes.push(format!("the link names the challenge {other}"));
     }

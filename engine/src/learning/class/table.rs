@@ -2,6 +2,7 @@
 
 use super::cell::{Answer, Cell, carries_claim};
 use super::column::{Column, Pick};
+use super::meaning::Meaning;
 use super::row::{Row, SHOWN_CHARS, shorten};
 use super::{bounds, heading, records};
 use crate::input::{self, Encoding};
@@ -55,7 +56,9 @@ impl Table {
     pub fn read(bytes: &[u8]) -> Result<Table, String> {
         let table = Table::read_class_list(bytes)?;
         if table.rows.iter().flat_map(|row| row.source.iter()).all(|cell| cell.answers.is_empty()) {
-            return Err("the file has no submissions; each row needs a name and a link".to_owned());
+            let has_texts = table.all.iter().any(|column| column.meaning == Meaning::Answer && column.texts > 0);
+            let cause = if has_texts { ", and Moodle exports only the text of a hyperlink" } else { "" };
+            return Err(format!("the file has no submissions; each row needs a name and a link{cause}"));
         }
         Ok(table)
     }

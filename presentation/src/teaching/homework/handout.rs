@@ -137,6 +137,12 @@ impl Part {
             fields.insert("seeds".to_owned(), self.seeds.iter().map(|seed| seed.unwrap_or(own.seed)).collect());
         }
         if let Some(instances) = &self.instances {
+            // The instances are for the IDs of the list, so students must not be asked for an e-mail address instead.
+            if self.challenge.personal.as_ref().is_some_and(|personal| personal.student_id.is_none())
+                && class.first().is_some_and(|student| !student.id().contains('@'))
+            {
+                fields.insert("student_id".to_owned(), words::LISTED_ID.into());
+            }
             // The other students need no entry, and the order of the codes tells nothing about the list.
             let seeds = class.iter().zip(&self.class_seeds);
             let moved = seeds.filter(|(student, seed)| **seed != self.drawn(instances.number(student)));

@@ -28,7 +28,8 @@ impl Sheet {
     /// Reads a link. Returns `None` if it is damaged or not that of a sheet. An error is one sentence.
     pub fn from_link(link: &Found) -> Option<Result<Sheet, String>> {
         let json = link::unpack(link)?;
-        let sheet = |set| {
+        let sheet = |mut set: PracticeSet| {
+            set.student_id = json["student_id"].as_str().map(str::to_owned);
             let student = json["student"].as_str().and_then(|id| Student::new(id).ok());
             let mut sheet = Sheet::new(Rc::new(set), student);
             for (number, answer) in sheet.answers.iter_mut().enumerate() {
@@ -41,7 +42,13 @@ impl Sheet {
 
     /// Returns the link, from its `#` on. It holds the set, so it opens on any copy of the page.
     pub fn link(&self) -> String {
-        let mut json = json!({"practice": self.set.to_value()});
+        // Earlier releases refuse a set with this field, but ignore it beside the set.
+        let mut set = (*self.set).clone();
+        let asked = set.student_id.take();
+        let mut json = json!({"practice": set.to_value()});
+        if let Some(asked) = asked {
+            json["student_id"] = asked.into();
+        }
         if let Some(student) = &self.student {
             json["student"] = student.id().into();
             json["answers"] = self.answers.iter().map(|answer| answer.map_or(Value::Null, Value::from)).collect();

@@ -3,8 +3,13 @@
 pub const HOMEWORK: &str = "Homework";
 pub const ID: &str = "Your student ID";
 pub const PERSONAL: &str = "This homework is personal.";
-pub const ID_NOTE: &str =
-    "Enter the ID that your teacher has asked for: the link that you hand in counts only for this ID.";
+pub const ID_NOTE: &str = "The link that you hand in counts only for this ID.";
+pub const ADDRESS_NOTE: &str =
+    "Enter the e-mail address that you use in this course, unless your teacher has asked for another ID.";
+pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
+pub(super) const LISTED_ID: &str = "student ID";
+pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
+pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 pub const BEGIN: &str = "Begin";
 pub const CHANGE_ID: &str = "Change the ID";
 pub const CLAIMED: &str = "You claim that it cannot be done.";
@@ -13,7 +18,7 @@ pub const CLAIM_UNJUDGED: &str = "This handout does not say whether that is righ
 pub const SELECT_ONE: &str = "Select one.";
 pub const SELECT_ALL: &str = "Select all that apply.";
 pub const HAND_IN: &str = "Hand in your answers";
-pub const HAND_IN_NOTE: &str = "The link holds your ID and your answers. If you change an answer, copy it again.";
+pub const HAND_IN_NOTE: &str = "The link holds your ID and your answers. Paste the whole address as plain text. If you change an answer, copy it again.";
 pub const NONE_OF_THEM: &str = "None of them";
 pub const PREVIOUS: &str = "Previous question";
 pub const PREPARE: &str = "Make homework";
@@ -36,7 +41,8 @@ pub const OPEN_CLASS: &str = "Open your class list";
 pub const CLASS_NOTE: &str = "Without a class list, two students can draw the same instance.";
 pub const ID_COLUMN: &str = "Column with the IDs";
 pub const EMBED: &str = "Embed it in a web page";
-pub const EMBED_NOTE: &str = "HTML for your course page. It holds the handout.";
+pub const EMBED_NOTE: &str =
+    "HTML for your course page, with the handout inside. Moodle’s editor removes it; there, use the SCORM package.";
 pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, into a folder “playground”.";
 
 pub const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
@@ -51,6 +57,11 @@ pub const CLAIMS: &str =
 
 pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
 pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
+
+/// Labels the field for the ID that the lecturer has `asked` for.
+pub fn your_id(asked: Option<&str>) -> String {
+    format!("Your {}", asked.unwrap_or("e-mail address"))
+}
 
 /// Says why all students get the same run.
 pub fn shared(cause: &str) -> String {
@@ -143,5 +154,6 @@ pub fn not_on_the_site(path: &str) -> String {
 }
 
 pub fn saved_for_students(name: &str) -> String {
-    format!("Saved for your students as {name}.")
+    let saved = format!("Saved for your students as {name}.");
+    if name.ends_with("-scorm.zip") { format!("{saved} {PACKAGE_NOTE}") } else { saved }
 }

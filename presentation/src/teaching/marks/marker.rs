@@ -2,7 +2,7 @@
 
 use super::words;
 use crate::teaching::homework::{Assignment, Instances, Sheet, Student, instance, student_of};
-use consensus_engine::learning::class::{self, Mark, Score, Status};
+use consensus_engine::learning::class::{self, Flag, Mark, Score, Status};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Grade, Reason};
 use consensus_engine::scenario::link::{self, Found};
@@ -39,7 +39,8 @@ impl Marker {
             mark.status = Status::OtherId;
         }
         // A spreadsheet would add up the points of another student.
-        mark.notes.extend(mark.score.take().map(|score| words::score_for(score, other.id())));
+        mark.other_score = mark.score.take();
+        mark.notes.extend(mark.other_score.map(|score| words::score_for(score, other.id())));
         (mark, false)
     }
 
@@ -97,6 +98,9 @@ fn mark_sheet(set: &PracticeSet, link: &Found) -> (Mark, bool) {
             (mark, true)
         }
     };
+    if sheet.set.id == set.id && !sheet.belongs_to(set) {
+        mark.flag(Flag::Changed, words::SET_CHANGED);
+    }
     mark.link = Some(link.fragment());
     (mark, belongs)
 }

@@ -5,7 +5,7 @@ use super::roster::Roster;
 use super::spelling::{agree, is_in_name, same_name};
 use super::{columns, words};
 use crate::teaching::homework::{Assignment, Student, id_key};
-use consensus_engine::learning::class::{self, Mark, Row, Status, Table};
+use consensus_engine::learning::class::{self, Flag, Mark, Row, Status, Table};
 use consensus_engine::scenario::{Recording, link};
 use indexmap::IndexMap;
 
@@ -44,6 +44,10 @@ impl Marking {
             (mark, belongs)
         });
         let student = mark.student.as_deref().and_then(|id| Student::new(id).ok());
+        let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
+        if mark.status == Status::OtherId || is_unknown && mark.other_score.is_some_and(|score| score.right > 0) {
+            mark.flags.push(Flag::OtherId);
+        }
         let by_other_id = student.filter(|student| is_own(student) && self.roster.lacks(student));
         mark.notes.extend(by_other_id.map(|student| words::own_other_id(student.id())));
         let replayed = mark.grade.as_ref().is_ok_and(|grade| grade.interventions > 0);
@@ -95,6 +99,9 @@ impl Marking {
             };
             let mut with_id = members(&by_id, &id(mark)).filter(|other| agree(&students[place], &students[*other]));
             let same_id = names(&mut with_id).map(|names| words::same_id(&names));
+            if same_id.is_some() && mark.flags.contains(&Flag::OtherId) {
+                mark.flags.push(Flag::SharedId);
+            }
             let same_moves = || Some(words::same_moves(&names(&mut members(&by_moves, &self.moves[place]))?));
             mark.notes.extend(same_id.or_else(same_moves));
         }

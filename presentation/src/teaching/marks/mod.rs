@@ -8,17 +8,23 @@ pub mod report;
 mod roster;
 mod spans;
 mod spelling;
+mod submissions;
 pub mod terminal;
+mod time;
 pub mod words;
 pub mod worksheet;
 
 pub use marker::JudgeClaim;
 pub use marking::Marking;
+pub use submissions::Submissions;
+pub use time::Time;
 
 use crate::teaching::homework::{Assignment, Sheet};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::class::{Table, likely_challenges, named_challenge};
+use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::practice::PracticeSet;
+use consensus_engine::scenario::link::{self, Found};
 use std::rc::Rc;
 
 /// The practice set of a class is chosen from this many links.
@@ -87,13 +93,38 @@ impl Class {
         }
     }
 
-    /// Says which challenge the most addresses of undamaged links name.
-    fn named_by_links(&self) -> Option<String> {
+    /// Returns a link with the name that the most undamaged links give their challenge.
+    fn typical_link(&self) -> Option<&Found> {
         let links = self.table.rows.iter().flat_map(|row| row.links()).filter(|link| link.intact);
-        let ids: Vec<String> = links.take(SAMPLE_LINKS).filter_map(named_challenge).collect();
-        let id = ids.iter().max_by_key(|id| ids.iter().filter(|other| other == id).count())?;
-        let known = self.challenges.iter().find(|challenge| challenge.id == *id);
-        Some(words::named_by_links(id, known.map(|challenge| challenge.title.as_str())))
+        let named: Vec<(&Found, Option<String>)> =
+            links.take(SAMPLE_LINKS).map(|link| (link, named_challenge(link).or_else(|| title_in(link)))).collect();
+        let votes = |name: &Option<String>| named.iter().filter(|(_, other)| other == name).count();
+        let (link, name) = named.iter().max_by_key(|(link, name)| (votes(name), title_in(link).is_some()))?;
+        name.as_ref().map(|_| *link)
+    }
+
+    /// Returns the challenge that a link names by its id, or else by its title.
+    fn named_by(&self, link: &Found) -> Option<&Rc<Challenge>> {
+        let (id, title) = (named_challenge(link), title_in(link));
+        let is_named = |own: &Challenge| id.as_ref().map_or(title.as_ref() == Some(&own.title), |id| *id == own.id);
+        self.challenges.iter().find(|own| is_named(own))
+    }
+
+    /// Returns the place to start with. There is none if the links name a challenge that is not on offer: another one with
+    /// the same scenario would give wrong marks.
+    pub fn first_choice(&self) -> Option<usize> {
+        let is_missing = self.typical_link().is_some_and(|link| self.named_by(link).is_none());
+        self.likely.first().copied().filter(|place| !is_missing || *place == self.challenges.len())
+    }
+
+    /// Asks for the file of the challenge that the links name.
+    fn ask_for_file(&self) -> Option<String> {
+        let link = self.typical_link()?;
+        Some(match (self.named_by(link), title_in(link)) {
+            (Some(known), _) => words::other_version(&known.title),
+            (None, Some(title)) => words::missing_task(&format!("“{title}”")),
+            (None, None) => words::missing_task(&words::untitled(&link::decode(&link.run).ok()?.0.scenario)),
+        })
     }
 
     /// Returns a sentence for the lecturer if the links do not clearly point to the `chosen` challenge.
@@ -102,7 +133,7 @@ impl Class {
         let others: Vec<Assignment> = others.map(|place| self.assignment(*place)).collect();
         let others: Vec<&str> = others.iter().map(Assignment::title).collect();
         match chosen {
-            None => Some(self.named_by_links().unwrap_or_else(|| words::CHOOSE.to_owned())),
+            None => Some(self.ask_for_file().unwrap_or_else(|| words::CHOOSE.to_owned())),
             Some(chosen) if self.set_from_links && chosen == self.challenges.len() => {
                 self.set.as_ref().map(|set| words::set_from_links(set.pass, set.questions.len()))
             }
@@ -111,4 +142,9 @@ impl Class {
             Some(_) => Some(words::fits_better(&others)),
         }
     }
+}
+
+/// Returns the title of the challenge for which a link was made, if the link has it.
+fn title_in(link: &Found) -> Option<String> {
+    Stamp::read(link).map(|stamp| stamp.title).filter(|title| !title.is_empty())
 }

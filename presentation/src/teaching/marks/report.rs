@@ -107,6 +107,8 @@ pub fn rows_json(table: &Table, marks: &[Mark]) -> Value {
         object["name"] = json!(row.name);
         object["status"] = json!(mark.status);
         object["notes"] = json!(mark.notes);
+        object["flags"] = mark.flags.iter().map(|flag| flag.name()).collect();
+        object["undecided"] = mark.is_undecided(&[]).into();
         add_row(&mut object, table, row);
         object
     };

@@ -1,15 +1,18 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
+use super::worksheet::Outcome;
 use crate::english::{joined, upper};
-use consensus_engine::learning::class::{Mark, Role, Score, Status, Table};
+use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
+use consensus_engine::scenario::Scenario;
 use std::fmt::Display;
 
 pub const TITLE: &str = "Mark a class";
-pub const MOODLE: &str = "With Moodle, switch on “Offline grading worksheet” in the assignment, and let students hand in their link as “Online text”. Download the grading worksheet and open it here. You get it back with the points filled in, ready to upload.";
+pub const MOODLE: &str = "In Moodle, let students hand in their link as “Online text”, and switch on “Offline grading worksheet”. Open that worksheet here, or the responses of a quiz. You get the file back with points.";
 pub const CHALLENGE: &str = "Challenge";
 pub const NO_CHOICE: &str = "Choose a challenge";
-pub const CHOOSE: &str =
-    "The links do not show which challenge this is. Choose it, or open its file first and then this table again.";
+pub const CHOOSE: &str = "The links do not show which challenge this is. Choose it, or open its file.";
+pub const NEEDS_OWN_COPY: &str =
+    "This is the students’ copy, which cannot judge the claim that a challenge is impossible. Open your own copy.";
 pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Remarks"];
 pub const ROLES: &str = "The columns of your table";
 pub const NO_COLUMN: &str = "Choose a column";
@@ -19,7 +22,19 @@ pub const CHECKING: &str = "Checking the claim that the challenge is impossible 
 pub const CANCEL: &str = "Cancel";
 pub const SAVE: &str = "Save as a table (CSV)";
 pub const POINTS: &str = "Points for a right answer";
-pub const SAVE_WORKSHEET: &str = "Save the worksheet with points";
+pub const SAVE_WORKSHEET: &str = "Save with points";
+pub const DEADLINE: &str = "Deadline";
+pub const REGRADE: &str = "Replace existing grades";
+pub const YOUR_DECISION: [&str; 3] = ["Decide …", "Give the points", "Give 0 points"];
+pub(super) const UPLOAD_WORKSHEET: &str = "upload the saved file to Moodle as it is";
+pub(super) const IMPORT_QUIZ: &str = "a quiz takes no upload, so import the saved file in Moodle under Grades → Import → CSV file, and match the students by e-mail address";
+pub(super) const SET_CHANGED: &str = "the questions have changed since this link was made";
+pub(super) const ONLY_TEXT: &str =
+    "the answer is text without a link; Moodle exports only the words of a hyperlink, so look at the submission there";
+pub(super) const ONLY_A_FILE: &str =
+    "the student has submitted, but the table has no link; look for a file or a comment on your platform";
+pub(super) const NO_TIMES: &str =
+    "the table has no column with the times of submission, so the deadline cannot be checked";
 pub const WORKSHEET_NOTE: &str = "Only the empty grades are filled in. Upload the file to Moodle as it is.";
 pub const DECIDE: &str = "These answers need your decision";
 pub const DECISIONS: [&str; 3] = ["Leave the grade empty", "Give full points", "Give 0 points"];
@@ -53,13 +68,19 @@ pub fn fits_better(titles: &[&str]) -> String {
     format!("More of the links point to {}.", quoted(titles))
 }
 
-/// Says that the links name a challenge to which none of them belongs. `title` is that of the challenge with this `id`.
-pub(super) fn named_by_links(id: &str, title: Option<&str>) -> String {
-    let cause = match title {
-        Some(title) => format!("The links were made for another version of “{title}”."),
-        None => format!("The links name the challenge “{id}”, which this page does not have."),
-    };
-    format!("{cause} Open your copy or the handout under Homework, and then this table again.")
+pub(super) fn other_version(title: &str) -> String {
+    format!("The links were made for another version of “{title}”. Open the file that you handed out.")
+}
+
+pub(super) fn missing_task(task: &str) -> String {
+    format!(
+        "The links answer {task}, which this browser does not have. Open your copy, or the file that you handed out."
+    )
+}
+
+/// Describes a challenge of which only the scenario is known.
+pub(super) fn untitled(scenario: &Scenario) -> String {
+    format!("a challenge on {} with {}", scenario.protocol.title, count(scenario.nodes.into(), "node"))
 }
 
 /// Says which columns could be meant for a role.
@@ -82,18 +103,118 @@ pub fn marked(done: usize, all: usize) -> String {
 
 /// Says how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
+    totals(marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
+}
+
+/// Says how many have solved the challenge, and that the lecturer has to decide on `undecided` answers.
+pub fn totals(marks: &[Mark], undecided: usize) -> String {
     let with = |status| marks.iter().filter(|mark| mark.status == status).count();
-    let mut text = format!("{} of {} have solved it.", with(Status::Met), marks.len());
-    if let unreadable @ 1.. = with(Status::Unreadable) {
-        text += &format!(" {} could not be read, and may be right or wrong.", count(unreadable, "answer"));
-    }
-    if let unsettled @ 1.. = with(Status::Inconclusive) {
-        text += &format!(" {} could not be settled.", count(unsettled, "claim"));
-    }
-    if let others @ 1.. = with(Status::OtherId) {
-        text += &format!(" Check the ID of {}: it could not be matched to a student.", count(others, "right answer"));
+    let mut text = match (with(Status::Met), with(Status::OtherId)) {
+        (0, right @ 1..) => format!("{right} of {} have solved it, but their IDs could not be checked.", marks.len()),
+        (met, _) => format!("{met} of {} have solved it.", marks.len()),
+    };
+    if undecided > 0 {
+        text += &format!(" Decide on {}.", count(undecided, "answer"));
     }
     text
+}
+
+/// Says why no link can be matched to its student, if that is so.
+pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
+    let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
+    marks.iter().all(|mark| mark.status != Status::Met && mark.score.is_none()).then(|| {
+        format!(
+            "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
+             these answers unchecked"
+        )
+    })
+}
+
+/// Labels the choice to count all answers with one of [`Flag::ACCEPTABLE`].
+pub fn accept(flag: Flag) -> &'static str {
+    match flag {
+        Flag::Late => "Count late answers",
+        Flag::Draft => "Count drafts",
+        _ => "Count unknown IDs",
+    }
+}
+
+/// Labels the choice of the points for a student.
+pub fn points_of(name: &str) -> String {
+    format!("Points for {name}")
+}
+
+/// Says what becomes of a grade that the worksheet has, if that is not obvious.
+pub fn existing_grade(outcome: Outcome) -> Option<String> {
+    let given = outcome.given?;
+    match outcome.earned {
+        None => Some(format!("the existing grade is {given}")),
+        Some(_) if outcome.saved != outcome.given => Some(format!("this replaces the grade {given}")),
+        Some(earned) => {
+            (earned != given).then(|| format!("the existing grade stays, although this answer earns {earned}"))
+        }
+    }
+}
+
+/// Returns the headings of the table of marks.
+pub fn headings(has_points: bool) -> impl Iterator<Item = &'static str> {
+    let [name, solved, remarks] = COLUMNS;
+    [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
+}
+
+/// Answers "Is it solved?", with all that qualifies the answer.
+pub fn verdict(mark: &Mark) -> String {
+    let has = |flag| mark.flags.contains(&flag);
+    let mut text = match mark.status {
+        _ if has(Flag::NoLink) => "no link",
+        _ if has(Flag::Changed) => "other version",
+        status => status.word(),
+    }
+    .to_owned();
+    text.extend(mark.score.map(|own| format!(", {}", score(own))));
+    text.extend(
+        [Flag::Draft, Flag::Late].into_iter().filter(|flag| has(*flag)).map(|flag| format!(", {}", flag.name())),
+    );
+    text
+}
+
+/// Names a saved table after the `title` of its task.
+pub fn file_name(title: &str, kind: &str) -> String {
+    let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
+}
+
+pub(super) fn not_submitted(status: &str) -> String {
+    format!("the answer was not submitted: its status is “{status}”")
+}
+
+pub(super) fn late_by_status(status: &str) -> String {
+    format!("the answer is late: its status says “{status}”")
+}
+
+pub(super) fn after_deadline(time: &str) -> String {
+    format!("the answer is late: it is from {time}")
+}
+
+pub(super) fn unclear_time(time: &str) -> String {
+    format!("the answer may be late: its time “{time}” is missing, unreadable or ambiguous")
+}
+
+pub(super) fn bad_deadline(text: &str) -> String {
+    format!("expected a deadline such as 2026-12-27 or “2026-12-27 18:00”, found “{text}”")
+}
+
+pub(super) fn times_taken(column: &str, has_deadline: bool) -> String {
+    let rest = if has_deadline {
+        "are compared with the deadline"
+    } else {
+        "are not checked; give --deadline to flag late answers"
+    };
+    format!("the times in “{column}” {rest}")
+}
+
+pub(super) fn bad_flag(name: &str) -> String {
+    format!("expected late, draft or other-id as the answers to accept, found “{name}”")
 }
 
 /// Says what a file has added to the stored progress.
@@ -225,7 +346,26 @@ pub(super) fn nothing_handed_in(names: &str) -> String {
 }
 
 pub(super) fn grades_kept(names: &str) -> String {
-    format!("{names} had a grade already, which differs from the mark and stays")
+    format!("{names} had a grade already, which differs from the mark and stays; --regrade replaces it")
+}
+
+pub(super) fn grades_replaced(names: &str) -> String {
+    format!("the mark of the present answer replaces the earlier grade of {names}")
+}
+
+/// Says why the grades of some students stay empty, and how to fill them in.
+pub(super) fn flagged(flag: Flag, names: &str) -> String {
+    let cause = match flag {
+        Flag::NoLink => {
+            "a submission without a link, such as a file or a hyperlink of which Moodle exports only the words"
+        }
+        Flag::Draft => "a draft, which --accept draft counts",
+        Flag::Late => "a late answer, which --accept late counts",
+        Flag::Changed => "a link for another version of the task",
+        Flag::OtherId => "an ID that the table lacks, which --accept other-id counts",
+        _ => "the same ID as another student",
+    };
+    format!("{names}: {cause}")
 }
 
 pub(super) fn equal_links(names: &str) -> String {

@@ -1,24 +1,21 @@
 //! A grading worksheet, as Moodle writes and reads it: the marks go into its column of grades, and no other byte changes.
 //!
 //! Moodle finds its columns by their headings, skips a grade that is empty or above the maximum, and takes every changed
-//! feedback cell for new feedback. So the file is not written again, but patched.
+//! feedback cell for new feedback. So the file is not written again, but patched. The responses of a quiz are patched in the
+//! same way, for an import into the gradebook.
 
 use super::spans::{self, Record};
+use super::submissions::Submissions;
 use super::words;
 use consensus_engine::InputError;
-use consensus_engine::internal::inserted;
-use consensus_engine::learning::class::{Mark, Role, Status, Table, claims};
+use consensus_engine::learning::class::{Flag, Mark, Role, Status, Table, claims};
 use indexmap::IndexMap;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
-/// The heading of the column with the maximum has one of these, in Moodle's usual languages. The grades stand before it.
+/// The heading of the column with the maximum has one of these, in Moodle's usual languages.
 const MAXIMUM: &[&str] = &["max", "máx", "maks", "massim", "bestwert", "макс", "最大", "最高", "최대", "최고"];
-
-/// The heading of the column that says whether a student has submitted anything, in those languages.
-const STATUS: &[&str] =
-    &["status", "statut", "estado", "stato", "stav", "tila", "статус", "ステータス", "状态", "狀態", "상태"];
 
 /// The number of points, in hundredths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,15 +43,12 @@ impl Points {
         Some(Points(u64::from(whole.parse::<u32>().ok()?) * 100 + hundredths))
     }
 
-    /// Returns what a mark earns of these points, or `None` if the lecturer has to decide.
-    fn earned_by(self, mark: &Mark) -> Option<Points> {
-        match (mark.status, mark.score) {
-            (Status::Met | Status::NotMet, Some(score)) => {
-                Some(Points((self.0 * score.right as u64 + score.of as u64 / 2) / score.of as u64))
-            }
-            (Status::Met, None) => Some(self),
-            (Status::NotMet | Status::Missing, _) => Some(Points(0)),
-            _ => None,
+    /// Returns what an answer earns of these points if it counts.
+    fn earned_by(self, mark: &Mark) -> Points {
+        match mark.score.or(mark.other_score.filter(|_| mark.flags.contains(&Flag::OtherId))) {
+            Some(score) => Points((self.0 * score.right as u64 + score.of as u64 / 2) / score.of as u64),
+            None if matches!(mark.status, Status::Met | Status::OtherId) => self,
+            None => Points(0),
         }
     }
 }
@@ -77,6 +71,7 @@ pub struct Worksheet {
     grades: Vec<GradeCell>,
     /// The first maximum that is no number.
     unread_maximum: Option<String>,
+    is_quiz: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,13 +86,51 @@ struct GradeCell {
     has_comma: bool,
     /// Whether the student has handed in anything: a link, a text or a file.
     has_submission: bool,
+    /// Whether the student has submitted again since the grade was given.
+    is_resubmitted: bool,
 }
 
-impl GradeCell {
-    /// Returns what the row earns of the `points` with its mark, or `None` if the lecturer has to decide.
-    fn earned(&self, points: Points, mark: &Mark) -> Option<Points> {
-        if mark.status == Status::Missing && self.has_submission { None } else { points.earned_by(mark) }
+/// What the lecturer has decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Policy {
+    /// The flags in spite of which an answer counts.
+    pub accepted: Vec<Flag>,
+    /// Whether marks replace the grades that are there.
+    pub regrade: bool,
+    /// The places of undecided rows, each with whether it gets the points.
+    pub decisions: Vec<(usize, bool)>,
+}
+
+impl Policy {
+    /// Returns the policy that accepts the flags with these names.
+    pub fn read(accepted: &[String], regrade: bool) -> Result<Policy, InputError> {
+        let mut policy = Policy { regrade, ..Policy::default() };
+        for name in accepted {
+            let flag = Flag::ACCEPTABLE.iter().find(|flag| flag.name() == name);
+            policy.accepted.push(*flag.ok_or_else(|| InputError::Refused(words::bad_flag(name)))?);
+        }
+        Ok(policy)
     }
+
+    /// Returns whether the lecturer has given or denied the points of a row.
+    pub fn decision(&self, row: usize) -> Option<bool> {
+        self.decisions.iter().find(|(own, _)| *own == row).map(|(_, gives)| *gives)
+    }
+}
+
+/// What becomes of the grade of a row.
+#[derive(Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The grade that the file has.
+    pub given: Option<Points>,
+    /// The points that the answer earns, unless the lecturer has yet to decide.
+    pub earned: Option<Points>,
+    /// The grade that is saved.
+    pub saved: Option<Points>,
+    /// Whether the row is for the lecturer to decide, even if that has been done.
+    pub is_open: bool,
 }
 
 /// For some of the [`Worksheet::open_rows`], whether the lecturer gives the points.
@@ -122,41 +155,40 @@ impl Worksheet {
         // Titles can stand above the heading.
         let above = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
         let found = records[..above].iter().rev().find_map(|record| Some((record, columns(text, record)?)));
-        let (heading, (grade, maximum)) = found.ok_or_else(|| refused(words::NO_GRADES))?;
-        let status =
-            (0..heading.cells.len()).find(|at| STATUS.contains(&heading.cell(text, *at).to_lowercase().as_str()));
+        let (heading, Columns { grade, maximum, quiz_maximum }) = found.ok_or_else(|| refused(words::NO_GRADES))?;
         if Role::ALL.iter().any(|role| table.taken(*role).contains(&grade)) {
             return Err(refused(words::NO_GRADES));
         }
-        let (mut grades, mut statuses, mut unread_maximum) = (Vec::new(), Vec::new(), None);
-        for row in &table.rows {
+        let (mut grades, mut unread_maximum) = (Vec::new(), None);
+        for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
             let record = records.binary_search_by_key(&row.line, |record| record.line).ok().map(|at| &records[at]);
             let record = record.filter(|record| record.cells.len() == heading.cells.len());
             let record = record.ok_or_else(|| refused(&words::ragged(row.line)))?;
-            let (given, maximum) = (record.cell(text, grade), maximum.map_or("", |column| record.cell(text, column)));
-            if !matches!(given, "" | "-") && Points::parse(given).is_none() {
+            let given = record.cell(text, grade);
+            let maximum = quiz_maximum.or(maximum.map(|column| record.cell(text, column))).unwrap_or_default();
+            // A quiz says "Not yet graded" in the language of its site.
+            if quiz_maximum.is_none() && !matches!(given, "" | "-") && Points::parse(given).is_none() {
                 return Err(refused(&words::no_number(row.line)));
             }
             if !matches!(maximum, "" | "-") && Points::parse(maximum).is_none() {
                 unread_maximum.get_or_insert_with(|| maximum.to_owned());
             }
-            // Moodle adds how late a submission is behind a dash.
-            statuses.push(status.and_then(|column| record.cell(text, column).split(" - ").next()).unwrap_or_default());
             grades.push(GradeCell {
                 name: row.name.clone(),
                 span: record.cells[grade].clone(),
                 given: Points::parse(given),
                 maximum: Points::parse(maximum),
                 has_comma: has_decimal_comma(maximum),
-                has_submission: row.has_submission(),
+                has_submission: submission.exists,
+                is_resubmitted: submission.is_resubmitted,
             });
         }
-        // A file leaves no text. In any language, its row has the same status as one with a link.
-        let with_links = table.rows.iter().zip(&statuses).filter(|(row, _)| row.links().next().is_some());
-        let submitted: BTreeSet<&str> =
-            inserted(with_links.map(|(_, status)| *status).filter(|status| !status.is_empty()));
-        grades.iter_mut().zip(statuses).for_each(|(cell, status)| cell.has_submission |= submitted.contains(status));
-        Ok(Worksheet { text: text.to_owned(), grades, unread_maximum })
+        Ok(Worksheet { text: text.to_owned(), grades, unread_maximum, is_quiz: quiz_maximum.is_some() })
+    }
+
+    /// Says how the saved file gets into Moodle.
+    pub fn next_step(&self) -> &'static str {
+        if self.is_quiz { words::IMPORT_QUIZ } else { words::UPLOAD_WORKSHEET }
     }
 
     /// Returns the highest grade that each row accepts, if the file names one.
@@ -173,48 +205,81 @@ impl Worksheet {
         .map_err(InputError::Refused)
     }
 
-    /// Returns the places of the rows whose grade is empty, and whose mark leaves the decision to the lecturer.
+    /// Returns the places of the rows whose mark leaves the decision to the lecturer, and which have no grade for it.
     pub fn open_rows(&self, marks: &[Mark]) -> Vec<usize> {
-        let is_open =
-            |(cell, mark): (&GradeCell, &Mark)| cell.given.is_none() && cell.earned(Points(0), mark).is_none();
-        self.grades.iter().zip(marks).map(is_open).enumerate().filter_map(|(row, open)| open.then_some(row)).collect()
+        let rows = 0..self.grades.len().min(marks.len());
+        rows.filter(|row| self.outcome(*row, &marks[*row], Points(0), &Policy::default()).is_open).collect()
     }
 
-    /// Returns the file with the share of `points` that each of the `marks` earns. A grade that is there stays. Refuses
-    /// the marks that [`check_links`] refuses.
+    /// Returns what becomes of the grade of a row. A grade that is there stays, unless a resubmission earns more or the
+    /// lecturer wants it replaced.
+    pub fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
+        let GradeCell { given, has_submission, is_resubmitted, .. } = self.grades[row];
+        let is_undecided = mark.is_undecided(&policy.accepted) || mark.status == Status::Missing && has_submission;
+        let is_open = is_undecided && (given.is_none() || is_resubmitted || policy.regrade);
+        let worth = points.earned_by(mark);
+        let earned = match policy.decision(row).filter(|_| is_open) {
+            Some(true) if worth == Points(0) => Some(points),
+            Some(gives) => Some(if gives { worth } else { Points(0) }),
+            None => (!is_undecided).then_some(worth),
+        };
+        let replaces = is_open || policy.regrade && has_submission || is_resubmitted && earned > given;
+        Outcome { given, earned, saved: if replaces { earned.or(given) } else { given.or(earned) }, is_open }
+    }
+
+    /// Returns the file with the share of `points` that each of the `marks` earns. Refuses the marks that [`check_links`]
+    /// refuses.
     pub fn fill(&self, marks: &[Mark], points: Points) -> Result<Filled, InputError> {
-        check_links(marks).map(|()| self.fill_decided(marks, points, &Decisions::new()))
+        self.fill_by(marks, points, &Policy::default())
+    }
+
+    /// Does the same as [`Worksheet::fill`] under a policy.
+    pub fn fill_by(&self, marks: &[Mark], points: Points, policy: &Policy) -> Result<Filled, InputError> {
+        check_links(marks).map(|()| self.filled(marks, points, policy))
     }
 
     /// Fills in marks that [`check_links`] has accepted, and the lecturer's `decisions`.
     pub fn fill_decided(&self, marks: &[Mark], points: Points, decisions: &Decisions) -> Filled {
-        let (mut text, mut copied) = (String::new(), 0);
-        let (mut open, mut kept, mut missing, mut foreign) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        let decisions = decisions.iter().map(|(row, gives)| (*row, *gives)).collect();
+        self.filled(marks, points, &Policy { decisions, ..Policy::default() })
+    }
+
+    fn filled(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
+        let (mut text, mut copied, mut outcomes) = (String::new(), 0, Vec::new());
         for (row, (cell, mark)) in self.grades.iter().zip(marks).enumerate() {
-            let decided = decisions.get(&row).map(|gives| if *gives { points } else { Points(0) });
-            match (cell.given, cell.earned(points, mark).or(decided)) {
-                (None, None) => open.push(cell.name.as_str()),
-                (Some(given), Some(earned)) if given != earned => kept.push(cell.name.as_str()),
-                (Some(_), _) => {}
-                (None, Some(earned)) => {
-                    text += &self.text[copied..cell.span.start];
-                    let number = earned.to_string();
-                    text += &if cell.has_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
-                    copied = cell.span.end;
-                    missing
-                        .extend((mark.status == Status::Missing && !cell.has_submission).then_some(cell.name.as_str()));
-                    foreign.extend(mark.is_foreign.then_some(cell.name.as_str()));
-                }
+            let outcome = self.outcome(row, mark, points, policy);
+            // The gradebook refuses a file with words in place of a grade.
+            if outcome.saved != cell.given || self.is_quiz && cell.given.is_none() {
+                text += &self.text[copied..cell.span.start];
+                let number = outcome.saved.map(|saved| saved.to_string()).unwrap_or_default();
+                text += &if cell.has_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
+                copied = cell.span.end;
             }
+            outcomes.push(outcome);
         }
-        let notices = [
-            words::names(&mut open.into_iter()).map(|names| words::left_open(&names)),
-            words::names(&mut missing.into_iter()).map(|names| words::nothing_handed_in(&names)),
-            words::names(&mut foreign.into_iter()).map(|names| words::foreign_links(&names)),
-            words::names(&mut kept.into_iter()).map(|names| words::grades_kept(&names)),
-            words::names(&mut self.with_equal_links(marks)).map(|names| words::equal_links(&names)),
-        ];
-        Filled { text: text + &self.text[copied..], notices: notices.into_iter().flatten().collect() }
+        Filled { text: text + &self.text[copied..], notices: self.notices(marks, &outcomes, policy) }
+    }
+
+    fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {
+        let mut notices = Vec::new();
+        let mut about = |test: &dyn Fn(&Mark, &Outcome) -> bool, notice: &dyn Fn(&str) -> String| {
+            let rows = (0..outcomes.len()).filter(|row| test(&marks[*row], &outcomes[*row]));
+            notices
+                .extend(words::names(&mut rows.map(|row| self.grades[row].name.as_str())).map(|names| notice(&names)));
+        };
+        let waits = |outcome: &Outcome| outcome.is_open && outcome.earned.is_none();
+        let is_new = |outcome: &Outcome| !outcome.is_open && outcome.given.is_none();
+        about(&|_, outcome| waits(outcome), &words::left_open);
+        for flag in Flag::ALL.iter().filter(|flag| !policy.accepted.contains(flag)) {
+            about(&|mark, outcome| waits(outcome) && mark.flags.contains(flag), &|names| words::flagged(*flag, names));
+        }
+        about(&|mark, outcome| is_new(outcome) && mark.status == Status::Missing, &words::nothing_handed_in);
+        about(&|mark, outcome| is_new(outcome) && mark.is_foreign, &words::foreign_links);
+        about(&|_, outcome| outcome.earned.is_some() && outcome.earned != outcome.saved, &words::grades_kept);
+        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
+        notices.extend(words::names(&mut self.with_equal_links(marks)).map(|names| words::equal_links(&names)));
+        notices.extend(self.is_quiz.then(|| words::IMPORT_QUIZ.to_owned()));
+        notices
     }
 
     /// Returns the students who earn points with the same link. It has no ID, so it does not show who made it. All right claims are equal.
@@ -241,14 +306,38 @@ pub fn check_links(marks: &[Mark]) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Returns the column of the grades, and that of their maximum if there is one.
-fn columns(text: &str, heading: &Record) -> Option<(usize, Option<usize>)> {
+/// The columns for the points.
+struct Columns<'a> {
+    grade: usize,
+    maximum: Option<usize>,
+    /// The maximum in the heading of a quiz's grades, as in "Grade/10.00".
+    quiz_maximum: Option<&'a str>,
+}
+
+/// Finds the columns by their headings, in any order. In an unknown language, the grades stand before their maximum.
+fn columns<'a>(text: &'a str, heading: &Record) -> Option<Columns<'a>> {
     let headings: Vec<String> = (0..heading.cells.len()).map(|at| heading.cell(text, at).to_lowercase()).collect();
+    let find = |test: &dyn Fn(usize) -> bool| (0..headings.len()).find(|column| test(*column));
     let is_maximum =
-        |column: &usize| headings.get(*column).is_some_and(|heading| MAXIMUM.iter().any(|word| heading.contains(word)));
-    let grade = headings.iter().position(|heading| heading == "grade");
-    let grade = grade.or_else(|| (0..headings.len()).find(|column| is_maximum(&(column + 1))))?;
+        |column| headings.get(column).is_some_and(|own: &String| MAXIMUM.iter().any(|word| own.contains(word)));
+    // "Note maximale" is the maximum of "Note".
+    let maximum_of = |grade: usize| {
+        let own = headings[grade].as_str();
+        let word = if own == "bewertung" { "wertung" } else { own };
+        find(&|column| column != grade && word.len() > 2 && is_maximum(column) && headings[column].contains(word))
+    };
+    let quiz_maximum = |column| {
+        let (word, maximum) = heading.cell(text, column).split_once('/')?;
+        (!word.contains(char::is_numeric) && maximum.contains(['.', ',']) && Points::parse(maximum).is_some())
+            .then_some(maximum)
+    };
+    let grade = find(&|column| headings[column] == "grade")
+        .or_else(|| find(&|column| quiz_maximum(column).is_some()))
+        .or_else(|| find(&|column| maximum_of(column).is_some()))
+        .or_else(|| find(&|column| is_maximum(column + 1)))?;
+    let maximum = maximum_of(grade).or(Some(grade + 1).filter(|column| is_maximum(*column)));
+    let maximum = maximum.or_else(|| find(&|column| matches!(&*headings[column], "max" | "maximum" | "max points")));
     // A scale has words for grades.
-    let has_scale = headings.get(grade + 1).is_some_and(|heading| heading == "scale");
-    (!has_scale).then_some((grade, Some(grade + 1).filter(is_maximum)))
+    let has_scale = maximum.is_none() && headings.iter().any(|heading| heading == "scale");
+    (!has_scale).then(|| Columns { grade, maximum, quiz_maximum: quiz_maximum(grade) })
 }

@@ -1,0 +1,192 @@
+//! `headless grade` on tables in the shapes that Moodle exports: no mark is wrong without a word.
+
+use super::*;
+use consensus_engine::learning::Challenge;
+use consensus_engine::learning::internal::Stamp;
+
+const HEADING: &str = "\u{feff}Identifier,\"Full name\",\"Email address\",Status,Grade,\"Maximum grade\",\
+    \"Last modified (submission)\",\"Online text\",\"Last modified (grade)\"\n";
+const SUBMITTED: &str = "Submitted for grading -  - ";
+
+fn homework() -> String {
+    repository("engine/tests/learning/cases/goal-for-5s.json")
+}
+
+fn link(student: &str) -> String {
+    good(&["grade", &homework(), "--solution", "--student", student]).trim().to_owned()
+}
+
+/// Returns a worksheet whose rows have these statuses, grades and answers. In an answer, `OWN` stands for the student's
+/// solution. Student `n` has the address `sn@example.org`, and has submitted on the day `n` of March.
+fn worksheet(rows: &[(&str, &str, &str)]) -> String {
+    let row = |(n, (status, grade, answer)): (u32, &(&str, &str, &str))| {
+        let address = format!("s{n}@example.org");
+        let answer = if *answer == "OWN" { link(&address) } else { (*answer).to_owned() };
+        let time =
+            if status.starts_with("No") { "-".to_owned() } else { format!("\"Monday, {n} March 2027, 1:30 PM\"") };
+        format!("\"Participant 4{n}\",\"Student {n}\",{address},\"{status}\",{grade},20.00,{time},\"{answer}   \",-\n")
+    };
+    HEADING.to_owned() + &(1..).zip(rows).map(row).collect::<String>()
+}
+
+/// Marks a table in a file of the running test. Returns the output and the notices.
+fn grade(task: &str, table: &str, options: &[&str]) -> (String, String) {
+    let name = format!("{}.csv", std::thread::current().name().unwrap().replace(':', "-"));
+    let (code, output, notices) = outcome(&[&["grade", task, "--submissions", &file(&name, table)], options].concat());
+    assert_eq!(code, 0, "{notices}");
+    (output, notices)
+}
+
+/// Returns the cells in a column of the table with points. No cell before that column may have a comma.
+fn points_in(column: usize, task: &str, table: &str, options: &[&str]) -> Vec<String> {
+    let (filled, _) = grade(task, table, &[&["--worksheet"], options].concat());
+    filled.lines().skip(1).map(|line| line.split(',').nth(column).unwrap().to_owned()).collect()
+}
+
+fn points(table: &str, options: &[&str]) -> Vec<String> {
+    points_in(4, &homework(), table, options)
+}
+
+/// Returns the status and the flags of each row.
+fn flags(task: &str, table: &str, options: &[&str]) -> Vec<String> {
+    let rows: Vec<Value> = serde_json::from_str(&grade(task, table, &[&["--json"], options].concat()).0).unwrap();
+    let words = |row: &Value| {
+        let all = [&row["status"]].into_iter().chain(row["flags"].as_array().into_iter().flatten());
+        all.map(|word| word.as_str().unwrap()).collect::<Vec<_>>().join(" ")
+    };
+    rows.iter().map(words).collect()
+}
+
+#[test]
+fn drafts_and_late_answers_wait_for_a_decision() {
+    let table = worksheet(&[
+        (SUBMITTED, "", "OWN"),
+        ("Draft (not submitted) -  - ", "", "OWN"),
+        ("Submitted for grading - 2 mins 4 secs late -  - ", "", "OWN"),
+        ("Zur Bewertung abgegeben - 1 Tag später -  - ", "", "OWN"),
+        ("Submitted for grading - Extension granted until: 9 March 2027 1:00 PM - ", "", "OWN"),
+        ("No submission - Assignment is overdue by: 3 days - ", "", ""),
+    ]);
+    assert_eq!(flags(&homework(), &table, &[]), ["met", "met draft", "met late", "met late", "met", "missing"]);
+    assert_eq!(points(&table, &[]), ["20.00", "", "", "", "20.00", "0.00"]);
+    assert_eq!(points(&table, &["--accept", "late"]), ["20.00", "", "20.00", "20.00", "20.00", "0.00"]);
+    assert_eq!(
+        points(&table, &["--accept", "draft", "--deadline", "2027-03-03"]),
+        ["20.00", "20.00", "20.00", "", "", "0.00"]
+    );
+    assert_eq!(points(&table, &["--deadline", "2027-03-01 13:29"])[0], "");
+    assert_eq!(points(&table, &["--deadline", "2027-03-01 13:30"])[0], "20.00");
+    assert!(
+        grade(&homework(), &table, &["--worksheet"]).1.contains("“Student 2”: a draft, which --accept draft counts")
+    );
+}
+
+#[test]
+fn a_deadline_applies_to_any_table_with_times_and_guesses_no_date() {
+    let form = |times: &[&str]| {
+        let row = |(n, time): (u32, &&str)| format!("1/1/2027 8:00,{time},100{n},{}\n", link(&format!("100{n}")));
+        "Start time,Completion time,Student ID,Link\n".to_owned() + &(1..).zip(times).map(row).collect::<String>()
+    };
+    let late = |times| flags(&homework(), &form(times), &["--deadline", "2027-03-10"]);
+    assert_eq!(late(&["3/4/2027 9:00", "3/14/2027 9:00"]), ["met", "met late"]);
+    assert_eq!(late(&["3/4/2027 9:00", "14/2/2027 9:00"]), ["met late", "met"]);
+    let (marks, _) = grade(&homework(), &form(&["3/4/2027 9:00"]), &["--deadline", "2027-03-10"]);
+    assert!(marks.contains("“3/4/2027 9:00” is missing, unreadable or ambiguous"), "{marks}");
+    let timeless = file("timeless.txt", format!("1001 {}", link("1001")));
+    assert!(
+        bad(&["grade", &homework(), "--submissions", &timeless, "--deadline", "2027-03-10"])
+            .contains("no column with the times")
+    );
+    let timed = file("timed.csv", form(&["3/4/2027 9:00"]));
+    assert!(
+        bad(&["grade", &homework(), "--submissions", &timed, "--deadline", "3/4/2027"]).contains("expected a deadline")
+    );
+}
+
+#[test]
+fn a_resubmission_raises_a_grade_and_other_grades_stay_unless_replaced() {
+    let again = "Submitted for grading - Graded - resubmitted -  - ";
+    let table = worksheet(&[
+        (again, "0.00", "OWN"),
+        ("Submitted for grading - Graded -  - ", "5.00", "OWN"),
+        ("Submitted for grading - 1 day late - Graded - resubmitted -  - ", "0.00", "OWN"),
+        (again, "20.00", &link("s1@example.org")),
+        ("No submission - Graded -  - ", "12.00", ""),
+    ]);
+    assert_eq!(points(&table, &[]), ["20.00", "5.00", "0.00", "20.00", "12.00"]);
+    assert_eq!(points(&table, &["--regrade", "--accept", "late"]), ["20.00", "20.00", "20.00", "0.00", "12.00"]);
+    let (_, notices) = grade(&homework(), &table, &["--worksheet"]);
+    for notice in ["replaces the earlier grade of “Student 1”", "--regrade replaces it", "decide: “Student 3”"]
+    {
+        assert!(notices.contains(notice), "{notices}");
+    }
+}
+
+#[test]
+fn a_quiz_gets_points_and_the_words_of_a_hyperlink_are_left_open() {
+    let table = format!(
+        "\u{feff}\"Last name\",\"First name\",\"Email address\",Status,Started,Completed,Grade/4.00,\"Response 1\"\n\
+         A,Al,a@example.org,Finished,\"1 March 2027  9:00 AM\",\"1 March 2027  9:05 AM\",\"Not yet graded\",{}\n\
+         B,Bo,b@example.org,Finished,\"1 March 2027  9:00 AM\",\"1 March 2027  9:05 AM\",\"Not yet graded\",\"click here\"\n\
+         C,Cy,c@example.org,\"In progress\",\"1 March 2027  9:00 AM\",-,-,{}\n",
+        link("a@example.org"),
+        link("c@example.org")
+    );
+    assert_eq!(flags(&homework(), &table, &[]), ["met", "missing no-link", "met draft"]);
+    assert_eq!(points_in(6, &homework(), &table, &[]), ["4.00", "", ""]);
+    assert!(grade(&homework(), &table, &["--csv"]).0.contains("Moodle exports only the words of a hyperlink"));
+}
+
+#[test]
+fn ids_that_the_table_lacks_are_explained_and_can_be_accepted_unless_shared() {
+    let [own, copied] = ["7001", "7002"].map(link);
+    let table = worksheet(&[(SUBMITTED, "", &own), (SUBMITTED, "", &copied), (SUBMITTED, "", &copied)]);
+    assert!(grade(&homework(), &table, &[]).1.contains("lacks the IDs that the students entered, such as “7001”"));
+    assert_eq!(points(&table, &[]), ["", "", ""]);
+    assert_eq!(points(&table, &["--accept", "other-id"]), ["20.00", "", ""]);
+}
+
+#[test]
+fn a_failed_practice_set_with_an_unknown_id_keeps_its_share() {
+    let set = json!({"version": 1, "id": "w", "title": "W", "questions": [{"kind": "raft-vote", "count": 2}], "student_id": "number"});
+    let path = file("unknown-id-set.json", set.to_string());
+    let found =
+        consensus_engine::scenario::link::best(&good(&["grade", &path, "--solution", "--student", "7001"])).unwrap();
+    // Earlier releases refuse a set with a field that they do not know.
+    assert_eq!(consensus_engine::scenario::link::unpack(&found).unwrap()["practice"].get("student_id"), None);
+    let mut sheet = consensus_presentation::homework::Sheet::from_link(&found).unwrap().unwrap();
+    assert_eq!(sheet.set.student_id.as_deref(), Some("number"));
+    sheet.answers[0] = None;
+    let table = worksheet(&[(SUBMITTED, "", &sheet.link())]);
+    assert_eq!(points_in(4, &path, &table, &[]), [""]);
+    assert_eq!(points_in(4, &path, &table, &["--accept", "other-id"]), ["10.00"]);
+}
+
+#[test]
+fn the_columns_of_a_worksheet_can_have_any_order() {
+    for [maximum, grade] in [["Maximum Grade", "Grade"], ["Note maximale", "Note"], ["Bestwertung", "Bewertung"]] {
+        let table = format!("{maximum},ID number,{grade},Online text\n8.00,1001,,{}\n", link("1001"));
+        assert_eq!(points_in(2, &homework(), &table, &[]), ["8.00"], "{grade}");
+    }
+}
+
+#[test]
+fn an_answer_to_an_earlier_goal_is_left_open() {
+    let text = std::fs::read_to_string(homework()).unwrap();
+    let stamp = |text: &str| Stamp::of(&Challenge::from_json(text).unwrap());
+    let mut changed: Value = serde_json::from_str(&text).unwrap();
+    changed["title"] = json!("Another title");
+    assert_eq!(stamp(&changed.to_string()).version, stamp(&text).version);
+    assert_eq!(stamp(&outcome(&["handout", &homework()]).1).version, stamp(&text).version);
+    changed["goal"]["for_ms"] = json!(5500);
+    let answers = [
+        stamp(&text).solution(&link("s1@example.org")),
+        stamp(&changed.to_string()).solution(&link("s2@example.org")),
+        link("s3@example.org"),
+    ];
+    let table = worksheet(&answers.each_ref().map(|answer| (SUBMITTED, "", answer.as_str())));
+    assert_eq!(flags(&homework(), &table, &[]), ["met"; 3]);
+    let changed = file("changed-goal.json", changed.to_string());
+    assert_eq!(flags(&changed, &table, &[]), ["not-met changed", "not-met", "not-met"]);
+    assert_eq!(points_in(4, &changed, &table, &[]), ["", "0.00", "0.00"]);
+}

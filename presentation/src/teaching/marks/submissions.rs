@@ -1,0 +1,179 @@
+//! What a table says about each submission besides its answer: whether it was submitted, and when.
+
+use super::time::{self, Readings, Time};
+use super::words;
+use consensus_engine::InputError;
+use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table};
+
+// These lists are separated by bars.
+
+/// The headings of the column with the status, in Moodle's usual languages.
+const STATUS: &str =
+    "status|state|submission status|statut|état|estado|stato|stav|tila|статус|ステータス|状态|狀態|상태";
+/// Parts of the status of an assignment or a quiz that was not submitted.
+const UNSUBMITTED: &str = "draft|in progress|never submitted|not submitted|overdue|reopened|entwurf|in bearbeitung|\
+    brouillon|en cours|borrador|en curso|bozza|rascunho|kladwerk|черновик|草稿|下書き";
+/// Parts of a heading over the times of submission.
+const SUBMITTED_AT: &str =
+    "submi|complet|finish|timestamp|accessed|abgabe|beendet|zeitstempel|remis|termin|entrega|finaliz";
+/// Parts of a heading over other times.
+const OTHER_TIME: &str = "grade|start|due|deadline|birth|bewert|begonnen|geburt|note|commenc|calific|comenz|iniz";
+
+const LAST_MINUTE: u32 = 24 * 60 - 1;
+
+/// The submissions of a table.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Submissions {
+    pub(super) rows: Vec<Submission>,
+    /// The heading of the column with the times of submission.
+    time_column: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Submission {
+    /// Whether the student has handed in anything: a link, a text or a file.
+    pub exists: bool,
+    /// Whether the student has submitted again after being graded.
+    pub is_resubmitted: bool,
+    has_text: bool,
+    /// The status, if it is that of a draft.
+    draft: Option<String>,
+    /// The part of the status that says how late the answer is.
+    late: Option<String>,
+    time: String,
+    readings: Readings,
+}
+
+impl Submissions {
+    /// Reads the statuses and the times of a table.
+    pub fn of(table: &Table) -> Submissions {
+        let status_column =
+            table.columns.iter().position(|own| STATUS.split('|').any(|word| word == own.to_lowercase()));
+        let time_column = time_column(table);
+        let state = |row| parts(cell(row, status_column)).next();
+        // A file leaves no text. In any language, its row has the same status as one with a link.
+        let mut submitted: Vec<&str> = Vec::new();
+        for own in table.rows.iter().filter(|row| row.links().next().is_some()).filter_map(state) {
+            submitted.extend((!submitted.contains(&own)).then_some(own));
+        }
+        let times: Vec<Readings> = table.rows.iter().map(|row| time::read(cell(row, time_column), 0)).collect();
+        // One date such as 13/4/2026 shows the order in all others.
+        let fits = [0, 1].map(|order| times.iter().all(|own| own[order].is_some() || own[1 - order].is_none()));
+        // In a plain list, the cell for the link also has the name.
+        let has_names = table.taken(Role::Answer).iter().any(|column| table.taken(Role::Name).contains(column));
+        let submission = |(row, readings): (_, Readings)| {
+            let status = cell(row, status_column);
+            let has_text = Row::has_submission(row) && (!has_names || row.links().next().is_some());
+            let is_submitted = match status_column {
+                Some(_) => state(row).is_some_and(|own| submitted.contains(&own) || own.starts_with("Submitted")),
+                None => readings != [None; 2],
+            };
+            Submission {
+                exists: has_text || is_submitted,
+                // Moodle's "Graded - resubmitted" has two parts in any language.
+                is_resubmitted: parts(status).skip(1).filter(|part| !part.contains(char::is_numeric)).count() > 1,
+                has_text,
+                draft: state(row).filter(|own| has(own, UNSUBMITTED)).map(str::to_owned),
+                late: lateness(status).map(str::to_owned),
+                time: cell(row, time_column).to_owned(),
+                readings: [0, 1].map(|order| readings[order].filter(|_| fits[order] || !fits[1 - order])),
+            }
+        };
+        let rows = table.rows.iter().zip(times).map(submission).collect();
+        Submissions { rows, time_column: time_column.map(|column| table.columns[column].clone()) }
+    }
+
+    /// Returns whether a deadline can be checked.
+    pub fn have_times(&self) -> bool {
+        self.time_column.is_some()
+    }
+
+    /// Reads a deadline for these submissions. A date alone means the end of that day.
+    pub fn deadline(&self, text: &str) -> Result<Time, InputError> {
+        Err(InputError::Refused(match time::read(text, LAST_MINUTE) {
+            _ if !self.have_times() => words::NO_TIMES.to_owned(),
+            [Some(one), Some(other)] if one != other => words::bad_deadline(text),
+            [Some(time), _] | [_, Some(time)] => return Ok(time),
+            [None, None] => words::bad_deadline(text),
+        }))
+    }
+
+    /// Flags drafts, late answers, and submissions without a link. A `deadline` takes the place of the platform's own.
+    pub fn flag(&self, marks: &mut [Mark], deadline: Option<Time>) {
+        for (own, mark) in self.rows.iter().zip(marks) {
+            if mark.status == Status::Missing {
+                if !own.exists {
+                    continue;
+                }
+                mark.flags.push(Flag::NoLink);
+                // A link in another column has its note already.
+                if mark.notes.is_empty() {
+                    mark.notes.push(if own.has_text { words::ONLY_TEXT } else { words::ONLY_A_FILE }.to_owned());
+                }
+            }
+            if let Some(status) = &own.draft {
+                mark.flag(Flag::Draft, words::not_submitted(status));
+            }
+            if let Some(note) = own.late_note(deadline) {
+                mark.flag(Flag::Late, note);
+            }
+        }
+    }
+
+    /// Returns what the user of a command should know about the flagged `marks`.
+    pub fn notices(&self, marks: &[Mark], deadline: Option<Time>) -> Vec<String> {
+        let times = self.time_column.as_ref().map(|column| words::times_taken(column, deadline.is_some()));
+        times.into_iter().chain(words::ids_lacking(marks)).collect()
+    }
+}
+
+impl Submission {
+    fn late_note(&self, deadline: Option<Time>) -> Option<String> {
+        let Some(deadline) = deadline else { return self.late.as_deref().map(words::late_by_status) };
+        let reads_as = |late: bool| self.readings.iter().flatten().any(|time| (*time > deadline) == late);
+        match (reads_as(true), reads_as(false)) {
+            (false, true) => None,
+            (true, false) => Some(words::after_deadline(&self.time)),
+            _ => Some(words::unclear_time(&self.time)),
+        }
+    }
+}
+
+fn cell(row: &Row, column: Option<usize>) -> &str {
+    column.and_then(|column| row.cells.get(column)).map_or("", String::as_str)
+}
+
+fn has(text: &str, list: &str) -> bool {
+    let text = text.to_lowercase();
+    list.split('|').any(|part| text.contains(part))
+}
+
+/// Splits a status such as "Submitted for grading - 4 secs late - Graded".
+fn parts(status: &str) -> impl Iterator<Item = &str> {
+    status.split(" -").map(|part| part.trim_matches([' ', '-'])).filter(|part| !part.is_empty())
+}
+
+/// Returns the part of a status that says "late". In any language, Moodle adds one with a duration. An extension has a time
+/// of day instead.
+fn lateness(status: &str) -> Option<&str> {
+    let is_duration = |part: &&str| part.contains(char::is_numeric) && !has_clock(part);
+    let says_late = |part: &&str| {
+        part.split([' ', '(', ')']).any(|word| word.eq_ignore_ascii_case("late")) && !has(part, "not late")
+    };
+    parts(status).find(says_late).or_else(|| parts(status).skip(1).find(is_duration))
+}
+
+fn has_clock(text: &str) -> bool {
+    text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':', b'0'..=b'5']))
+}
+
+/// Returns the place among [`Table::columns`] of the times of submission.
+fn time_column(table: &Table) -> Option<usize> {
+    let has_times = |column: &usize| {
+        let cells = table.rows.iter().map(|row| cell(row, Some(*column))).filter(|text| text.len() > 1);
+        cells.clone().filter(|text| time::read(text, 0) != [None; 2]).count() * 2 > cells.count()
+    };
+    let mut columns =
+        (0..table.columns.len()).filter(|column| !has(&table.columns[*column], OTHER_TIME)).filter(has_times);
+    columns.clone().find(|column| has(&table.columns[*column], SUBMITTED_AT)).or_else(|| columns.next())
+}
