@@ -134,8 +134,8 @@ impl Actions {
         });
     }
 
-    /// Shows the run in another way.
-    pub fn show(&self, pane: Pane) {
+    /// Changes the view of the run, within the present entry of the browser's history.
+    fn set_pane(&self, pane: Pane) {
         self.update(|state| {
             (state.layout.pane, state.layout.explained, state.overlay, state.tool) = (pane, None, None, None);
             state.layout.clocks = None;

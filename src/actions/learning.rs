@@ -20,6 +20,8 @@ use consensus_presentation::learning::course::{Attempt, pages};
 use consensus_presentation::learning::help::{Helped, Offer};
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::player::Player;
+use consensus_presentation::record::Record;
+use consensus_presentation::record::internal::{end, enter, next_page, pass};
 use consensus_presentation::{headline, learning};
 use serde_json::json;
 use std::rc::Rc;
@@ -81,7 +83,8 @@ impl Actions {
     /// Shows a step of a lesson, with its run. A run that is to be changed plays.
     pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
         let activity = Activity::lesson(lesson.clone(), step);
-        let goes_on = self.state().lesson().is_some_and(|before| before.lesson.id == lesson.id && before.step < step);
+        let goes_on =
+            self.state().lesson().is_some_and(|before| before.lesson.id == lesson.id && before.step + 1 == step);
         // The learner's own run goes on after tasks. Whoever comes from elsewhere gets that of the author's solution.
         let solved = || if goes_on { None } else { (0..step).rev().find_map(|before| lesson.solved(before).ok()) };
         match lesson.open(step)?.or_else(solved) {
@@ -101,18 +104,26 @@ impl Actions {
         }
         // Course notes may embed many steps, of which the reader has seen none.
         if !address::embedded() {
-            learner::update(|record| record.visit(&lesson.id, step));
+            learner::update(|record| enter(record, &lesson.id, step));
         }
         Ok(())
     }
 
-    /// Goes on after a step. After the last one the lesson is finished.
+    /// Goes on after a step, and to the list of lessons after the last one.
     pub fn next_step(&self, lesson: Rc<Lesson>, step: usize) {
-        if step + 1 < pages(&lesson) {
-            return self.open_step(lesson, step + 1);
+        // A frame shows each step to each reader.
+        let record = if address::embedded() { Record::default() } else { learner::record() };
+        if let Some(next) = next_page(&record, &lesson, step) {
+            return self.open_step(lesson, next);
         }
-        learner::finish_lesson(&lesson.id);
+        self.end_lesson(&lesson);
         self.go(Page::Lessons);
+    }
+
+    /// Notes and reports that the learner leaves a lesson at its end, whether it is done or not.
+    pub fn end_lesson(&self, lesson: &Lesson) {
+        let done = learner::update(|record| end(record, lesson));
+        results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
     }
 
     /// Answers the question of the lesson, or a part of it.
@@ -339,7 +350,16 @@ impl Actions {
     }
 }
 
-/// Lets time run once a question is answered, and judges the lesson or the challenge when what it awaits has come.
+/// Returns whether the learner has passed the present page of a lesson.
+fn passes(progress: &LessonProgress, held: &[bool]) -> bool {
+    match progress.exercise() {
+        Exercise::Question(_) => progress.feedback.as_ref().is_some_and(|reply| reply.right),
+        Exercise::Tasks { .. } => progress.finished(held) && !progress.helped.watching,
+        Exercise::Read | Exercise::Challenges(_) => !address::embedded(),
+    }
+}
+
+/// Lets time run once a question is answered, notes passed steps, and judges the lesson or the challenge when what it awaits has come.
 #[hook]
 pub fn use_activity(actions: &Actions, state: &State) {
     let answered = state.lesson().is_some_and(|progress| progress.answered() && progress.feedback.is_none());
@@ -350,6 +370,12 @@ pub fn use_activity(actions: &Actions, state: &State) {
                 playback.change(|player| player.watch(activity.awaited()));
                 if dom::reduced_motion() { playback.change(Player::hurry) } else { playback.play() }
             }
+        }
+    });
+    let passed = state.lesson().filter(|progress| passes(progress, &state.view.held));
+    use_effect_with(passed.map(|progress| (progress.lesson.id.clone(), progress.step)), |passed| {
+        if let Some((id, step)) = passed {
+            learner::update(|record| pass(record, id, &[*step]));
         }
     });
     // A challenge is judged again after each intervention, and where the run ends.

@@ -3,7 +3,7 @@
 use super::Actions;
 use crate::address::{self, Entry};
 use crate::dom;
-use crate::places::words;
+use crate::places::{Place, words};
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
 use crate::state::{Activity, Bench, LookaheadStatus, Notice, Overlay, Parked, Screen};
 use consensus_engine::internal::protocol_id;
@@ -17,6 +17,7 @@ use consensus_presentation::details::Details;
 use consensus_presentation::glossary::{self, Tool};
 use consensus_presentation::player::Player;
 use consensus_presentation::{figure, setup, workbench};
+use std::mem::discriminant;
 use std::rc::Rc;
 
 impl Actions {
@@ -65,6 +66,9 @@ impl Actions {
     /// Goes to an address, as a link does.
     pub fn go(&self, route: impl Into<Route>) {
         let (route, left) = (route.into(), self.route());
+        if route.layout.dialog == Some(Dialog::Check) && Place::of(&self.state()) == Some(Place::Explore) {
+            return self.check_in_place();
+        }
         self.remember();
         let stays = left.shares_entry(&route);
         address::write(&route, if stays { Entry::Same } else { Entry::New });
@@ -74,6 +78,31 @@ impl Actions {
             self.remember();
         }
         dom::scroll_to_top();
+    }
+
+    /// Opens the model checker for the playground's own run, over the present screen.
+    fn check_in_place(&self) {
+        let screen = self.state().screen.clone();
+        if !matches!(screen, Screen::Run) {
+            self.resume();
+            self.set_screen(screen);
+            self.update(|state| state.parked.replaced = false);
+        }
+        self.open(Overlay::Check);
+    }
+
+    /// Shows the run in another view. The back button leads to the view before it.
+    pub fn show(&self, pane: Pane) {
+        let state = self.state();
+        let is_new = discriminant(&pane) != discriminant(&state.layout.pane)
+            && matches!(state.screen, Screen::Run | Screen::Activity(_));
+        if is_new {
+            self.remember();
+        }
+        self.set_pane(pane);
+        if is_new {
+            address::write(&self.route(), Entry::New);
+        }
     }
 
     /// Opens another screen with `open`, and gives it its place in the browser's history. The back button leads to the
@@ -120,6 +149,15 @@ impl Actions {
 
     /// Shows what the address names. If that is not possible, the page says why.
     pub fn arrive(&self, route: Route) {
+        // Another view of the same moment keeps the run's branches and the learner's answers.
+        let (state, shown) = (self.state(), self.route());
+        if state.has_run()
+            && route.layout.pane != shown.layout.pane
+            && (&route.destination, &route.run) == (&shown.destination, &shown.run)
+        {
+            self.update(|state| (state.layout, state.overlay) = Default::default());
+            return self.arrange(route.layout);
+        }
         self.park();
         let visit = self.state().visit;
         let opened = self.open_route(&route);
@@ -183,7 +221,7 @@ impl Actions {
         self.begin(&scenario)?;
         match example.tool {
             Some(Tool::Check) => self.open(Overlay::Check),
-            Some(Tool::Compare) => self.show(Pane::Compare(Kind::Protocols)),
+            Some(Tool::Compare) => self.set_pane(Pane::Compare(Kind::Protocols)),
             Some(Tool::Share) => self.share(),
             Some(Tool::Lookahead) => self.update(|state| state.lookahead = Some(LookaheadStatus::Waiting)),
             _ => {}

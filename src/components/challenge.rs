@@ -6,9 +6,9 @@ use super::headline::{deliveries, tools};
 use super::link::Link;
 use super::{help, homework};
 use crate::actions::{Actions, use_actions};
-use crate::learner;
 use crate::route::{Filter, Page};
 use crate::state::{Activity, Overlay, Tool};
+use crate::{address, courses, learner};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::Reason;
@@ -19,6 +19,7 @@ use consensus_presentation::interventions;
 use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
 use consensus_presentation::learning::words;
+use consensus_presentation::record::internal::next_challenge;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -80,6 +81,9 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
         html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
     };
     let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
+    let next = if met { next(&actions, attempt) } else { None };
+    // Homework must be handed in before the student goes on.
+    let is_second = next.is_some() && !challenge.handout;
     let repair = |(label, verb): (String, Verb)| {
         html! { <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button> }
     };
@@ -154,8 +158,11 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                         { tools(&actions, *tool, Some(&challenge.allow)) }
                     }
                     if attempt.solved.is_some() {
-                        <button type="button" class="button" id="hand-in" onclick={hand_in}>{ words::HAND_IN }</button>
+                        <button type="button" class={classes!("button", is_second.then_some("second"))} id="hand-in" onclick={hand_in}>
+                            { words::HAND_IN }
+                        </button>
                     }
+                    { next }
                 </div>
                 <div class="aids">
                     { for (*solved_before).clone().map(open_solved) }
@@ -180,6 +187,20 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             </div>
         </section>
     }
+}
+
+/// Returns the button to the next unsolved challenge of the course. A frame and a single handout keep to their own task.
+fn next(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
+    if address::embedded() || challenge.handout && !courses::is_own() {
+        return None;
+    }
+    let course = actions.state().course.clone()?.ok()?;
+    let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
+    let onclick = actions.on_with(next.clone(), Actions::open_challenge);
+    let class = if challenge.handout { "button second" } else { "button" };
+    Some(
+        html! { <button type="button" {class} id="next-challenge" {onclick}>{ words::internal::next_challenge(&next.title) }</button> },
+    )
 }
 
 /// How far a part of the goal has come. The text says all that the bar shows.

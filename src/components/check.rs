@@ -10,6 +10,7 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
 use consensus_presentation::authoring::internal::Fields;
 use consensus_presentation::check::words;
+use consensus_presentation::learning::words::internal::checked;
 use consensus_presentation::player::Player;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -206,6 +207,9 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     };
     html! {
         <Dialog title={words::TITLE}>
+            if !actions.state().has_run() {
+                <p id="check-subject"><b>{ checked(scenario.protocol.title, scenario.nodes) }</b></p>
+            }
             <p class="soft">{ words::NOTE }</p>
             { input(words::CRASHES, "check-crashes", "0", &crashes) }
             { input(words::TIMEOUTS, "check-timeouts", &CheckRequest::usual_timeouts(scenario).to_string(), &timeouts) }

@@ -5,16 +5,17 @@ use super::headline::{deliveries, tools};
 use super::link::Link;
 use super::{help, remember};
 use crate::actions::Actions;
-use crate::learner;
 use crate::route::Page;
 use crate::state::{Activity, LessonProgress, State};
+use crate::{address, learner};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise, Practice, Question, Task};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::learning::words;
+use consensus_presentation::learning::words::{self, internal as path_words};
 use consensus_presentation::player::Player;
 use consensus_presentation::practice::Kind;
+use consensus_presentation::record::internal::open_steps;
 use consensus_presentation::scenarios::moment::first_sentence;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -29,14 +30,19 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
     let (activity, watching) = (Activity::Lesson(progress.clone()), progress.helped.watching);
     let works = matches!(progress.exercise(), Exercise::Tasks { .. }) && !finished && !watching;
     let next = actions.on_with((lesson.clone(), *step), |actions, (own, step)| actions.next_step(own, step));
-    let class = if finished && !watching { "button" } else { "link" };
+    // A frame may show one step of a lesson alone.
+    let offers = last && finished && !address::embedded();
+    let mut open = if offers { open_steps(&learner::record(), lesson) } else { Vec::new() };
+    // The present page has its own way back to its question or its tasks.
+    open.retain(|own| own != step);
+    let class = if finished && !watching && open.is_empty() { "button" } else { "link" };
     let label = match (finished, last) {
         (_, true) => words::FINISH,
         (true, false) => words::NEXT,
         (false, false) => words::SKIP,
     };
     let next = html! { <button type="button" {class} id="next-step" onclick={next} key={label}>{ label }</button> };
-    let tasks_open = works || watching;
+    let has_work = works || watching || !open.is_empty();
     html! {
         <section class="headline lesson" aria-label={words::LESSON}>
             <p class="where">
@@ -47,6 +53,9 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
                 }
                 <Link class="link" to={Page::Lessons}>{ words::ALL }</Link>
             </p>
+            if !open.is_empty() {
+                <p class="not-done">{ path_words::not_done(&open) }</p>
+            }
             { exercise(actions, progress, state, dead_end) }
             if works {
                 { help::refused(notes) }
@@ -60,7 +69,10 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
                         { deliveries(actions, by_hand) }
                         { tools(actions, state.tool, None) }
                     }
-                    if !tasks_open {
+                    if let Some(step) = open.first() {
+                        <button type="button" class="button" id="retry" onclick={go(*step)}>{ path_words::retry_step(*step) }</button>
+                    }
+                    if !has_work {
                         { next.clone() }
                     }
                 </div>
@@ -73,7 +85,7 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
                     } else if watching && !finished {
                         { help::skip(actions) }
                     }
-                    if tasks_open {
+                    if has_work {
                         { next }
                     }
                     if progress.feedback.is_some() {
@@ -174,7 +186,7 @@ fn card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>)
     let (actions, own, progress) = (actions.clone(), challenge.clone(), progress.clone());
     let onclick = move |_: MouseEvent| {
         if progress.is_last() {
-            learner::finish_lesson(&progress.lesson.id);
+            actions.end_lesson(&progress.lesson);
         }
         actions.open_challenge(own.clone());
     };
@@ -215,7 +227,7 @@ fn corrected(progress: &LessonProgress, question: &Question, right: &RightAnswer
     }
 }
 
-/// A question, the bet while time runs, or what came of it.
+/// A question, the answer while time runs, or the verdict on it.
 fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right: Option<&RightAnswer>) -> Html {
     let said = progress.answer.as_ref().map(|answer| match (&question.answers, answer) {
         (Answers::Choices(choices), Answer::Choice(number)) => {

@@ -8,7 +8,8 @@ use crate::route::{Filter, Page};
 use crate::{learner, places};
 use consensus_engine::learning::class;
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_presentation::learning::words;
+use consensus_presentation::learning::words::{self, internal as path_words};
+use consensus_presentation::record::internal::{next_lesson, to_retry};
 use consensus_presentation::{record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,32 +38,41 @@ pub fn files(actions: &Actions) -> Html {
     }
 }
 
-/// Returns the lessons of the shipped course.
+/// Returns the lessons of the shipped course. Its first group is the core path.
 pub fn lessons(actions: &Actions, course: &Course) -> Html {
     let done = learner::record();
+    let (core, mut lists) = (core_path(course), lesson_lists(actions, course).into_iter());
     let group = |((title, _), list): (&(String, _), Html)| {
         html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ list }</section> }
     };
     let all = course.all_lessons().count();
     let finished = course.all_lessons().filter(|lesson| done.has_lesson(&lesson.id)).count();
+    let in_core = core.iter().filter(|lesson| done.has_lesson(&lesson.id)).count();
     let met = course.listed_challenges().filter(|challenge| done.has_challenge(&challenge.id)).count();
+    let minutes = core.iter().map(|lesson| usize::from(lesson.minutes)).sum();
+    let is_begun = |lesson: &Rc<Lesson>| done.stop(lesson).is_some() || !to_retry(&done, lesson).is_empty();
+    let open = in_core == core.len() || finished > in_core || course.all_lessons().skip(core.len()).any(is_begun);
     html! {
         <>
-            <h1>{ if all > 0 { words::title(all) } else { course.title.clone() } }</h1>
-            if all > 0 {
-                <p class="lead">{ words::NOTE }</p>
-            }
+            <h1>{ path_words::CORE_PATH }</h1>
+            <p class="lead">{ path_words::length(core.len(), minutes) }{ " " }{ words::NOTE }</p>
             <div class="onward">
                 { onward(actions, course) }
-                <span class="soft">{ words::progress([finished, all], [met, course.listed_challenges().count()]) }</span>
+                <span class="soft">{ (in_core > 0).then(|| path_words::done(in_core, core.len())) }</span>
             </div>
-            { for course.scenarios.iter().map(|deck| super::deck::opener(actions, deck)) }
-            <div class="map">{ for course.lessons.iter().zip(lesson_lists(actions, course)).map(group) }</div>
-            if all == 0 {
-                { challenge_groups(actions, &course.challenges) }
-            }
+            <div class="map core-path">{ lists.next() }</div>
+            <details class="deeper" {open}>
+                <summary>{ path_words::DEEPER }{ " " }<span class="soft">{ path_words::more(all - core.len()) }</span></summary>
+                <div class="map">{ for course.lessons.iter().skip(1).zip(lists).map(group) }</div>
+                <p class="soft">{ words::progress([finished, all], [met, course.listed_challenges().count()]) }</p>
+            </details>
         </>
     }
+}
+
+/// Returns the lessons of the shipped course's core path.
+pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
+    course.lessons.first().map_or(&[], |(_, lessons)| lessons)
 }
 
 fn open(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
@@ -72,12 +82,16 @@ fn open(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEv
 /// Returns the button that goes on with the lessons, unless all are finished.
 pub(super) fn onward(actions: &Actions, course: &Course) -> Option<Html> {
     let done = learner::record();
-    let first = !course.all_lessons().any(|lesson| done.has_lesson(&lesson.id));
-    let resumed =
-        done.resume(course.all_lessons()).map(|(lesson, step)| (lesson, step, record::words::resume(lesson, step)));
-    let next = course.all_lessons().find(|lesson| !done.has_lesson(&lesson.id));
-    let (lesson, step, label) =
-        resumed.or_else(|| next.map(|next| (next, 0, words::next_lesson(&next.title, first))))?;
+    let (lesson, step, label) = match done.resume(course.all_lessons()) {
+        Some((lesson, step)) => (lesson, step, record::words::resume(lesson, step)),
+        None => {
+            let next = next_lesson(&done, &course.lessons)?;
+            match to_retry(&done, next).first() {
+                Some(step) => (next, *step, path_words::retry_lesson(&next.title)),
+                None => (next, 0, words::next_lesson(&next.title, Rc::ptr_eq(next, course.all_lessons().next()?))),
+            }
+        }
+    };
     let onclick = open(actions, lesson, step);
     Some(html! { <button type="button" class="button" id="go-on" {onclick}>{ label }</button> })
 }
@@ -88,11 +102,12 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
     let mut number = 0;
     let mut lesson = |lesson: &Rc<Lesson>| {
         number += 1;
-        let (finished, stop) = (done.has_lesson(&lesson.id), done.stop(lesson));
+        let (finished, stop, retry) = (done.has_lesson(&lesson.id), done.stop(lesson), to_retry(&done, lesson));
+        let page = stop.or(retry.first().copied());
         html! {
             <li key={lesson.id.clone()}>
-                <button type="button" data-lesson={lesson.id.clone()} onclick={open(actions, lesson, stop.unwrap_or(0))}>
-                    <i class={classes!("stop", finished.then_some("done"), stop.map(|_| "begun"))} aria-hidden="true">
+                <button type="button" data-lesson={lesson.id.clone()} onclick={open(actions, lesson, page.unwrap_or(0))}>
+                    <i class={classes!("stop", finished.then_some("done"), page.map(|_| "begun"))} aria-hidden="true">
                         { if finished { "✓".to_owned() } else { number.to_string() } }
                     </i>
                     <span>
@@ -102,6 +117,8 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
                             <span class="hidden">{ words::DONE }</span>
                         } else if let Some(step) = stop {
                             <small>{ record::words::stopped_at(lesson, step) }</small>
+                        } else if !retry.is_empty() {
+                            <small>{ path_words::not_done(&retry) }</small>
                         }
                     </span>
                 </button>
@@ -119,6 +136,9 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     }
     groups.retain(|(_, challenges)| !challenges.is_empty());
     let shown = groups.iter().map(|(_, challenges)| challenges.len()).sum();
+    let group = |(title, challenges): &(String, Vec<Rc<Challenge>>)| {
+        html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(actions, challenges) }</section> }
+    };
     html! {
         <>
             <h1>{ words::CHALLENGES }</h1>
@@ -127,16 +147,9 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
             if shown == 0 {
                 <p>{ topics::words::NO_CHALLENGE }</p>
             }
-            { challenge_groups(actions, &groups) }
+            <div class="map challenges">{ for groups.iter().map(group) }</div>
         </>
     }
-}
-
-fn challenge_groups(actions: &Actions, groups: &[(String, Vec<Rc<Challenge>>)]) -> Html {
-    let group = |(title, challenges): &(String, Vec<Rc<Challenge>>)| {
-        html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(actions, challenges) }</section> }
-    };
-    html! { <div class="map challenges">{ for groups.iter().map(group) }</div> }
 }
 
 pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) -> Html {

@@ -8,6 +8,7 @@ use crate::route::{Destination, Page};
 use crate::state::Drill;
 use crate::{address, dom, learner};
 use consensus_engine::session::Explanation;
+use consensus_presentation::learning::words::{RIGHT_ANSWER, YOUR_ANSWER, internal::MISSED};
 use consensus_presentation::practice::{Cell, Kind, Question, Row, Table, words};
 use consensus_presentation::record;
 use consensus_presentation::topics::{TOPICS, Topic};
@@ -98,11 +99,10 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
         <section class="practice" aria-label={words::PRACTICE}>
             <p class="where">
                 <b>{ words::PRACTICE }</b>
-                <a class="link" {href} title={words::LINK}
-                    target={address::embedded().then_some("_blank")}>{ words::number(seed) }</a>
                 if score.answered > 0 {
                     <span>{ record::words::score(score) }</span>
                 }
+                <a class="link" {href} target={address::embedded().then_some("_blank")}>{ words::LINK }</a>
                 { children.clone() }
             </p>
             if let Some(question) = (*question).clone() {
@@ -158,10 +158,20 @@ pub fn Exercise(ExerciseProps { question, next, on_answer, on_next }: &ExerciseP
                 hand_in.emit(toggled.clone());
             }
         };
-        let class = classes!("card", right.then_some("right"), (*answered && selected && !right).then_some("mistaken"));
+        let (mark, label) = match (*answered && selected, right) {
+            (true, true) => (Some("right"), None),
+            (true, false) => (Some("mistaken"), Some(YOUR_ANSWER)),
+            (false, true) => (Some("missed"), Some(if several { MISSED } else { RIGHT_ANSWER })),
+            (false, false) => (None, None),
+        };
         html! {
             <li>
-                <button type="button" {class} aria-pressed={selected.to_string()} disabled={*answered} {onclick}>{ text }</button>
+                <button type="button" class={classes!("card", mark)} aria-pressed={selected.to_string()} disabled={*answered} {onclick}>
+                    { text }
+                    if let Some(label) = label {
+                        <small>{ label }</small>
+                    }
+                </button>
             </li>
         }
     };

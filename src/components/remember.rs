@@ -1,10 +1,11 @@
-//! What to remember: at the end of a lesson, and from all lessons on one printable page.
+//! What to remember: at the end of a lesson, and in a printable summary.
 
 use super::glossary::Explained;
-use crate::courses::Course;
+use super::lessons::core_path;
+use crate::courses::{self, Course};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Takeaway;
-use consensus_presentation::learning::words;
+use consensus_presentation::learning::words::{self, internal as path_words};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub fn takeaways(lesson: &Lesson, marked: bool) -> Html {
     html! { <dl class="takeaways">{ for lesson.remember.iter().map(takeaway) }</dl> }
 }
 
-/// Returns the page for all lessons.
+/// Returns the summary. That of the shipped course opens on the core path, which prints on one A4 page.
 pub fn page(course: &Course) -> Html {
     let lesson = |(number, lesson): (usize, &Rc<Lesson>)| {
         html! {
@@ -33,12 +34,18 @@ pub fn page(course: &Course) -> Html {
         }
     };
     let print = |_| _ = gloo::utils::window().print();
+    let long = html! { <div class="sheet">{ for (1..).zip(course.all_lessons()).map(lesson) }</div> };
     html! {
         <div class="remember">
             <h1>{ words::REMEMBER }</h1>
-            <p class="lead">{ &course.title }</p>
+            <p class="lead">{ &course.title }<span class="of-one-page">{ path_words::ONE_PAGE }</span></p>
             <div class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></div>
-            <div class="sheet">{ for (1..).zip(course.all_lessons()).map(lesson) }</div>
+            if courses::is_own() {
+                { long }
+            } else {
+                <details><summary>{ path_words::LONG_SUMMARY }</summary>{ long }</details>
+                <div class="sheet one-page">{ for core_path(course).iter().map(|lesson| takeaways(lesson, false)) }</div>
+            }
         </div>
     }
 }

@@ -5,6 +5,7 @@ use super::practice::Exercise;
 use crate::courses::Course;
 use crate::route::Destination;
 use crate::{dom, learner};
+use consensus_presentation::record::internal::ranked;
 use consensus_presentation::record::{Record, Test, Weakness, words};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -61,15 +62,16 @@ pub fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
     }
 }
 
-/// Returns the topics in which a finished test had mistakes, each with its lesson.
+/// Returns the topics in which a finished test had mistakes, the weakest first, each with its lesson.
 fn review(test: &Test, record: &Record, course: Option<&Course>) -> Html {
-    let topic = |weakness: &Weakness| {
+    let lessons: Vec<_> = course.into_iter().flat_map(Course::all_lessons).collect();
+    let topic = |(rank, weakness): (usize, &Weakness)| {
         html! {
             <div>
-                <dt>{ weakness.topic.title }</dt>
+                <dt>{ format!("{rank}. {}", weakness.topic.title) }</dt>
                 <dd>{ words::weakness(weakness) }</dd>
                 <dd class="aids">
-                    if let Some(lesson) = course.and_then(|course| weakness.lesson(course.all_lessons())) {
+                    if let Some(lesson) = weakness.lesson(lessons.iter().copied()) {
                         <Link class="link" to={Destination::Lesson(lesson.id.clone(), 0)}>{ words::lesson(&lesson.title) }</Link>
                     }
                     <Link class="link" to={Destination::Practice(weakness.kind.id.to_owned(), None)}>{ words::PRACTISE }</Link>
@@ -77,6 +79,6 @@ fn review(test: &Test, record: &Record, course: Option<&Course>) -> Html {
             </div>
         }
     };
-    let weaknesses = test.weaknesses(record);
-    html! { if !weaknesses.is_empty() { <h2>{ words::TO_REVIEW }</h2><dl class="takeaways">{ for weaknesses.iter().map(topic) }</dl> } }
+    let weaknesses = ranked(test, record, &lessons);
+    html! { if !weaknesses.is_empty() { <h2>{ words::TO_REVIEW }</h2><dl class="takeaways">{ for (1..).zip(&weaknesses).map(topic) }</dl> } }
 }

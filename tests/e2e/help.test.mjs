@@ -126,7 +126,7 @@ test("a challenge says why a vote was refused", async () => {
   assertQuiet(page);
 });
 
-test("a lesson that was skipped through ends with what to remember, and all of it prints on one page", async () => {
+test("a lesson that was skipped through ends with what to remember, and all of it can be printed", async () => {
   const page = await openPage("?lesson=two-leaders");
   const { steps, remember } = file("lessons/two-leaders");
   for (let step = 1; step < steps.length; step += 1) {
@@ -138,12 +138,12 @@ test("a lesson that was skipped through ends with what to remember, and all of i
   await assertAccessible(page);
 
   await page.locator("#remember").click();
-  await page.locator(".sheet").waitFor();
+  await page.getByText("All lessons, with sources").click();
   const lessons = file("lessons/collection").groups.flatMap((group) => group.lessons);
   const terms = lessons.flatMap((id) => file(`lessons/${id}`).remember.map(({ term }) => term));
   await assertAccessible(page);
   await page.emulateMedia({ media: "print" });
-  assert.deepEqual(await page.locator(".sheet dt").allInnerTexts(), terms);
+  assert.deepEqual(await page.locator(".sheet dt:visible").allInnerTexts(), terms);
   assert.equal(await page.locator("button:visible").count(), 0);
   assertQuiet(page);
 });

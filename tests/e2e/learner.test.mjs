@@ -31,6 +31,7 @@ test("a lesson goes on at the step where it stopped, also in another browser, wi
   await answerFirst(page);
   await page.getByText("does not count again").waitFor();
   await choose(page, "Lessons");
+  await page.getByText("Going deeper").click();
   await page.locator("[data-lesson=zab]").click();
   await page.locator("#next-step").click();
   await says(page.locator(".where"), /2 of/);
@@ -45,7 +46,7 @@ test("a lesson goes on at the step where it stopped, also in another browser, wi
     await says(each.locator("[data-topic=elections] .score"), /0 of 1 right/);
     await choose(each, "Lessons");
     await button(each, /^Continue: .*step 2 of/).click();
-    await says(each.locator(".where"), new RegExp(`${lesson("zab").title}\\s+2 of`));
+    await says(each.locator(".where"), /Zab.*\s+2 of/);
     assertQuiet(each);
   }
 });
@@ -65,7 +66,9 @@ test("a test survives a reload, names each missed topic with a lesson, and bring
   }
   await headline(page, new RegExp(`^You answered ${10 - missed.size} of 10`));
   assert(missed.size > 0);
-  assert.deepEqual(new Set(await page.locator(".takeaways dt").allInnerTexts()), missed);
+  const ranks = (await page.locator(".takeaways dt").allInnerTexts()).map((text) => text.split(". "));
+  assert.deepEqual(ranks.map(([rank]) => Number(rank)), [...missed].map((_, place) => place + 1));
+  assert.deepEqual(new Set(ranks.map(([, topic]) => topic)), missed);
   await anchor(page, /^Lesson: /).nth(missed.size - 1).waitFor();
   await assertAccessible(page);
   await button(page, "Start another test").click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
-  addressed, assertAccessible, assertQuiet, button, choose, drawn, headless, headline, node, nodes, open, refused, says, setUp, speed,
+  addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, headless, headline, node, nodes, open, refused, says, setUp, speed,
 } from "./lib.mjs";
 
 let stage;
@@ -80,8 +80,10 @@ test("every lesson can be played from its start to its end, with wrong and with 
   await choose(page, "Lessons");
   const lessons = file("lessons/collection").groups.flatMap((group) => group.lessons);
   assert(lessons.length >= 19);
-  let wrong = 0;
+  let [wrong, done] = [0, 0];
   for (const id of lessons) {
+    await page.locator("#go-on").waitFor();
+    if (await page.locator(`[data-lesson="${id}"]`).isHidden()) await page.getByText("Going deeper").click();
     await page.locator(`[data-lesson="${id}"]`).click();
     const { title, steps } = file(`lessons/${id}`);
     for (const [place, step] of steps.entries()) {
@@ -90,16 +92,149 @@ test("every lesson can be played from its start to its end, with wrong and with 
       else if (step.challenges) await page.locator(".choices button").nth(step.challenges.length - 1).waitFor();
       await next(page).click();
     }
-    await page.locator(`[data-lesson="${id}"] .done`).waitFor();
-    await says(page.locator(`[data-lesson="${id}"]`), new RegExp(title));
+    // Its tasks were skipped.
+    if (steps.some((step) => step.tasks)) await says(page.locator(`[data-lesson="${id}"]`), /Not done yet/);
+    else done += await page.locator(`[data-lesson="${id}"] .done`).waitFor().then(() => 1);
+    assert((await page.locator(`[data-lesson="${id}"]`).innerText()).includes(title));
   }
   assert(wrong > lessons.length, `${wrong} wrong answers`);
   // The browser keeps the progress.
   await page.reload();
   await choose(page, "Lessons");
   await page.locator(".stop.done").first().waitFor();
-  assert.equal(await page.locator(".stop.done").count(), lessons.length);
+  assert.equal(await page.locator(".stop.done").count(), done);
   await assertAccessible(page);
+  assertQuiet(page);
+});
+
+test("Learn opens on the core path with one button, and folds the other lessons", async () => {
+  const page = await openPage({ address: "?page=lessons" });
+  const [core, ...deeper] = file("lessons/collection").groups.map((group) => group.lessons);
+  const shown = () => page.locator("[data-lesson]:visible").evaluateAll((all) => all.map((lesson) => lesson.dataset.lesson));
+  await headline(page, /^The core path$/);
+  assert.deepEqual(await shown(), core);
+  assert.deepEqual(await page.locator("main .button").allInnerTexts(), [`Start: ${file(`lessons/${core[0]}`).title}`]);
+  await assertAccessible(page);
+  await page.getByText("Going deeper").click();
+  assert.deepEqual(await shown(), [core, ...deeper].flat());
+  assertQuiet(page);
+});
+
+test("a wrong answer, a skipped task and a watched solution come back, and the lesson reports its end each time", async () => {
+  const run = { scenario: "raft-first-run", opens_at_ms: 2000 };
+  const choice = (text, right) => ({ text, right, reveal: "A leader is there." });
+  const question = {
+    ...run, text: "Five nodes.", ask: "How many lead?", until: { leader: "any" },
+    answer: [choice("One", { leader: "any" }), choice("None", { not: { leader: "any" } })],
+  };
+  const task = { ...run, text: "Crash one.", tasks: [{ text: "Crash a node", done: { crashes: 1 } }], solution: [{ do: "crash", node: "leader" }] };
+  const lesson = { version: 1, id: "own", title: "Own", summary: "Who leads?", minutes: 2, steps: [question, question, task, { text: "The end." }] };
+  const course = JSON.stringify({ version: 1, title: "Week 1", groups: [{ title: "Lessons", lessons: [lesson] }] });
+  const page = await openPage({ address: "?page=lessons", viewport: { width: 390, height: 844 } });
+  await page.locator("#go-on").waitFor();
+  await page.locator("input[type=file]").setInputFiles({ name: "course.json", mimeType: "application/json", buffer: Buffer.from(course) });
+  await page.evaluate(() => {
+    window.results = [];
+    addEventListener("playground-result", ({ detail }) => window.results.push(detail));
+  });
+  const reply = async (text, verdict) => {
+    await button(page, text).click();
+    await headline(page, verdict);
+    await next(page).click();
+  };
+  await page.locator("[data-lesson=own]").click();
+  await reply("None", /^Not this time/);
+  await reply("One", /^Right/);
+  await button(page, "Skip this step").click();
+  await page.getByText("Not done yet: try steps 1 and 3 again.").waitFor();
+  await button(page, "Finish the lesson").click();
+  await says(page.locator("[data-lesson=own]"), /Not done yet: try steps 1 and 3 again/);
+
+  await button(page, "Try again: Own").click();
+  await reply("One", /^Right/);
+  await says(page.locator(".where"), /3 of 4/);
+  await button(page, "Show me the solution").click();
+  await button(page, "Play").click();
+  await page.locator(".tasks .done").waitFor();
+  await next(page).click();
+  await button(page, "Try step 3 again").click();
+  await button(page, "Crash").click();
+  await node(page, 0).click();
+  await headline(page, /^Done/);
+  await next(page).click();
+  await button(page, "Finish the lesson").click();
+  await page.locator("[data-lesson=own] .done").waitFor();
+  assert.deepEqual(await page.evaluate(() => window.results), [false, true].map((done) => ({ kind: "lesson", id: "own", done })));
+  assertQuiet(page);
+});
+
+test("a solved challenge leads to the next one, except in a frame", async () => {
+  const ids = file("lessons/collection").challenges.flatMap((group) => group.challenges);
+  const following = ids[ids.indexOf("unseat-a-leader") + 1];
+  const address = `challenge=unseat-a-leader${solution("unseat-a-leader")}`;
+  const [page, frame] = [await openPage({ address: `?${address}` }), await openPage({ address: `?view=embed&${address}` })];
+  await button(page, `Next challenge: ${file(`challenges/${following}`).title}`).click();
+  await page.waitForURL(new RegExp(`challenge=${following}`));
+  await headline(frame, /^Solved/);
+  assert.equal(await frame.locator("#next-challenge").count(), 0);
+  assertQuiet(page);
+});
+
+test("the summary of the core path prints on one A4 page, and the long form is one click away", async () => {
+  const page = await openPage({ address: "?page=remember" });
+  const groups = file("lessons/collection").groups.map((group) => group.lessons.flatMap((id) => file(`lessons/${id}`).remember));
+  const statements = () => page.locator(".sheet dt + dd:visible").allInnerTexts();
+  const sheets = async () => (await page.pdf({ format: "A4", margin: { top: "15mm", right: "15mm", bottom: "15mm", left: "15mm" } }))
+    .toString("latin1").match(/\/Type \/Page\b/g).length;
+  await page.locator(".one-page").waitFor();
+  assert.deepEqual(await statements(), groups[0].map(({ statement }) => statement));
+  assert.equal(await sheets(), 1);
+  await assertAccessible(page);
+  await page.getByText("All lessons, with sources").click();
+  assert.deepEqual(await statements(), groups.flat().map(({ statement }) => statement));
+  assert((await sheets()) > 1);
+  assertQuiet(page);
+});
+
+test("the back button leads from another view to the run, and keeps the answer of a lesson", async () => {
+  const page = await openPage();
+  const shown = () => drawn(page).then(() => page.locator(".page").getAttribute("data-hash"));
+  await choose(page, "Lessons");
+  await choose(page, "Playground");
+  await page.keyboard.press("c");
+  await page.keyboard.press(".");
+  await nodes(page, /crashed/).waitFor();
+  const left = await shown();
+  for (const view of ["#compare", "#clients"]) {
+    await button(page, "More").click();
+    await page.locator(view).click();
+    await page.waitForURL(/compare=|screen=/);
+    await page.goBack();
+    await nodes(page, /crashed/).waitFor();
+    assert.equal(await shown(), left);
+  }
+  await page.goto(`${stage.host.url}?lesson=electing-a-leader`);
+  await node(page, 1).click();
+  await headline(page, /^(Right|Not this time)\.$/);
+  await button(page, /^(Diagram|History)$/).click();
+  await page.waitForURL(/screen=history/);
+  await page.goBack();
+  await headline(page, /^(Right|Not this time)\.$/);
+  assertQuiet(page);
+});
+
+test("Check stays under Explore, and examines the run of Play even after a lesson", async () => {
+  const page = await openPage({ address: "?scenario=paxos-duel" });
+  await choose(page, "Lessons");
+  await page.locator("#go-on").click();
+  await next(page).waitFor();
+  await choose(page, "Scenarios");
+  await anchor(page, "Check").click();
+  await says(page.locator("#check-subject"), /Paxos/);
+  await page.keyboard.press("Escape");
+  assert.deepEqual(await page.locator("header [aria-current]").allInnerTexts(), ["Explore", "Scenarios"]);
+  await choose(page, "Playground");
+  await headline(page, /duel/i);
   assertQuiet(page);
 });
 

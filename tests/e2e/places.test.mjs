@@ -25,7 +25,7 @@ async function shared(page) {
 }
 
 const PAGES = [
-  ["Learn", "Lessons", /lessons, about five minutes each$/],
+  ["Learn", "Lessons", /^The core path$/],
   ["Learn", "Practice", /^Practice/],
   ["Learn", "Test me", /^Test me$/],
   ["Learn", "Challenges", /^Challenges$/],
@@ -68,7 +68,7 @@ test("Play leads back to the run as it was left, also from a lesson and from the
   await press(page, "c");
   await press(page, ".", 3);
   const left = await moment(page);
-  for (const [place, item] of [["Lessons", "[data-lesson=paxos]"], ["Exercises", ".ways a"]]) {
+  for (const [place, item] of [["Lessons", "[data-lesson=why-consensus]"], ["Exercises", ".ways a"]]) {
     await choose(page, place);
     await page.locator(item).first().click();
     await lib.eventually(async () => assert.notEqual((await moment(page)).hash, left.hash));

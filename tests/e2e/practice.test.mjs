@@ -38,11 +38,11 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   await assertAccessible(page);
   await button(page, "It grants the vote").focus();
   await press(page, "Enter");
-  await says(outcome(page), /^Not quite\. The answer is: It refuses\.[^]*the length counts[^]*You answered as the broken variant/);
+  await says(outcome(page), /^Not quite\. The answer is: It refuses\.[^]*the length counts[^]*gives the same answer as you/);
   await says(page.locator(".applied"), /refused: both logs end in term 2/);
   await assertAccessible(page);
   await button(page, "Next question").click();
-  await says(page.locator(".where"), /Question 1\s+0 of 1 right/);
+  await says(page.locator(".where"), /^Practice\s+0 of 1 right/);
   await button(page, "Share").click();
   assert.equal(await page.getByLabel("Link", { exact: false }).last().inputValue(), `${stage.host.url}?practice=raft-vote&seed=1`);
   assert.match(await page.getByLabel("For course notes and slides").inputValue(), / link="\?practice=raft-vote&amp;seed=1">/);
@@ -55,6 +55,20 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   await page.goBack();
   await headline(page, /grant its vote/);
   assertQuiet(page);
+  await page.context().close();
+});
+
+test("where several answers apply, only a selected right answer gets a tick", async () => {
+  const { kind, seed, answer } = pinned.find((question) => question.answer.length > 1);
+  const page = await open(stage, { address: `?practice=${kind}&seed=${seed}` });
+  await button(answers(page), answer[0]).click();
+  await button(page, "Check").click();
+  await says(outcome(page), /^Not quite/);
+  const marks = await answers(page).locator("button").evaluateAll((all) =>
+    all.map((choice) => ({ text: choice.innerText, ticked: getComputedStyle(choice, "::before").content.includes("✓") })));
+  assert.deepEqual(marks.filter(({ ticked }) => ticked).map(({ text }) => text), [answer[0]]);
+  assert.equal(marks.filter(({ text }) => text.endsWith("missed")).length, answer.length - 1);
+  await assertAccessible(page);
   await page.context().close();
 });
 

@@ -6,7 +6,7 @@ use crate::scenario::json::Path;
 use serde_json::Value;
 
 /// The fields of saved progress. Only the page reads those after the first two.
-const PROGRESS: &[&str] = &["lessons", "challenges", "stops", "answers", "mistakes", "test"];
+const PROGRESS: &[&str] = &["lessons", "challenges", "stops", "passed", "answers", "mistakes", "test"];
 
 /// The fields that mark a collection only if the file also has a version or a title.
 const LISTS: &[&str] = &["challenges", "lessons", "practice", "exercises", "decks"];

@@ -1,12 +1,16 @@
 //! The learner's record and *Test me*.
 
 use super::lessons;
-use consensus_engine::learning::Document;
+use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::practice::Kind;
+use consensus_presentation::record::internal::{
+    end, enter, next_challenge, next_lesson, next_page, pass, ranked, to_retry,
+};
 use consensus_presentation::record::{KEPT_ANSWERS, Record, words};
 use consensus_presentation::topics::{self, TOPICS};
 use serde_json::{Value, json};
+use std::rc::Rc;
 
 fn kind(id: &str) -> &'static Kind {
     Kind::find(id).unwrap()
@@ -21,7 +25,8 @@ fn full() -> Record {
     let mut record = Record::default();
     record.finish_lesson("rounds");
     record.solve_challenge("nobody-leads");
-    record.visit("paxos", 2);
+    enter(&mut record, "paxos", 2);
+    pass(&mut record, "paxos", &[1]);
     record.answer(kind("raft-vote"), u64::MAX, false);
     record.answer(kind("vr-log"), 2, false);
     record.start_test(1);
@@ -47,7 +52,7 @@ fn a_saved_record_is_taken_for_progress() {
 fn a_damaged_part_loses_nothing_else() {
     let whole: Value = full().to_json().parse().unwrap();
     assert_eq!(Record::from_json(&whole.to_string()), full());
-    assert_eq!(whole.as_object().unwrap().len(), 6);
+    assert_eq!(whole.as_object().unwrap().len(), 7);
     for field in whole.as_object().unwrap().keys() {
         let mut damaged = whole.clone();
         damaged[field].as_array_mut().unwrap().splice(0..0, [json!(7), json!(["paxos", -1]), json!({}), json!([])]);
@@ -72,11 +77,92 @@ fn the_last_unfinished_lesson_is_continued() {
     for (id, page) in [("zab", 1), ("rounds", 99), ("zab", 2), ("of-another-collection", 1)] {
         record.visit(id, page);
     }
-    assert_eq!(offer(&record).unwrap(), "Continue: Zab, step 3 of 4");
+    assert_eq!(
+        offer(&record).unwrap(),
+        format!("Continue: {}, step 3 of 4", lessons.iter().find(|own| own.id == "zab").unwrap().title)
+    );
     record.finish_lesson("zab");
     record.visit("zab", 0);
     let (lesson, page) = record.resume(&lessons).unwrap();
     assert_eq!((&*lesson.id, page), ("rounds", pages(lesson) - 1));
+}
+
+/// Returns a lesson with two questions, a task, and a last page that offers challenges.
+fn lesson(id: &str) -> Rc<Lesson> {
+    let zab = lessons().into_iter().find(|lesson| lesson.id == "zab").unwrap();
+    Rc::new(Lesson { id: id.to_owned(), ..(*zab).clone() })
+}
+
+#[test]
+fn a_lesson_is_done_only_when_each_question_and_task_is_passed() {
+    let (lesson, mut record) = (lesson("a"), Record::default());
+    enter(&mut record, "a", 0);
+    pass(&mut record, "a", &[1]);
+    assert_eq!(next_page(&record, &lesson, 0), Some(1));
+    enter(&mut record, "a", 3);
+    pass(&mut record, "a", &[3]);
+    assert!(!end(&mut record, &lesson) && !record.has_lesson("a"));
+
+    let mut other = Record::default();
+    other.merge(&Record::from_json(&record.to_json()));
+    assert_eq!(to_retry(&other, &lesson), [0, 2]);
+    assert_eq!([0, 2, 3].map(|page| next_page(&other, &lesson, page)), [Some(2), Some(3), None]);
+    pass(&mut other, "a", &[0, 2]);
+    assert!(end(&mut other, &lesson));
+    assert_eq!(other.to_json().parse::<Value>().unwrap(), json!({"lessons": ["a"], "challenges": []}));
+}
+
+#[test]
+fn a_link_to_the_last_page_passes_nothing_but_a_released_stop_keeps_its_steps() {
+    let lesson = lesson("a");
+    for (stored, open) in [("", &[0, 1, 2][..]), (r#"{"stops": [["a", 2]]}"#, &[2]), (r#"{"lessons": ["a"]}"#, &[])] {
+        let mut record = Record::from_json(stored);
+        enter(&mut record, "a", 3);
+        record = Record::from_json(&record.to_json());
+        assert_eq!(end(&mut record, &lesson), open.is_empty());
+        assert_eq!(to_retry(&record, &lesson), open);
+    }
+}
+
+#[test]
+fn a_group_offers_its_new_lessons_and_then_its_open_steps_before_the_next_group() {
+    let groups = [(String::new(), vec![lesson("a"), lesson("b")]), (String::new(), vec![lesson("c")])];
+    let next = |record: &Record| next_lesson(record, &groups).map(|lesson| lesson.id.as_str());
+    let mut record = Record::default();
+    end(&mut record, &lesson("a"));
+    for id in ["b", "a", "c"] {
+        assert_eq!(next(&record), Some(id));
+        record.finish_lesson(id);
+    }
+    assert_eq!(next(&record), None);
+}
+
+#[test]
+fn the_next_challenge_is_the_first_unsolved_one_after_the_present() {
+    let shipped = Challenge::from_json(include_str!("../../../www/challenges/nobody-leads.json")).unwrap();
+    let all = ["a", "b", "c", "d"].map(|id| Rc::new(Challenge { id: id.to_owned(), ..shipped.clone() }));
+    let next = |record: &Record, id| next_challenge(record, &all.each_ref(), id).map(|next| next.id.as_str());
+    let mut record = Record::default();
+    record.solve_challenge("c");
+    assert_eq!(next(&record, "of-another-course"), None);
+    for id in ["d", "a"] {
+        assert_eq!(next(&record, "b"), Some(id));
+        record.solve_challenge(id);
+    }
+    assert_eq!(next(&record, "b"), None);
+}
+
+#[test]
+fn weak_topics_are_ranked_by_all_answers_and_then_by_the_order_of_the_lessons() {
+    let asked = ["raft-vote", "paxos-value", "zab-history", "linearizable"];
+    let mut answers = asked.map(|kind| json!([kind, 0, false])).to_vec();
+    answers.extend([json!(["linearizable", 1, false]), json!(["raft-vote", 1, true])]);
+    let file = json!({"answers": answers, "test": asked.map(|kind| json!([kind, 0, false, false]))});
+    let record = Record::from_json(&file.to_string());
+    let course = ["zab-history", "paxos-value"].map(|id| lesson(kind(id).topic().lesson));
+    let ranks = ranked(record.test().unwrap(), &record, &course.each_ref());
+    let kinds: Vec<_> = ranks.iter().map(|weakness| weakness.kind.id).collect();
+    assert_eq!(kinds, ["linearizable", "zab-history", "paxos-value", "raft-vote"]);
 }
 
 #[test]
@@ -179,8 +265,8 @@ fn a_test_survives_reloads_and_its_result_says_how_much_it_shows() {
     let (test, lessons) = (record.test().unwrap(), lessons());
     assert_eq!(words::result(test), "You answered 8 of 10 questions correctly.");
     let [weak, slip] = test.weaknesses(&record)[..] else { panic!("not two topics") };
-    assert_eq!(words::weakness(&weak), "1 of 2 right in this test, 1 of 4 right in all. This topic needs practice.");
-    assert!(words::weakness(&slip).ends_with("in this test. One wrong answer says little: try a few more."));
+    assert_eq!(words::weakness(&weak), "1 of 2 right in this test, 1 of 4 right overall. This topic needs practice.");
+    assert!(words::weakness(&slip).ends_with("in this test. Try a few more to be sure."));
     assert_eq!([weak, slip].map(|it| it.lesson(&lessons).unwrap().id.as_str()), ["zab", "paxos"]);
     assert_eq!(mistakes(&record), ["zab-history", slip.kind.id]);
 }

@@ -6,11 +6,11 @@ use consensus_engine::scenario::condition_words::duration;
 
 pub use crate::stage::words::your_bet;
 
-pub const NOTE: &str = "In every lesson you say what happens next, see it, and then do it yourself.";
+pub const NOTE: &str = "In each lesson you predict what happens, watch it, and try it yourself.";
 pub const LOADING: &str = "One moment …";
 pub const CHALLENGES: &str = "Challenges";
 pub const BACK: &str = "Back to the run";
-pub const OPEN_FILE: &str = "Open a file, or your students' links";
+pub const OPEN_FILE: &str = "Open a file";
 pub const CLASS_FILE: &str =
     "To mark a class, open a text file or a table with a line for each student: the name, a comma, and the link.";
 pub const SAVE: &str = "Take your progress with you";
@@ -36,7 +36,7 @@ pub fn marks(met: usize, all: usize) -> String {
 
 /// The button that opens the next lesson.
 pub fn next_lesson(title: &str, first: bool) -> String {
-    if first { format!("Begin: {title}") } else { format!("Go on: {title}") }
+    if first { format!("Start: {title}") } else { format!("Next: {title}") }
 }
 
 pub fn progress(lessons: [usize; 2], challenges: [usize; 2]) -> String {
@@ -50,19 +50,19 @@ pub const PREVIOUS: &str = "Back";
 pub const NEXT: &str = "Next";
 pub const SKIP: &str = "Skip this step";
 pub const FINISH: &str = "Finish the lesson";
-pub const CLICK_A_NODE: &str = "Click the node that you bet on.";
-pub const CLICK_IN_ORDER: &str = "Click one node after the other.";
-pub const CLICK_A_COMMAND: &str = "Click the command that you bet on.";
+pub const CLICK_A_NODE: &str = "Click a node to answer.";
+pub const CLICK_IN_ORDER: &str = "Click the nodes in the right order.";
+pub const CLICK_A_COMMAND: &str = "Click a command to answer.";
 pub const THIS_MOMENT: &str = "This is the moment";
-pub const HURRY: &str = "Show me at once";
+pub const HURRY: &str = "Skip to the result";
 pub const ASK_AGAIN: &str = "Back to the question";
 pub const RIGHT: &str = "Right.";
 pub const WRONG: &str = "Not this time.";
 pub const ALL_DONE: &str = "Done.";
 pub const YOUR_TURN: &str = "Your turn.";
 pub const REMEMBER: &str = "What to remember";
-pub const REMEMBER_ALL: &str = "What to remember, from all lessons";
-pub const READ_ON: &str = "Read on: ";
+pub const REMEMBER_ALL: &str = "Open the summary";
+pub const READ_ON: &str = "Further reading: ";
 pub const PRINT: &str = "Print this page";
 pub const TRY_ONE: &str = "Now try this.";
 pub const TRY_IT: &str = "Now try to solve one of these.";
@@ -103,7 +103,7 @@ pub const HINTS: &str = "Hints";
 pub const SHOW_SOLUTION: &str = "Show me the solution";
 pub const SOLUTION: &str = "The solution";
 pub const SOLUTION_NOTE: &str = "Click a step to see the run just after it.";
-pub const NOT_SOLVED_BY_WATCHING: &str = "Watching does not solve the challenge.";
+pub const NOT_SOLVED_BY_WATCHING: &str = "Watching it does not count as solving the challenge.";
 pub const TRY_YOURSELF: &str = "Now try it yourself";
 pub const IMPOSSIBLE: &str = "It cannot be done.";
 pub const PRESS_PLAY: &str = "Press Play to let time pass.";
@@ -120,8 +120,8 @@ pub const SUBMIT: &str = "Make the claim";
 pub const WITHDRAW: &str = "Withdraw the claim";
 pub const AGAIN: &str = "Start again";
 pub const RESCUE: &str = "Can I still win?";
-pub const STILL_POSSIBLE: &str = "Yes, it can still be won from here.";
-pub const POSSIBLE_AGAIN: &str = "Perhaps not. From this earlier moment, you surely can.";
+pub const STILL_POSSIBLE: &str = "Yes, you can still win from here.";
+pub const POSSIBLE_AGAIN: &str = "Perhaps not. You can still win from this earlier moment.";
 pub const MESSAGES: &str = "Messages in flight";
 pub const CLAIM: &str = "Claim that it cannot be done";
 pub const CLAIM_NOTE: &str =
@@ -131,13 +131,14 @@ pub const POSSIBLE: &str = "It can be done. Try again.";
 pub const NOT_SETTLED: &str = "Inconclusive: the checker reached a bound before it had seen every state.";
 pub const HAND_IN: &str = "Get the link to hand it in";
 pub const HAND_IN_TITLE: &str = "Hand in";
-pub const HAND_IN_NOTE: &str = "This link is your answer. Copy it, and hand it in where your teacher asks for it.";
+pub const HAND_IN_NOTE: &str = "This link is your answer. Copy it and paste the whole address as plain text. Do not hide it \
+    behind a word: your teacher may get only the word.";
 pub const HAND_IN_FROM_DISK: &str = "The link names a file on your computer. You can hand it in as it is.";
 pub const OPEN_SOLVED: &str = "Open your solved run to hand it in";
 pub const SOLVED: &str = "Solved.";
 pub const WHICH_RULE: &str = "Which rule is missing?";
-pub const THIS_RULE: &str = "Yes, this rule is missing.";
-pub const ANOTHER_RULE: &str = "No, this protocol keeps that rule. Which one does it break?";
+pub const THIS_RULE: &str = "Yes, this version skips that rule.";
+pub const ANOTHER_RULE: &str = "No, this version follows that rule. Which one does it skip?";
 pub const RESTORE: &str = "See the same steps with the rule";
 pub const SEE: &str = "See the moment";
 
@@ -216,4 +217,53 @@ pub fn your_reason(reason: &str) -> String {
 /// The title of practice questions among challenges.
 pub fn practice(title: &str) -> String {
     format!("Practice: {title}")
+}
+
+/// The words about the core path, and about what is left to do.
+#[doc(hidden)]
+pub mod internal {
+    use crate::english::{count, joined, upper};
+
+    pub const CORE_PATH: &str = "The core path";
+    pub const DEEPER: &str = "Going deeper";
+    pub const LONG_SUMMARY: &str = "All lessons, with sources";
+    pub const ONE_PAGE: &str = ": the core path on one page";
+    /// Marks a right answer that the learner did not select.
+    pub const MISSED: &str = "missed";
+
+    /// Says how long the core path is. The time is rounded to five minutes.
+    pub fn length(lessons: usize, minutes: usize) -> String {
+        format!("{}, about {} minutes in all.", upper(&count(lessons, "lesson", "lessons")), (minutes + 2) / 5 * 5)
+    }
+
+    pub fn done(done: usize, all: usize) -> String {
+        format!("{done} of {all} done")
+    }
+
+    pub fn more(lessons: usize) -> String {
+        format!("{lessons} more lessons")
+    }
+
+    /// Names the steps, from 0, that keep a lesson from being done.
+    pub fn not_done(steps: &[usize]) -> String {
+        let numbers: Vec<String> = steps.iter().map(|step| (step + 1).to_string()).collect();
+        format!("Not done yet: try {} {} again.", if steps.len() == 1 { "step" } else { "steps" }, joined(&numbers))
+    }
+
+    pub fn retry_step(step: usize) -> String {
+        format!("Try step {} again", step + 1)
+    }
+
+    pub fn retry_lesson(title: &str) -> String {
+        format!("Try again: {title}")
+    }
+
+    pub fn next_challenge(title: &str) -> String {
+        format!("Next challenge: {title}")
+    }
+
+    /// Names what the model checker examines while the page does not show the run.
+    pub fn checked(protocol: &str, nodes: u8) -> String {
+        format!("{protocol} on {nodes} nodes, as set up under Play.")
+    }
 }

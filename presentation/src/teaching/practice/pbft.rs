@@ -94,7 +94,7 @@ fn vote(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
     let question = Question {
         ask: format!("How far is {to} after this message?"),
         given: format!(
-            "You are {to} in PBFT, with n = {nodes} replicas of which f = {f} may lie. You have accepted red for sequence \
+            "You are {to} in PBFT, with n = {nodes} replicas of which f = {f} may be Byzantine. You have accepted red for sequence \
              number {number}. The PRE-PREPARE of the primary, {PRIMARY}, is shown as its PREPARE vote."
         ),
         table: Table { counts: "vote of", columns: choices(NodeId::all(nodes)), rows },

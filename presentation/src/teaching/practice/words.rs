@@ -5,8 +5,7 @@ use consensus_engine::protocol::NodeId;
 
 pub const PRACTICE: &str = "Practice";
 pub const TITLE: &str = "Practice: be the node";
-pub const ABOUT: &str =
-    "As many exam questions as you like. Each stops a real run and asks what happens next, or what holds.";
+pub const ABOUT: &str = "As many exam questions as you like. Each one pauses a real run and asks you about it.";
 pub const SELECT: &str = "Select all that apply, or none.";
 pub const CHECK: &str = "Check";
 pub const NEXT: &str = "Next question";
@@ -14,7 +13,7 @@ pub const WATCH: &str = "See it in the run";
 pub const LINK: &str = "Link to this question";
 pub const ALL: &str = "All lessons and practice";
 pub const BACK_TO_LESSON: &str = "Back to the lesson";
-pub const NO_QUESTION: &str = "No run of this seed has a moment to ask about. Go on to the next question.";
+pub const NO_QUESTION: &str = "This question could not be generated. Go on to the next one.";
 
 /// Says why an address opens no question.
 pub fn unknown_kind(id: &str) -> String {
@@ -48,7 +47,7 @@ pub fn verdict(question: &Question, chosen: &[usize]) -> String {
 /// Says what a broken variant answers.
 pub fn mistake(question: &Question, Mistake { variant, answer }: &Mistake, chosen: &[usize]) -> String {
     if answer == chosen {
-        format!("You answered as the broken variant “{}” does.", variant.title)
+        format!("The broken variant “{}” gives the same answer as you.", variant.title)
     } else {
         format!("The broken variant “{}” would answer: {}.", variant.title, listed(question, answer))
     }

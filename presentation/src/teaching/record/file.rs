@@ -1,7 +1,7 @@
-//! The record as JSON. `docs/practice.md` describes the fields.
+//! The record as JSON. `docs/file-formats.md` describes the fields.
 
 use super::test::{Item, QUESTIONS, Test};
-use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record};
+use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record, internal};
 use crate::teaching::practice::Kind;
 use serde_json::{Value, json};
 
@@ -13,6 +13,7 @@ impl Record {
         let mut record = Record::default();
         list("lessons").filter_map(Value::as_str).for_each(|id| record.finish_lesson(id));
         list("challenges").filter_map(Value::as_str).for_each(|id| record.solve_challenge(id));
+        list("passed").filter_map(passed).for_each(|(id, pages)| internal::pass(&mut record, id, &pages));
         list("stops").filter_map(stop).for_each(|(id, page)| record.visit(id, page));
         for answer in list("answers").filter_map(answer) {
             if !record.has_answered(&answer.kind, answer.seed) && record.count(&answer.kind) < KEPT_ANSWERS {
@@ -31,8 +32,9 @@ impl Record {
     /// Returns the content of the file. The fields after `lessons` and `challenges` are left out while they are empty.
     pub fn to_json(&self) -> String {
         let items = self.test.iter().flat_map(|test| &test.items);
-        let optional: [(&str, Vec<Value>); 4] = [
+        let optional: [(&str, Vec<Value>); 5] = [
             ("stops", self.stops.iter().map(|(id, page)| json!([id, page])).collect()),
+            ("passed", self.passed.iter().map(|(id, pages)| json!([id, pages])).collect()),
             ("answers", self.answers.iter().map(|answer| json!([answer.kind, answer.seed, answer.right])).collect()),
             ("mistakes", self.mistakes.iter().map(|mistake| json!([mistake.kind, mistake.wait])).collect()),
             ("test", items.map(|item| json!([item.kind.id, item.seed, item.right, item.comes_back])).collect()),
@@ -47,6 +49,11 @@ impl Record {
 
 fn stop(json: &Value) -> Option<(&str, usize)> {
     Some((json[0].as_str()?, json[1].as_u64()?.try_into().ok()?))
+}
+
+fn passed(json: &Value) -> Option<(&str, Vec<usize>)> {
+    let pages = json[1].as_array()?.iter().filter_map(|page| usize::try_from(page.as_u64()?).ok());
+    Some((json[0].as_str()?, pages.collect()))
 }
 
 fn answer(json: &Value) -> Option<Answer> {

@@ -2,6 +2,8 @@
 //! test. The browser stores it, and a progress file holds it.
 
 mod file;
+#[doc(hidden)]
+pub mod internal;
 mod test;
 pub mod words;
 
@@ -25,6 +27,8 @@ pub struct Record {
     challenges: Vec<String>,
     /// The unfinished lessons, each with the page at which it stopped.
     stops: Vec<(String, usize)>,
+    /// The unfinished lessons, each with the pages that the learner has passed.
+    passed: Vec<(String, Vec<usize>)>,
     answers: Vec<Answer>,
     /// At most one for each kind.
     mistakes: Vec<Mistake>,
@@ -93,6 +97,7 @@ impl Record {
     /// Notes a finished lesson.
     pub fn finish_lesson(&mut self, id: &str) {
         self.stops.retain(|(own, _)| own != id);
+        self.passed.retain(|(own, _)| own != id);
         if !self.has_lesson(id) {
             self.lessons.push(id.to_owned());
         }
@@ -195,6 +200,7 @@ impl Record {
         let before = self.clone();
         other.lessons.iter().for_each(|id| self.finish_lesson(id));
         other.challenges.iter().for_each(|id| self.solve_challenge(id));
+        other.passed.iter().for_each(|(id, pages)| internal::pass(self, id, pages));
         for (id, page) in other.stops.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
             match self.stops.iter_mut().find(|(own, _)| own == id) {
                 Some((_, own)) => *own = (*own).max(*page),

@@ -9,11 +9,11 @@ use consensus_engine::learning::Lesson;
 pub const NOT_PRACTISED: &str = "not practised yet";
 /// Marks a topic whose score [is weak](Score::is_weak).
 pub const WEAK: &str = "needs practice";
-pub const RESULTS_NOTE: &str = "The results count your first answer to each of the last 50 questions of a kind.";
+pub const RESULTS_NOTE: &str = "Scores count your last 50 questions of each kind, first answers only.";
 pub const ANSWERED_BEFORE: &str = "You have answered this question before, so it does not count again.";
 pub const SAVE: &str = "Save your progress as a file";
 pub const OPEN: &str = "Open a progress file";
-pub const STORED_HERE: &str = "Your progress is stored in this browser only. A file takes it to another one.";
+pub const STORED_HERE: &str = "Your progress is stored in this browser only. Use a file to move it to another one.";
 
 pub const TEST: &str = "Test me";
 pub const TEST_ABOUT: &str = "Ten questions from different topics. Your earlier mistakes come first, and weak topics \
@@ -23,7 +23,7 @@ pub const START_ANOTHER: &str = "Start another test";
 pub const NEXT: &str = "Next question";
 pub const SEE_RESULT: &str = "See the result";
 pub const COMES_BACK: &str = "You got a question of this kind wrong earlier.";
-pub const TO_REVIEW: &str = "Topics to review";
+pub const TO_REVIEW: &str = "Topics to review, weakest first";
 pub const PRACTISE: &str = "Practise this kind of question";
 
 /// Returns the button that continues a lesson at a page, from 0.
@@ -76,11 +76,11 @@ pub fn result_note(test: &Test) -> &'static str {
 pub fn weakness(Weakness { in_test, overall, .. }: &Weakness) -> String {
     let here = format!("{} in this test", score(*in_test));
     let results =
-        if overall.answered > in_test.answered { format!("{here}, {} in all", score(*overall)) } else { here };
+        if overall.answered > in_test.answered { format!("{here}, {} overall", score(*overall)) } else { here };
     let meaning = if overall.is_weak() {
         "This topic needs practice."
     } else if overall.answered < 4 {
-        "One wrong answer says little: try a few more."
+        "Try a few more to be sure."
     } else {
         "Most of your answers are right, so this may have been a slip."
     };
@@ -99,7 +99,7 @@ pub fn merged(Added { lessons, challenges, answers, anything }: Added) -> String
     parts.extend((answers > 0).then(|| counted(answers, "practice answer")));
     match (anything, lessons + challenges + answers) {
         (false, _) => "Your progress already has everything in this file.".to_owned(),
-        (true, 0) => "Added the place at which you stopped to your progress.".to_owned(),
+        (true, 0) => "Added your unfinished lessons or test to your progress.".to_owned(),
         (true, _) => format!("Added {} to your progress.", joined(&parts)),
     }
 }
