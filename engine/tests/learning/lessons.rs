@@ -2,7 +2,7 @@
 
 use super::{challenges, files, text};
 use consensus_engine::learning::collection::{Group, Item};
-use consensus_engine::learning::lesson::Exercise;
+use consensus_engine::learning::lesson::{Answers, Exercise};
 use consensus_engine::learning::{Collection, Lesson};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -50,4 +50,46 @@ fn the_challenges_of_a_lesson_exist() {
             assert!(ids.iter().all(|id| known.contains(id)), "{}: {ids:?}", lesson.id);
         }
     }
+}
+
+/// Returns the number of words that a learner reads in the steps of a lesson, with the longest reply to each question.
+fn words_in_steps(lesson: &Lesson) -> usize {
+    let of_exercise = |exercise: &Exercise| match exercise {
+        Exercise::Question(question) => {
+            words(&question.ask)
+                + match &question.answers {
+                    Answers::Choices(all) => {
+                        let longest_reply = all.iter().map(|choice| words(&choice.reveal)).max().unwrap_or(0);
+                        longest_reply + all.iter().map(|choice| words(&choice.text)).sum::<usize>()
+                    }
+                    Answers::Node { if_wrong, .. }
+                    | Answers::Order { if_wrong, .. }
+                    | Answers::Command { if_wrong, .. } => words(if_wrong),
+                    Answers::Moment { if_early, .. } => words(if_early),
+                }
+        }
+        Exercise::Tasks { tasks, after, .. } => {
+            words(after) + tasks.iter().map(|task| words(&task.text)).sum::<usize>()
+        }
+        Exercise::Read | Exercise::Challenges(_) => 0,
+    };
+    lesson.steps.iter().map(|step| words(&step.text) + of_exercise(&step.exercise)).sum()
+}
+
+fn words(text: &str) -> usize {
+    text.split_whitespace().count()
+}
+
+#[test]
+fn the_core_path_takes_half_an_hour_and_its_summary_fits_one_page() {
+    let path = files("lessons").into_iter().find(|path| path.ends_with(COLLECTION)).expect("a collection");
+    let group = Collection::from_json(&text(&path)).expect("a collection").lessons.swap_remove(0);
+    let mut core = lessons();
+    core.retain(|lesson| group.items.contains(&Item::Id(lesson.id.clone())));
+    assert_eq!((group.title.as_str(), core.len()), ("Core path", 9));
+    assert!(core.iter().map(|lesson| lesson.minutes).sum::<u8>() <= 30);
+    let takeaways = core.iter().flat_map(|lesson| &lesson.remember);
+    let summary: usize = takeaways.map(|takeaway| words(&takeaway.term) + words(&takeaway.statement)).sum();
+    let steps: usize = core.iter().map(words_in_steps).sum();
+    assert!(summary <= 700 && summary + steps <= 2200, "{steps} words in steps, {summary} in the summary");
 }

@@ -59,7 +59,7 @@ fn every_answer_gets_the_term_and_the_exact_rule() {
         ("same-order-same-state", 1, "deterministic"),
         ("never-wrong-never-done", 0, "FLP"),
         ("never-wrong-never-done", 0, "even one node may crash"),
-        ("never-wrong-never-done", 1, "highest ballot"),
+        ("never-wrong-never-done", 1, "partial synchrony"),
         ("two-leaders", 0, "split brain"),
         ("paxos", 0, "in the same ballot"),
         ("paxos", 1, "Any two majorities share a node"),
@@ -76,11 +76,12 @@ fn every_answer_gets_the_term_and_the_exact_rule() {
         ("a-log-without-a-majority", 4, "safety"),
         ("a-log-with-coins", 2, "n − f"),
         ("a-log-with-coins", 4, "probability 1"),
-        ("a-log-with-a-liar", 0, "share only the liar"),
+        ("a-log-with-a-liar", 0, "share only the Byzantine node"),
         ("a-log-with-a-liar", 2, "share an honest replica"),
         ("a-log-with-a-liar", 3, "view change"),
         ("a-log-with-a-liar", 5, "3f + 1"),
         ("a-log-with-a-liar", 6, "fewer than a third"),
+        ("a-log-with-a-liar", 7, "why COMMIT exists"),
         ("five-ways-to-total-order", 1, "safety"),
         ("five-ways-to-total-order", 2, "only for progress"),
     ] {
@@ -88,6 +89,18 @@ fn every_answer_gets_the_term_and_the_exact_rule() {
             assert!(reply.contains(phrase), "{id}, step {step}, lacks “{phrase}”: {reply}");
         }
     }
+}
+
+#[test]
+fn a_comparison_changes_one_thing_at_a_time() {
+    let runs = |id, count| lesson(id).steps.into_iter().take(count).map(|step| step.scenario.expect("a run"));
+    let networks: Vec<_> = runs("three-networks", 3).map(|run| (run.protocol.id, run.nodes, run.seed)).collect();
+    assert_eq!(networks, [networks[0]; 3]);
+
+    let crashes: Vec<_> = runs("same-crash-four-protocols", 4).collect();
+    assert_eq!(crashes.iter().map(|run| run.protocol.id).collect::<Vec<_>>(), ["raft", "multi-paxos", "vr", "zab"]);
+    let set_up = |run: &Scenario| (run.nodes, run.network.clone(), run.script.last().cloned());
+    assert!(crashes.iter().all(|run| set_up(run) == set_up(&crashes[0])));
 }
 
 #[test]

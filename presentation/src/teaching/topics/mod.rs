@@ -22,18 +22,18 @@ const fn topic(id: &'static str, title: &'static str, lesson: &'static str) -> T
     Topic { id, title, lesson }
 }
 
-pub(crate) const ORDER: Topic = topic("order", "Order of broadcasts", "the-answer-came-first");
+pub(crate) const ORDER: Topic = topic("order", "FIFO, causal and total order", "the-answer-came-first");
 pub(crate) const ROUNDS: Topic = topic("rounds", "Synchronous rounds", "rounds");
 pub(crate) const NETWORKS: Topic = topic("networks", "Network models", "three-networks");
 pub(crate) const QUORUMS: Topic = topic("quorums", "Quorums", "how-many-may-crash");
-pub(crate) const ELECTIONS: Topic = topic("elections", "Elections", "electing-a-leader");
-pub(crate) const RECOVERY: Topic = topic("recovery", "Restarts and disks", "crash-and-recovery");
+pub(crate) const ELECTIONS: Topic = topic("elections", "Leader election", "electing-a-leader");
+pub(crate) const RECOVERY: Topic = topic("recovery", "Crash-recovery", "crash-and-recovery");
 pub(crate) const PAXOS: Topic = topic("paxos", "Paxos", "paxos");
-pub(crate) const FLP: Topic = topic("flp", "FLP and coins", "never-wrong-never-done");
+pub(crate) const FLP: Topic = topic("flp", "FLP and randomisation", "never-wrong-never-done");
 pub(crate) const COMMITTING: Topic = topic("committing", "Logs and commits", "what-committed-means");
 pub(crate) const LEADER_CHANGE: Topic = topic("leader-change", "Leader change", "same-crash-four-protocols");
 pub(crate) const CLIENTS: Topic = topic("clients", "What clients see", "what-the-client-knows");
-pub(crate) const LIARS: Topic = topic("liars", "Liars and PBFT", "a-log-with-a-liar");
+pub(crate) const LIARS: Topic = topic("liars", "Byzantine faults and PBFT", "a-log-with-a-liar");
 
 /// All topics, in the order of the course.
 pub const TOPICS: &[Topic] =
