@@ -262,7 +262,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         AssumptionReport { broken: assumption.sentence(), at_ms: due / 1000, by }
     });
     let liars = world.too_many_liars().map(|excess| AssumptionReport {
-        broken: excess.sentence,
+        broken: excess.in_report,
         at_ms: excess.at_us / 1000,
         by: excess.by,
     });

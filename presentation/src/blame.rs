@@ -64,7 +64,7 @@ impl Culprit {
     /// Returns the notice that names it.
     pub fn notice(&self) -> String {
         let run = match self {
-            Culprit::MissingRule(rule) => format!("of a variant that leaves out this rule: {rule}"),
+            Culprit::MissingRule(rule) => format!("of a variant that skips a rule. The correct rule is: {rule}"),
             Culprit::Liars(liars) => format!("in which {} ({})", liars.breach, liars.by),
             Culprit::Broken(assumption, by) => format!("that breaks the assumption “{}” ({by})", assumption.name()),
         };

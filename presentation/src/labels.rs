@@ -21,7 +21,7 @@ pub mod act {
     pub const PAUSE: &str = "Pause";
     pub const ISOLATE: &str = "Cut off";
     pub const WRITE: &str = "Write to";
-    pub const LABEL: &str = "What is going on";
+    pub const LABEL: &str = "What is happening";
     pub const IN_FULL: &str = "Open in full";
 
     /// What to do after one of the actions above was chosen.
@@ -36,7 +36,7 @@ pub mod host {
 
     /// Says that no scenario of the playground has this name.
     pub fn unknown_scenario(name: &str) -> String {
-        format!("no scenario called \"{name}\" comes with the playground; a file of your own goes into src")
+        format!("no scenario called \"{name}\" comes with the playground; use src for your own file")
     }
 }
 
@@ -55,7 +55,7 @@ pub mod dialog {
     pub const COPY_BY_HAND: &str = "The browser does not allow the page to copy. Press Ctrl+C.";
     pub const MORE: &str = "More";
     pub const THEME: &str = "Colours";
-    pub const THEMES: [&str; 3] = ["as in the system", "light", "dark"];
+    pub const THEMES: [&str; 3] = ["system default", "light", "dark"];
     pub const LANGUAGE: &str = "Language";
     pub const TRANSLATION: &str =
         "English. Your browser can translate the page, even while a run plays: look for “Translate” in its menu.";
@@ -64,9 +64,9 @@ pub mod dialog {
     pub const SINGLE_FILE_LOADING: &str = "Loading the file …";
     pub const LICENCES: &str = "Licences";
     pub const LICENCES_NOTE: &str = "MIT or Apache-2.0, with the notices of all included software.";
-    pub const LINK_FROM_DISK: &str = "This link names a file on your computer. To open it elsewhere, put all that follows “.html” behind the address of the playground there.";
+    pub const LINK_FROM_DISK: &str = "This link names a file on your computer. To open it elsewhere, append the part after “.html” to the playground’s address there.";
     pub const KEYS: &str = "Keys";
-    pub const KEYS_ON: &str = "React to these keys";
+    pub const KEYS_ON: &str = "Enable these shortcuts";
     pub const UNTIL: &str = "Play until";
     pub const LOOKAHEAD: &str = "Show which decisions are still possible";
     pub const KEY_LIST: [(&str, &str); 12] = [
@@ -80,7 +80,7 @@ pub mod dialog {
         ("c", "crash the leader"),
         ("l", "play until a node leads"),
         ("z", "undo the last change"),
-        ("p", "large letters, for a projector"),
+        ("p", "large text, for a projector"),
         ("?", "these keys"),
     ];
 }
@@ -97,9 +97,10 @@ pub mod panic_panel {
 pub const RULE_LEFT_OUT: &str = "The missing rule";
 /// A run starts with another protocol or number of nodes, with or without what happened to the one before.
 pub const FAULTS_STAY: &str = "The same faults as before follow at the same times.";
-pub const WITHOUT_FAULTS: &str = "A new run, without what you did. The browser’s back button leads to the old one.";
+pub const WITHOUT_FAULTS: &str =
+    "This is a new run, without your changes. The browser’s Back button returns to the old run.";
 /// Before the rule that a broken variant omits.
-pub const LEFT_OUT: &str = "This rule is missing: ";
+pub const LEFT_OUT: &str = "This variant skips a rule. The correct rule is: ";
 
 /// A property is violated.
 pub fn broken(name: &str) -> String {
@@ -138,5 +139,5 @@ pub fn new_run(title: &str, protocol: &str, nodes: u8, seed: u64) -> String {
 
 /// The run of a link has been opened.
 pub fn opened(event: u32) -> String {
-    format!("The run of the link, after {event} events.")
+    format!("Opened the linked run after {event} events.")
 }

@@ -103,7 +103,7 @@ fn commands_become_state_and_only_a_weaker_broadcast_lets_a_race_part_the_states
         }
         assert_eq!(states(&player), ["“<b>hi”, x: 16"; 5], "{}", protocol.id);
         follow(&mut player, "Race");
-        let is_apart = play(&mut player).last().unwrap() == "The states have come apart.";
+        let is_apart = play(&mut player).last().unwrap() == "The states have diverged.";
         let states = states(&player);
         assert_eq!(is_apart, states.iter().any(|state| *state != states[0]), "{}", protocol.id);
         assert_eq!(is_apart, Family::of(protocol) == Family::WeakerOrder, "{}: {states:?}", protocol.id);

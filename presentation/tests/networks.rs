@@ -362,9 +362,9 @@ fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
     };
     let (protocols, networks) = (titles(Kind::Protocols), titles(Kind::Networks));
     assert_eq!(protocols[0], "crash: Still stalled at the end: Lamport’s total order.");
-    let unaffected: Vec<_> = protocols.iter().filter(|title| title.contains("without a break")).collect();
-    assert_eq!(unaffected, ["none: All six go on without a break."]);
-    assert!(protocols.iter().any(|title| title.starts_with("liar: The logs fork")), "{protocols:?}");
+    let unaffected: Vec<_> = protocols.iter().filter(|title| title.contains("without stalling")).collect();
+    assert_eq!(unaffected, ["none: All six run without stalling."]);
+    assert!(protocols.iter().any(|title| title.starts_with("liar: The logs diverge")), "{protocols:?}");
     assert!(
         networks[0].starts_with("none: Raft ") && networks[0].contains("the partially synchronous"),
         "{networks:?}"

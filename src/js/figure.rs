@@ -12,13 +12,13 @@ const TYPES: &str = r#"
 export interface FigureOptions {
   /** By default "rows", or "spacetime" if an option of that diagram is given. */
   figure?: "rows" | "spacetime";
-  /** By default "svg". "mermaid" is a sequence diagram of the stretch. */
+  /** By default "svg". "mermaid" is a sequence diagram of the interval. */
   format?: "svg" | "mermaid";
-  /** The beginning of the stretch, ms. By default it is a scenario's point, or the last eight beats. */
+  /** The beginning of the interval, ms. By default it is a scenario's point, or the last eight beats. */
   from?: number;
-  /** The end of the stretch and the moment of the rows, ms. By default the cursor. */
+  /** The end of the interval and the moment of the rows, ms. By default the cursor. */
   to?: number;
-  /** In place of `from`: the first event of the stretch. */
+  /** In place of `from`: the first event of the interval. */
   fromEvent?: number;
   /** In place of `to`: the moment after this many events. */
   toEvent?: number;
@@ -32,9 +32,9 @@ export interface FigureOptions {
   heartbeats?: boolean;
   /** The width of the space–time diagram on paper, mm: 80 to 400, by default 160. */
   widthMm?: number;
-  /** Whether to leave out all that tells the outcome, as for an exam. */
+  /** Whether to leave out all that reveals the outcome, as for an exam. */
   bare?: boolean;
-  /** The room in a row, in entries of a log: 4 to 60, by default 12. */
+  /** The width of a row, in log entries: 4 to 60, by default 12. */
   columns?: number;
   /** The title in place of the scenario's; "" for none. */
   title?: string;
@@ -80,7 +80,7 @@ fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
         let (text, number) = (value.as_string(), value.as_f64());
         let moment = |earlier: Option<Moment>| match number {
             _ if earlier.is_some() => {
-                Err(JsError::new("export expects each end of a stretch as a time or as an event"))
+                Err(JsError::new("export expects each end of an interval as a time or as an event"))
             }
             Some(count) if name.ends_with("Event") => Ok(Some(Moment::Event(event_count("export", count)?))),
             Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => {

@@ -82,7 +82,7 @@ export interface Scenario {
     backoff_max_ms?: Field<number>;
     /** A leader steps down if it does not hear from a majority during the longest election timeout. Nodes that hear from a leader ignore candidates. */
     check_quorum?: Field<boolean>;
-    /** Largest error in the speed of a clock for which leases allow, in parts per million. */
+    /** Largest clock drift that leases tolerate, in parts per million. */
     clock_drift_ppm?: Field<number>;
     /** Interval at which an idle primary sends COMMIT or repeats lost messages. It must be shorter than every view-change timeout. */
     commit_ms?: Field<number>;
@@ -94,7 +94,7 @@ export interface Scenario {
     f?: Field<number>;
     /** Time that an election waits for a better vote after a quorum has agreed on a leader, unless all nodes have voted. */
     finalize_ms?: Field<number>;
-    /** The first node that lies. The other liars are the nodes that follow it. */
+    /** The first Byzantine node. The others are the nodes with the next numbers. */
     first_liar?: Field<number>;
     /** All nodes use the same list of random bits. Decisions are usually faster, but a scheduler that knows the bits can prevent one. */
     global_coin?: Field<boolean>;
@@ -105,9 +105,9 @@ export interface Scenario {
     initial_members?: Field<number>;
     /** A leader answers reads without a log entry while a majority has recently acknowledged its heartbeats. */
     lease_reads?: Field<boolean>;
-    /** Number of two-faced nodes. Each is two copies of the protocol under one name, and every other node hears only one of them. */
+    /** Number of Byzantine nodes. Each equivocates: it runs two copies of the protocol, and every honest node hears only one of them. */
     liars?: Field<number>;
-    /** The time at which the liars begin to lie. Until then, they are honest. */
+    /** The time at which these nodes become Byzantine. Until then, they are honest. */
     lie_from_ms?: Field<number>;
     max_batch?: Field<number>;
     /** Maximum number of transactions that a leader sends as a difference. A follower that lacks more gets the whole history. */
@@ -128,7 +128,7 @@ export interface Scenario {
     retry_ms?: Field<readonly Field<number>[]>;
     /** Length of a round if Δ is unknown. In the synchronous model, a round lasts 2Δ unless this is set. */
     round_ms?: Field<number>;
-    /** The nodes that hear the liars’ second faces, as a sum: 1 for n0, 2 for n1, 4 for n2, and so on. 0 means the upper half of the honest nodes. */
+    /** The nodes that hear copy 2 of each Byzantine node, as a sum: 1 for n0, 2 for n1, 4 for n2, and so on. 0 means the upper half of the honest nodes. */
     second_face?: Field<number>;
     /** Node that numbers the messages. */
     sequencer?: Field<number>;
@@ -137,7 +137,7 @@ export interface Scenario {
     sync_timeout_ms?: Field<readonly Field<number>[]>;
     /** Interval at which a leader sends PING, and a follower without an answer repeats CEPOCH. It must be shorter than every sync_timeout_ms. */
     tick_ms?: Field<number>;
-    /** Time without a message from the primary after which a backup starts a view change. It grows up to four times if view changes fail. */
+    /** Time without a message from the primary after which a backup starts a view change. It grows to at most four times this value if view changes fail. */
     view_change_timeout_ms?: Field<readonly Field<number>[]>;
     /** Time for which a backup waits for a command to be executed, or for a new view, before it leaves the view. It doubles with each view that fails, up to eight times as long. */
     view_timeout_ms?: Field<readonly Field<number>[]>;

@@ -36,7 +36,7 @@ pub const CONSENT: (&str, &str) = (
     "Its code is shown below, and has not run yet. It would run in a sandbox, without access to this page, your storage \
      or the network.",
 );
-pub const GUEST: (&str, &str) = ("A shared protocol", "Step through its run, or put it to the test.");
+pub const GUEST: (&str, &str) = ("A shared protocol", "Step through its run, or test it.");
 pub const THEIRS: &str = "The shared program";
 pub const READ_ONLY: &str = "This code is read-only. Your own draft is unchanged.";
 pub const COPY: &str = "Edit a copy";
@@ -80,7 +80,7 @@ pub const RUN: &str = "Run";
 pub const RUN_KEY: &str = "Ctrl+Enter";
 pub const FAULTS: &str = "Try random faults";
 pub const CHECK: &str = "Check";
-pub const WORKING: &str = "The test is under way";
+pub const WORKING: &str = "The test is running";
 pub const TRYING_FIRST: &str = "Trying the last failing run …";
 pub const STOPPED: (&str, &str) =
     ("The test was stopped.", "It had found no failing run so far, but that is not a pass.");
@@ -88,7 +88,7 @@ pub const NOT_TESTED: &str = "The code could not be tested.";
 pub const NO_RUN: &str = "The test has failed.";
 pub const NO_RUN_EARLIER: &str = "An earlier version failed the test.";
 pub const RUNNING: (&str, &str) =
-    ("One run of many", "A single run says little. Try random faults and Check look for one that fails.");
+    ("One run of many", "A single run proves little. Try random faults and Check look for one that fails.");
 pub const MENDED: (&str, &str) = (
     "The last failure has not come back.",
     "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
@@ -96,10 +96,10 @@ pub const MENDED: (&str, &str) = (
 pub const MENDED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
 pub const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
 /// Replaces the lead of a pass if a search or the walks gave up.
-pub const INCOMPLETE: &str = "No run failed, but not every test ran to its end. The notes say how far each one came.";
+pub const INCOMPLETE: &str = "No run failed, but not every test ran to its end. The notes say how far each one got.";
 pub const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
 pub const TRIED_FIRST: &str = "The run that failed before your edit was tried first, and led to this failure.";
-pub const NONE_SHORTER: &str = "The checker found no shorter run. It does not judge progress.";
+pub const NONE_SHORTER: &str = "The checker found no shorter run. It does not check progress.";
 pub const YOUR_PROTOCOL: &str = "Your protocol";
 pub const THIS_PROTOCOL: &str = "This protocol";
 pub const EARLIER_VERSION: &str = "An earlier version";

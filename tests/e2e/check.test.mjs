@@ -21,7 +21,7 @@ const violated = (page) => broken(page).waitFor();
 test("a search shows its progress, can be stopped, and finds what a missing rule leads to", async () => {
   const page = await openPaused();
   await choose(page, "Check");
-  await dialog(page).getByLabel("States at most").fill("100000000");
+  await dialog(page).getByLabel("Maximum number of states").fill("100000000");
   await button(dialog(page), "Check").click();
   await dialog(page).getByText(/^[1-9][\d,]* distinct states, [1-9][\d,]* generated a second/).waitFor();
   await button(dialog(page), "Stop").click();
@@ -56,7 +56,7 @@ test("random walks are offered when a search reaches its bound, and never claim 
   await choose(page, "Check");
   await button(dialog(page), "Check").waitFor();
   assert.equal(await button(dialog(page), "Try random walks").count(), 0);
-  await dialog(page).getByLabel("States at most").fill("5");
+  await dialog(page).getByLabel("Maximum number of states").fill("5");
   await button(dialog(page), "Check").click();
   await verdict(page, /^Inconclusive: the bound on states/);
   await button(dialog(page), "Try random walks").click();
@@ -70,7 +70,7 @@ test("random walks are offered when a search reaches its bound, and never claim 
 
   await openScenario(page, "paxos-one-value");
   await choose(page, "Check");
-  await dialog(page).getByLabel("States at most").fill("5");
+  await dialog(page).getByLabel("Maximum number of states").fill("5");
   await button(dialog(page), "Check").click();
   await button(dialog(page), "Try random walks").click();
   await verdict(page, /^No violation in 4000 random walks of up to 400 steps on 3 to 5 nodes\.$/);
@@ -85,7 +85,7 @@ test("a violation after the present moment continues the present run", async () 
   await press(page, ".", 13);
   const from = await moment(page);
   await choose(page, "Check");
-  await dialog(page).getByLabel("Begin at the present moment").check();
+  await dialog(page).getByLabel("Start from the current moment").check();
   await dialog(page).getByLabel(/^Timeouts/).fill("0");
   await button(dialog(page), "Check").click();
   await verdict(page, /is violated/);

@@ -22,7 +22,7 @@ test("a node shows its disk and its memory, and what can be done to it", async (
   await page.keyboard.press("Enter");
   await nodes(page, /^n1, crashed/).waitFor();
   await until(page, () => document.activeElement.id === "play");
-  await details(page).getByText("It has crashed: what was in its memory is gone.").waitFor();
+  await details(page).getByText("It has crashed, and its memory is lost.").waitFor();
   await act("Restart it");
   await act("Pause it");
   await nodes(page, /^n1, paused/).waitFor();
@@ -102,7 +102,7 @@ test("a message on the stage opens its details by a click, and can be held, dela
 test("the guarantees of a broken variant name the one that is violated, and the headline shows it", async () => {
   const page = await openPaused();
   await openScenario(page, "raft-commit-older-term");
-  await page.getByText(/This rule is missing: .*§5\.4\.2/s).waitFor();
+  await page.getByText(/The correct rule is: .*§5\.4\.2/s).waitFor();
   await playUntil(page, "a guarantee is broken");
   await page.getByText(/^Broken: /).first().waitFor();
   await choose(page, "Guarantees");
@@ -197,7 +197,7 @@ test("the history says how a command was committed, names the rule in the paper,
   const page = await openPaused();
   await playUntil(page, "one more command is committed");
   const there = await moment(page);
-  await choose(page, "History");
+  await choose(page, "Diagram");
   assert.equal(await button(page, "Rounds").getAttribute("aria-pressed"), "true");
   await button(page, "Show earlier rounds").waitFor();
   await button(page, "Time").click();

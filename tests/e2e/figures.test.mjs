@@ -54,7 +54,7 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   await page.getByLabel("Width, mm").fill("120");
   await page.getByLabel("PreVote", { exact: true }).uncheck();
   await page.getByLabel(/^Bare/).check();
-  await page.getByRole("status").filter({ hasText: /may still tell the outcome/ }).waitFor();
+  await page.getByRole("status").filter({ hasText: /may still reveal the outcome/ }).waitFor();
   const bare = String(await saved(page, "Save SVG"));
   assert.match(bare, /width="120mm".*RequestVote/s);
   assert.doesNotMatch(bare, /PreVote\(|becomes leader|Cut off with|outcome/);
@@ -67,7 +67,7 @@ test("the history offers and prints its visible stretch", async () => {
   const page = await open(stage, { address: link("raft-split-brain", "--at-ms", "3400"), colorScheme: "dark" });
   await headline(page, /Cut off/);
   assert.match(await printed(page, "stage"), /Split brain: clients in the minority.*at 3\.400 s.*no message passes/);
-  await button(page, "History").click();
+  await button(page, "Diagram").click();
   assert.match(await printed(page, "history"), /request.*AppendEntries/);
   await button(page, "Time").click();
   // It has zoomed in on the election, from the 2.920 s at which it opens.
@@ -128,7 +128,7 @@ test("in the figures of a run, no text covers another one or leaves the paper", 
   }, CHAPTER.map(scenarioFile));
   assert.deepEqual(faults, []);
   assert.equal(bare, headless("export", CHAPTER[0], "--bare", "--width-mm=120", "--messages=RequestVote"));
-  assert.match(advice[0], /may still tell the outcome/);
+  assert.match(advice[0], /may still reveal the outcome/);
   assert.equal(refusal, 'export has no option "form"');
   assertQuiet(page);
   await page.context().close();

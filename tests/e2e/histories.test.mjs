@@ -28,14 +28,14 @@ test("a history of another tool is judged, and its conflict names lines and proc
   await headline(page, /^Process 0 read 10 after process 1 had replaced 10 with 20\./);
   await says(page.locator(".lead"), /Line 8: process 0 read 10, but process 1 replaced 10 with 20 \(line 4\)/);
   await openHistory(page, "lone-conflict.jsonl");
-  await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written; registers are taken to start empty/);
+  await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written; registers are assumed to start empty/);
   await openHistory(page, "slow.jsonl");
   await says(page.locator(".lead"), /Line 402: process 999 read null/);
   await openHistory(page, "keys.edn");
   await says(page.locator(".lead"), /^The history is linearizable/);
   await openHistory(page, "notes.txt", "hello");
   await refused(page, /^This file cannot be read as a history: line 1/);
-  await headline(page, /^This file has no verdict/);
+  await headline(page, /^This file could not be checked/);
   assert.equal(await page.locator(".operations").isVisible(), false);
   assertQuiet(page);
 });
@@ -44,15 +44,15 @@ test("a compressed history is judged again with a first value, on the page and i
   const page = await clients();
   const packed = gzipSync(sample("starts-at-zero.txt"));
   await openHistory(page, "history.txt.gz", packed);
-  await says(page.locator(".lead"), /registers are taken to start empty/);
+  await says(page.locator(".lead"), /registers are assumed to start empty/);
   await page.getByLabel("First value of each register").fill("0");
   await page.keyboard.press("Enter");
-  await says(page.locator(".lead"), /^The history is linearizable.*Every register is taken to start with 0\.$/);
+  await says(page.locator(".lead"), /^The history is linearizable.*Every register is assumed to start with 0\.$/);
   await assertAccessible(page);
   await openHistory(page, "by-client.jsonl", sample("by-client.jsonl").replace('null, "time": 20', '0, "time": 20'));
   await says(page.locator(".lead"), /^The history is linearizable.*in the order of their times/);
   await page.getByLabel("Order of the entries").selectOption("as in the file");
-  await button(page, "Judge again").click();
+  await button(page, "Check again").click();
   await says(page.locator(".lead"), /not linearizable.*in the order of the file/);
   await openHistory(page, "large.gz", gzipSync(Buffer.alloc((32 << 20) + 1, " ")));
   await refused(page, /more than 33554432 bytes once it is unpacked/);
@@ -92,10 +92,10 @@ test("a check that reaches its bound is inconclusive", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   await openScenario(page, "raft-split-brain");
   await choose(page, "Check");
-  await page.getByLabel("States at most").fill("200");
+  await page.getByLabel("Maximum number of states").fill("200");
   await page.locator("#check-start").click();
   await says(page.locator("#check-verdict"), /^Inconclusive: the bound on states was reached/);
-  await says(page.locator("#check-limits"), /may hold a counterexample/);
+  await says(page.locator("#check-limits"), /may contain a counterexample/);
   assertQuiet(page);
 });
 

@@ -123,7 +123,7 @@ test("a link to a comparison opens the comparison", async () => {
   await press(page, "c");
   await choose(page, "Compare with other protocols");
   await button(page, "three kinds of network").click();
-  const result = /stall|without a break/;
+  const result = /stall/;
   const there = await headline(page, result);
   await button(page, "Share").click();
   const address = new URL(await page.getByLabel("Link").inputValue()).hash;

@@ -15,7 +15,7 @@ async function assertHistoryWithNode(page) {
 test("Share and a reload keep the open node and the history", async () => {
   const page = await open(stage);
   await node(page, 2).click();
-  await choose(page, "History");
+  await choose(page, "Diagram");
   // The run is still playing.
   await until(page, () => location.hash.endsWith("&screen=history&details=n2"));
   await page.reload();

@@ -18,8 +18,8 @@ async function visit(t, query, options = {}) {
 async function lie(t, protocol) {
   const page = await visit(t, `protocol=${protocol}`);
   await speed(page, "Real time");
-  await button(page, /^Make the \w+ lie$/).click();
-  await says(page.getByRole("heading", { name: /two-faced/ }), /^n\d is two-faced/);
+  await button(page, /^Make the \w+ equivocate$/).click();
+  await says(page.getByRole("heading", { name: /Byzantine/ }), /^n\d is Byzantine/);
   await button(page, /^Play/).first().click();
   return page;
 }
@@ -30,16 +30,16 @@ test("a lying leader forks Raft, and the visitor can give its second face to one
   // At the fork, each face stands with the nodes that hear it, and has their command.
   await page.locator(".unequal").waitFor();
   const rows = await page.locator(".lane").evaluateAll((lanes) =>
-    lanes.map((lane) => [lane.querySelector(".role").innerText.match(/face \d/)[0], lane.querySelector(".name")?.innerText]),
+    lanes.map((lane) => [lane.querySelector(".role").innerText.match(/copy \d/)[0], lane.querySelector(".name")?.innerText]),
   );
-  assert.deepEqual(rows.map(([face]) => face), ["face 1", "face 1", "face 1", "face 2", "face 2", "face 2"]);
+  assert.deepEqual(rows.map(([face]) => face), ["copy 1", "copy 1", "copy 1", "copy 2", "copy 2", "copy 2"]);
   assert(rows[2][1] && rows[3][1] && rows[2][1] !== rows[3][1], `${rows}`);
   await assertAccessible(page);
-  await button(page, "Who hears which face").click();
+  await button(page, "Choose who hears each copy").click();
   await assertAccessible(page);
-  await page.getByRole("radio", { name: "Face 1" }).nth(2).check();
-  await button(page, "Lie like this").click();
-  await says(page.locator(".lead"), /n\d, n\d and n\d hear one face, and n\d the other/);
+  await page.getByRole("radio", { name: "Copy 1" }).nth(2).check();
+  await button(page, "Equivocate like this").click();
+  await says(page.locator(".lead"), /n\d, n\d and n\d hear one, and n\d the other/);
   assertQuiet(page);
 });
 
@@ -76,7 +76,7 @@ test("on a phone, the two long suggestions after a fork stay below the clock, be
   await page.locator("#more").click();
   await button(page, /a guarantee is broken/).click();
   await says(page.locator(".notice"), /^Stopped/);
-  await button(page, "Go back, and step through the lie").waitFor();
+  await button(page, "Step through the equivocation").waitFor();
   const clock = await page.locator(".clock").boundingBox();
   for (const id of ["#suggestion", "#second"]) {
     const { y, height } = await page.locator(id).boundingBox();
@@ -95,7 +95,7 @@ test("a screen reader gets the votes of each replica", async (t) => {
 
 test("PBFT replaces a lying primary", async (t) => {
   const page = await lie(t, "pbft");
-  await says(page.locator(".lead"), /the logs cannot fork.*has taken the lead from n0/);
+  await says(page.locator(".lead"), /the logs cannot diverge.*has taken the lead from n0/);
   await assertAccessible(page);
   assertQuiet(page);
 });
@@ -111,7 +111,7 @@ test("on the map, a lying leader forks every log with a leader but PBFT", async 
 
 test("the history marks the liar, and its address keeps the logical clocks", async (t) => {
   const page = await visit(t, "scenario=raft-lying-leader#screen=history");
-  await says(page.locator(".lane").last().locator(".role"), /two-faced/);
+  await says(page.locator(".lane").last().locator(".role"), /Byzantine/);
   assert.equal(await page.locator(".lane").count(), 5);
   await page.locator("#logical-clocks").selectOption({ index: 2 });
   await page.waitForURL(/clocks=vector/);

@@ -228,7 +228,7 @@ test("cut-offs add up, end one by one, and are where the toolbar's partition sta
   await actOn(page, 0, "Cut it off");
   await actOn(page, 1, "Cut it off");
   assert.equal(await groups(), "BACCC");
-  await actOn(page, 0, "Connect it again");
+  await actOn(page, 0, "Reconnect it");
   assert.equal(await groups(), "BABBB");
   assertQuiet(page);
   await page.context().close();

@@ -84,7 +84,7 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   await playUntil(page, "a node is elected");
   await headline(page, /^n\d leads now/);
   assert.notEqual((await leaders(page))[0], first);
-  await button(page, /cut the network$/).click();
+  await button(page, /create a partition$/).click();
   await playUntil(page, "a node is elected");
   await page.getByText(/commands? waits?(, with a copy for each retry)?$/).first().waitFor();
   await page.getByText("no message passes").first().waitFor();

@@ -30,7 +30,7 @@ async function crashed(page) {
 async function cut(page) {
   await crashed(page);
   await during(page, "Real time", () => headline(page, /leads now/));
-  await button(page, /cut the network$/).click();
+  await button(page, /create a partition$/).click();
   await during(page, "Real time", () => headline(page, /both lead/));
 }
 
@@ -115,7 +115,7 @@ const SHOTS = [
   ...both("node", DESKTOP, (page) => node(page, 1).click()),
   ...both("message", DESKTOP, message),
   ...both("scenarios", DESKTOP, look("Scenarios")),
-  ...both("history", DESKTOP, look("History")),
+  ...both("history", DESKTOP, look("Diagram")),
   ...["Guarantees", "Events", "Check", "Share"].map((name) => both(name.toLowerCase(), DESKTOP, look(name))[0]),
   both("perspective", DESKTOP, perspective)[0],
   ...["Paxos", "Ben-Or", "FloodSet", "Viewstamped Replication"].map((name) =>

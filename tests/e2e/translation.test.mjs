@@ -47,7 +47,7 @@ for (const keeps of [false, true]) {
     await nodes(page, /crashed/).waitFor();
     await speed(page, "REAL TIME");
     await headline(page, /leads now/i);
-    await press(/cut the network$/i);
+    await press(/create a partition$/i);
     await headline(page, /both lead/i);
     await press(/^heal the network$/i);
     await leaders(page);

@@ -30,7 +30,7 @@ const VIEWS = [
   dialog("Partition the network"),
   dialog("Share"),
   dialog("Keys"),
-  ["history", (page) => choose(page, "History"), (page) => choose(page, "History")],
+  ["history", (page) => choose(page, "Diagram"), (page) => choose(page, "Diagram")],
   ["clients", (page) => choose(page, "Clients"), (page) => button(page, "Show the nodes").click()],
   ["comparison", async (page) => {
     await choose(page, "Compare with other protocols");
@@ -135,7 +135,7 @@ test("in a window of 1280 by 720 a decision is seen on all five nodes", async ()
 
 test("on a projector nothing is smaller than 20 px", async () => {
   const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 }, address: "?view=lecture" });
-  for (const next of ["Crash the leader", /cut the network$/, "Heal the network"]) {
+  for (const next of ["Crash the leader", /create a partition$/, "Heal the network"]) {
     const { smallest, smallestText } = await counts(page);
     assert(smallest >= 20, `${smallest} px: ${smallestText}`);
     await assertAccessible(page);

@@ -102,7 +102,7 @@ impl Exploration {
             sentence += " No node delivered anything in these states.";
         }
         if answer.judged == [NO_FAILURE] {
-            sentence += " A search can judge none of the promises, so it only looked for failing handlers.";
+            sentence += " A search can check none of the promises, so it only looked for failing handlers.";
         }
         sentence
     }

@@ -32,7 +32,7 @@ pub struct Arguments {
     /// Reach this state first; can be given several times
     #[arg(long)]
     goal: Vec<String>,
-    /// Judge only this property; can be given several times
+    /// Check only this property; can be given several times
     #[arg(long, value_name = "NAME", value_parser = property)]
     property: Vec<Name>,
     /// Print the answer as JSON
@@ -106,22 +106,22 @@ struct Without {
     /// Let a node's messages to itself be late
     #[arg(long)]
     no_own_messages: bool,
-    /// Take a crash and its restart as two steps
+    /// Treat a crash and its restart as two steps
     #[arg(long)]
     no_fused_restarts: bool,
-    /// Take timeouts that change nothing
+    /// Explore timeouts that change nothing
     #[arg(long)]
     no_idle_timeouts: bool,
-    /// Deliver the messages that serve only learning
+    /// Deliver the messages that only inform learners
     #[arg(long)]
     no_learners: bool,
-    /// Take a crash without a restart as a step
+    /// Treat a crash without a restart as a step
     #[arg(long)]
     no_silent_crashes: bool,
     /// Let the timers of a node fire in any order
     #[arg(long)]
     no_timer_order: bool,
-    /// Tell apart states that differ only in the names of nodes
+    /// Distinguish states that differ only in the names of nodes
     #[arg(long)]
     no_symmetry: bool,
     /// Keep an older message when a newer one of its kind follows
@@ -292,7 +292,7 @@ fn refuse_unjudged(only: &[Name], scenario: &Scenario) -> Result<()> {
     let unjudged = only.iter().find(|name| !start::judges(scenario.protocol, **name));
     match unjudged {
         Some(name) => {
-            Err(Error(format!("--property: the search cannot judge {} of {}", name.text(), scenario.protocol.title)))
+            Err(Error(format!("--property: the search cannot check {} of {}", name.text(), scenario.protocol.title)))
         }
         None => Ok(()),
     }

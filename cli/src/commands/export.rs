@@ -17,22 +17,22 @@ pub struct Arguments {
     /// What to draw [default: rows, or spacetime if an option of that diagram is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
-    /// Mermaid is a sequence diagram of the stretch [default: by the name of --output, otherwise svg]
+    /// Mermaid is a sequence diagram of the interval [default: by the name of --output, otherwise svg]
     #[arg(long, value_enum)]
     format: Option<Format>,
     /// Write to this file in place of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Begin the stretch at this time [default: a scenario's point, or the last eight beats]
+    /// Begin the interval at this time [default: a scenario's point, or the last eight beats]
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
-    /// End the stretch, or show the rows, at this time [default: the moment of the link, or the end of the run]
+    /// End the interval, or show the rows, at this time [default: the moment of the link, or the end of the run]
     #[arg(long, visible_alias = "at-ms", value_name = "T", value_parser = number(0, bounds::AT_MS))]
     to_ms: Option<u64>,
-    /// Begin the stretch with this event; the first one is 0
+    /// Begin the interval with this event; the first one is 0
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "from_ms")]
     from_event: Option<u32>,
-    /// End the stretch, or show the rows, after N events
+    /// End the interval, or show the rows, after N events
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "to_ms")]
     to_event: Option<u32>,
     /// The axis of the space–time diagram [default: rounds where they fit and no beginning is given; otherwise time or steps]
@@ -47,10 +47,10 @@ pub struct Arguments {
     /// The width of the space–time diagram on paper [default: 160]
     #[arg(long, value_name = "MM", value_parser = number(WIDTH_MM.0, WIDTH_MM.1))]
     width_mm: Option<u64>,
-    /// Leave out all that tells the outcome, as for an exam
+    /// Leave out all that reveals the outcome, as for an exam
     #[arg(long)]
     bare: bool,
-    /// The room in a row, in entries of a log [default: 12]
+    /// The width of a row, in log entries [default: 12]
     #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
     columns: Option<u64>,
     /// The title in place of the scenario's; '' for none

@@ -28,7 +28,7 @@ pub struct Arguments {
     /// Stop after this step of the script; the first one is 0. With --until, the condition counts from there on
     #[arg(long, value_name = "STEP", value_parser = number(0, bounds::STEPS))]
     at: Option<usize>,
-    /// End with code 5 if a search gives up on a property, so that it is inconclusive
+    /// Exit with 5 if a search gives up on a property, so that it is inconclusive
     #[arg(long)]
     require_complete: bool,
 }

@@ -17,7 +17,7 @@ use consensus_presentation::compare::with_same_faults;
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// The ids of protocols that replicate a log [default: multi-paxos, raft, zab and vr; with liars, pbft too]
+    /// The ids of protocols that replicate a log [default: multi-paxos, raft, zab and vr; with Byzantine nodes, pbft too]
     #[arg(long, value_name = "A,B")]
     protocols: Option<String>,
 }
@@ -62,7 +62,7 @@ fn named(id: &str, scenario: &Scenario) -> Result<&'static AnyProtocol> {
     let fits = |info: &&AnyProtocol| info.problem == Problem::Replication && (info.allows_liars() || !has_liars);
     let fitting = || registry::ALL.iter().copied().filter(fits);
     fitting().find(|info| info.id == id).ok_or_else(|| {
-        let more = if has_liars { " and whose nodes can lie" } else { "" };
+        let more = if has_liars { " and whose nodes can be Byzantine" } else { "" };
         let known = fitting().map(|info| info.id).collect::<Vec<_>>().join(", ");
         Error(format!("--protocols: {id:?} is not a protocol that replicates a log{more}; choose from {known}"))
     })

@@ -33,7 +33,7 @@ pub struct Arguments {
     /// Run only the plain scenario of each seed, not its variation with other disks, other timeouts or idle clients
     #[arg(long)]
     plain: bool,
-    /// End with code 5 if a run is inconclusive
+    /// Exit with 5 if a run is inconclusive
     #[arg(long)]
     require_complete: bool,
 }

@@ -64,7 +64,7 @@ fn snippet_shows_the_mistake(command: &[&str], files: &[(&str, String)]) {
     let (code, report, _) = outcome(&["audit", &file(&format!("snippet-{}.log", command[0]), run.stdout)]);
     assert!(code == 3 && report.contains("line 5: the rule “Commits are confirmed”"), "{report}");
     assert!(report.contains("receives AppendEntries from node 0") && report.contains("1 entry"), "{report}");
-    assert!(!report.contains("no sending with") && !report.contains("Skipped"), "{report}");
+    assert!(!report.contains("no matching send with") && !report.contains("Skipped"), "{report}");
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn check_refuses_bounds_that_cannot_be_meant() {
         (&["--lost-disks", "1"], "--lost-disks: only a crash loses a disk, and --crashes is 0"),
         (
             &["--property", "Agreement", "--property", "FIFO order"],
-            "--property: the search cannot judge FIFO order of Paxos",
+            "--property: the search cannot check FIFO order of Paxos",
         ),
         (&["--timeouts", "15"], "--timeouts: expected a number up to 14, or free, found \"15\""),
         (&["--threads", "0"], "--threads: expected a number from 1 to "),
@@ -154,6 +154,9 @@ fn check_refuses_a_property_that_is_not_watched_among_liars() {
     let check = ["check", &path, "--property", "Total order", "--property", "Log Matching"];
     for bound in [["--max-states", "10"], ["--walks", "1"]] {
         let error = bad(&[&check[..], &bound].concat());
-        assert!(error.ends_with("Log Matching cannot be judged with liars, because it speaks of all nodes"), "{error}");
+        assert!(
+            error.ends_with("Log Matching cannot be checked with Byzantine nodes, because it applies to all nodes"),
+            "{error}"
+        );
     }
 }

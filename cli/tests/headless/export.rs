@@ -21,7 +21,7 @@ fn a_beginning_asks_for_the_space_time_diagram() {
 #[test]
 fn choices_that_do_not_fit_are_refused() {
     let refused = |options: &[&str]| bad(&[&["export", "paxos-own-value"], options].concat());
-    assert!(refused(&["--from-ms", "30", "--to-ms", "20"]).starts_with("the stretch must begin before its end"));
+    assert!(refused(&["--from-ms", "30", "--to-ms", "20"]).starts_with("the interval must begin before its end"));
     assert!(refused(&["--figure", "rows", "--from-ms", "1"]).starts_with("the rows show one moment"));
     assert!(refused(&["--figure", "rows", "--format", "mermaid"]).starts_with("Mermaid draws"));
     assert!(refused(&["--to-ms", "1", "--to-event", "1"]).contains("--to-event"));
@@ -61,6 +61,6 @@ fn a_diagram_has_a_width_and_a_choice_of_messages() {
 fn advice_goes_to_standard_error() {
     let output = program(&["export", "paxos-own-value", "--bare"]).output().unwrap();
     let (svg, advice) = (text(&output.stdout), text(&output.stderr));
-    assert!(output.status.success() && advice.starts_with("The last messages may still tell"), "{advice}");
+    assert!(output.status.success() && advice.starts_with("The last messages may still reveal"), "{advice}");
     assert!(svg.contains("Accept") && !svg.contains("outcome") && !svg.contains("Agreement"), "{svg}");
 }

@@ -58,11 +58,11 @@ fn sample(name: &str) -> String {
 fn registers_can_start_with_a_value() {
     let path = sample("starts-at-zero.txt");
     let (code, output, _) = outcome(&["linearize", &path]);
-    assert!(code == 3 && output.contains("registers are taken to start empty, and a first value of 0"), "{output}");
+    assert!(code == 3 && output.contains("registers are assumed to start empty, and a first value of 0"), "{output}");
     let verdict: Value = serde_json::from_str(&good(&["linearize", &path, "--initial", "0"])).unwrap();
     assert_eq!(
         (&verdict["witness"], &verdict["notes"]),
-        (&json!([0, 1]), &json!(["every register is taken to start with 0"]))
+        (&json!([0, 1]), &json!(["every register is assumed to start with 0"]))
     );
     assert_eq!(["-1", "\"0\""].map(|value| outcome(&["linearize", &path, "--initial", value]).0), [3, 3]);
     assert!(bad(&["linearize", &path, "--initial", "[0]"]).contains("the first value of the registers: a value is"));

@@ -140,7 +140,7 @@ fn a_violation_is_blamed_on_its_cause_and_not_on_the_first_fault() {
         (serde_json::from_str::<Value>(&brief).unwrap()["broken"].clone(), notices)
     };
     let (broken, notice) = blame("pbft-no-commit-round");
-    assert!(broken.is_null() && notice.contains("leaves out this rule: A replica executes only when"), "{notice}");
+    assert!(broken.is_null() && notice.contains("The correct rule is: A replica executes only when"), "{notice}");
     let (broken, notice) = blame(&repository("engine/tests/testdata/verdicts/wiped-pbft.json"));
     assert!(broken.as_str().unwrap().contains("disk") && notice.contains("“stable storage”"), "{notice}");
 }

@@ -32,9 +32,12 @@ fn one_liar_forks_every_log_but_pbft() {
             code == 3 && table.lines().count() == 7 && matches!(safe[..], [row] if row.contains("PBFT")),
             "{table}"
         );
-        assert!(notices.contains("Zab is outside its model: a node lies") && !notices.contains("PBFT"), "{notices}");
+        assert!(
+            notices.contains("Zab is outside its model: a node is Byzantine") && !notices.contains("PBFT"),
+            "{notices}"
+        );
     }
     let (code, _, refusal) = outcome(&["storm", "raft-lying-leader", "--protocols", "raft,ben-or-log"]);
-    assert!(code == 2 && refusal.contains("whose nodes can lie"), "{refusal}");
+    assert!(code == 2 && refusal.contains("whose nodes can be Byzantine"), "{refusal}");
     assert!(outcome(&["storm", "storm-raft", "--protocols", "raft,ben-or-log"]).1.contains("Randomised log"));
 }

@@ -65,7 +65,7 @@ pub(super) fn arrange(log: &mut Log) {
     if let Some(&first) = unmatched.first() {
         let receipts = count(unmatched.len(), "receipt has", "receipts have");
         log.notices
-            .push(format!("{receipts} no sending with the same type and fields, first at {}.", log.place(first)));
+            .push(format!("{receipts} no matching send with the same type and fields, first at {}.", log.place(first)));
     }
 }
 

@@ -94,7 +94,7 @@ impl Reader {
         }
         if last_run > 0 {
             log.notices.push(format!(
-                "The log has {} runs, which are judged apart: a test begins, a node starts again, or a node is in two files. \
+                "The log has {} runs, which are checked separately: a test begins, a node starts again, or a node is in two files. \
                  A node that keeps its disk must log restart, not start.",
                 last_run + 1
             ));

@@ -51,18 +51,18 @@ pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], 
 /// Names `node`, or if it lies and `peer` is honest, the face that talks to `peer`.
 fn as_known_to(node: NodeId, peer: NodeId, liars: &Liars) -> String {
     match liars.audiences.iter().position(|audience| audience.contains(peer)) {
-        Some(face) if liars.nodes.contains(node) => format!("face {} of {node}", face + 1),
+        Some(face) if liars.nodes.contains(node) => format!("copy {} of {node}", face + 1),
         _ => node.to_string(),
     }
 }
 
-/// Names the liars for the first line of a report, as in ", n0 lies". Returns an empty string if there are none.
+/// Names the liars for the first line of a report, as in ", n0 is Byzantine". Returns an empty string if there are none.
 pub(super) fn liars_in_words(scenario: &Scenario) -> String {
     let liars = Liars::read(&scenario.setup()).unwrap_or_default().nodes;
     match liars.len() {
         0 => String::new(),
-        1 => format!(", {} lies", names(liars)),
-        _ => format!(", {} lie", names(liars)),
+        1 => format!(", {} is Byzantine", names(liars)),
+        _ => format!(", {} are Byzantine", names(liars)),
     }
 }
 
@@ -198,7 +198,7 @@ impl Answer {
         }
         match self.progress.ended {
             Some(StopReason::Exhausted) if !self.question.bounds.goals.is_empty() => {
-                "no violation by way of the goals; runs that take another way were not seen".to_owned()
+                "no violation in runs through the goals; other runs were not explored".to_owned()
             }
             Some(StopReason::Exhausted) => "no violation; every state within the bounds was seen".to_owned(),
             Some(StopReason::Found) | None => "no violation so far".to_owned(),

@@ -287,8 +287,7 @@ impl Lookahead {
         for (next, effects) in self.effects() {
             let step = self.words(&TraceStep { answers: Vec::new(), ..next.trace_step.clone() });
             let kind = if let [(kind, _)] = effects[..] { kind } else { "chance" };
-            let makes =
-                effects.iter().map(|(_, effect)| effect.as_str()).collect::<Vec<_>>().join(", or as chance has it ");
+            let makes = effects.iter().map(|(_, effect)| effect.as_str()).collect::<Vec<_>>().join(", or, by chance, ");
             let settles = effects.iter().any(|(kind, _)| matches!(*kind, "univalent" | "decides"));
             if settles && self.adversary.as_ref().is_some_and(|adversary| !adversary.takes(next)) {
                 avoids.push(format!("{step}: {makes}"));
@@ -387,14 +386,14 @@ impl Lookahead {
             return Some(("decides", format!("{verb} {value}")));
         }
         if self.majorities_only() && decisions.reached.len() == 1 {
-            return Some(("univalent", format!("leaves only {} within sight", self.list(&decisions.reached))));
+            return Some(("univalent", format!("leaves only {} within the bounds", self.list(&decisions.reached))));
         }
         let (valence, word) = (decisions.valence(), self.valence_word(decisions));
         let effect = match valence {
             Valence::NotSettled if decisions.reached.is_empty() => word,
             Valence::NotSettled => format!("{} can be decided, the rest is not settled", self.list(&decisions.reached)),
             _ if valence == now.valence() => format!("keeps it {word}"),
-            Valence::Undecided => "nothing is decided behind it, within the bounds".to_owned(),
+            Valence::Undecided => "nothing is decided after it, within the bounds".to_owned(),
             _ => format!("makes it {word}"),
         };
         Some((valence.word(), effect))

@@ -21,7 +21,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
         return None;
     }
     let why = format!(
-        "{passed}: {} can send to nodes that it cannot hear, and each {word} that it starts ends the one before.",
+        "{passed}: {} can send to nodes that it cannot hear, and each {word} that it starts ends the previous one.",
         names(deaf)
     );
     Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(Cause::DisturbedElections, why, deaf) })

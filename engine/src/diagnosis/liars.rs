@@ -6,11 +6,11 @@ use crate::simulation::World;
 /// Blames the liars for a long wait. Call it only if they take away the promise of progress.
 pub fn find(world: &World) -> Option<Diagnosis> {
     let (liars, n) = (world.lying(), world.scenario().nodes);
-    let lie = if liars.len() == 1 { "lies" } else { "lie" };
+    let are = if liars.len() == 1 { "is" } else { "are" };
     let why = match world.too_many_liars() {
-        Some(broken) => format!("{} {lie}, and progress is not promised with {}.", names(liars), broken.by),
+        Some(broken) => format!("{} {are} Byzantine, and progress is not promised with {}.", names(liars), broken.by),
         None => format!(
-            "{} {lie}, and progress is promised only while {} of the {n} nodes are honest, up and connected.",
+            "{} {are} Byzantine, and progress is promised only while {} of the {n} nodes are honest, up and connected.",
             names(liars),
             world.quorum()
         ),

@@ -77,8 +77,7 @@ fn unreached_leader(world: &World) -> Option<Diagnosis> {
         );
         (Cause::DeafLeader, why)
     } else {
-        let why =
-            format!("The {word} {node} is out of reach for {client}, and the other nodes only redirect it there.");
+        let why = format!("The {word} {node} is unreachable for {client}, and the other nodes only redirect it there.");
         (Cause::ClientCutOff, why)
     };
     Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(cause, why, NodeSet::of(node)) })
@@ -155,7 +154,11 @@ fn disturbance(world: &World) -> Option<Reason> {
     } else if !world.wiped.is_empty() {
         Some((Cause::LostDisk, lost_disks::lost(world.wiped), world.wiped))
     } else if !world.can_progress() {
-        Some((Cause::LeftOut, "The links do not connect a quorum as the protocol needs it".to_owned(), running))
+        Some((
+            Cause::LeftOut,
+            "The links do not connect a quorum in the way that the protocol needs".to_owned(),
+            running,
+        ))
     } else if !absent.is_empty() {
         Some((Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
     } else if network.config().model != Model::Asynchronous {

@@ -71,7 +71,7 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         Condition::Lists(_) => condition.in_words(),
         Condition::Property { name, .. } => match searched::status(world, name.text()) {
             Some(status) => Condition::Property { name: *name, status }.in_words(),
-            None => format!("{} is not judged in this protocol", name.text()),
+            None => format!("{} is not checked in this protocol", name.text()),
         },
         Condition::Network { .. } => Condition::Network { whole: world.network().whole() }.in_words(),
         Condition::Stalled(_) => match diagnose(world) {

@@ -158,9 +158,11 @@ impl Name {
                  Herlihy and Wing 1990"
             }
             (ElectionSafety, _) => "A term has at most one leader. Raft, Figure 3 and §5.2",
-            (LeaderAppendOnly, _) => "A leader neither overwrites nor deletes in its own log. Raft, Figure 3 and §5.3",
+            (LeaderAppendOnly, _) => {
+                "A leader never overwrites or deletes entries in its own log. Raft, Figure 3 and §5.3"
+            }
             (LogMatching, _) => {
-                "Logs with an entry of the same index and term are the same up to there. Raft, Figure 3 and §5.3"
+                "Two logs that have an entry with the same index and term are identical up to that entry. Raft, Figure 3 and §5.3"
             }
             (LeaderCompleteness, _) => {
                 "An entry committed in a term is in the log of every later term's leader. Raft, Figure 3 and §5.4"
@@ -188,7 +190,7 @@ impl Name {
             }
             (Leadership, _) => "An epoch has at most one established leader. Zab, §IV, and its TLA+ specification",
             (PrefixConsistency, _) => {
-                "The committed histories of two nodes are equal as far as both go. The TLA+ specification of Zab"
+                "Of the committed histories of two nodes, one is a prefix of the other. The TLA+ specification of Zab"
             }
             (LocalPrimaryOrder, _) => {
                 "A node that delivers a transaction has delivered all that its primary broadcast before it, in that \

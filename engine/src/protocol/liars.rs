@@ -10,23 +10,23 @@ use super::{
 
 /// The setting `liars`.
 pub const LIARS: Setting = Setting::integer("liars", 0, 0..=MAX_NODES as u64 - 1).about(
-    "Number of two-faced nodes. Each is two copies of the protocol under one name, and every other node hears only one of \
-     them.",
+    "Number of Byzantine nodes. Each equivocates: it runs two copies of the protocol, and every honest node hears only one \
+     of them.",
 );
 
 /// The setting `first_liar`.
 pub const FIRST_LIAR: Setting = Setting::integer("first_liar", 0, 0..=MAX_NODES as u64 - 1)
-    .about("The first node that lies. The other liars are the nodes that follow it.");
+    .about("The first Byzantine node. The others are the nodes with the next numbers.");
 
 /// The setting `second_face`.
 pub const SECOND_FACE: Setting = Setting::integer("second_face", 0, 0..=(1 << MAX_NODES) - 1).about(
-    "The nodes that hear the liars’ second faces, as a sum: 1 for n0, 2 for n1, 4 for n2, and so on. 0 means the upper \
+    "The nodes that hear copy 2 of each Byzantine node, as a sum: 1 for n0, 2 for n1, 4 for n2, and so on. 0 means the upper \
      half of the honest nodes.",
 );
 
 /// The setting `lie_from_ms`.
 pub const LIE_FROM_MS: Setting = Setting::integer("lie_from_ms", 0, 0..=3_600_000)
-    .about("The time at which the liars begin to lie. Until then, they are honest.");
+    .about("The time at which these nodes become Byzantine. Until then, they are honest.");
 
 /// Returns whether a setting is one of these four.
 pub fn is_about_liars(name: &str) -> bool {

@@ -137,7 +137,7 @@ pub const GROUPS: &[Group] = &[
         pictures: &[("raft-two-leaders", 3400), ("raft-figure-8", 148), ("zab-epochs", 3100), ("storm-raft", 2300)],
     },
     Group {
-        title: "Nobody leads",
+        title: "No leader",
         pictures: &[
             ("raft-no-quorum", 3400),
             ("raft-quorum-back", 8700),
@@ -146,11 +146,11 @@ pub const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        title: "Will it end?",
+        title: "Termination and FLP",
         pictures: &[("paxos-duel", 116), ("paxos-adversary", 36), ("ben-or-coin", 200), ("paxos-duel-resolved", 320)],
     },
     Group {
-        title: "Orders",
+        title: "Delivery order",
         pictures: &[("fifo-two-orders", 30), ("sequencer-one-order", 30), ("fifo-reply", 30), ("causal-reply", 30)],
     },
     Group {

@@ -159,7 +159,7 @@ fn open(text: &str) -> Result<Vec<u8>, &'static str> {
             bytes.truncate(bytes.len() - 4);
             Ok(bytes)
         }
-        _ => Err("the link is damaged: its checksum does not agree"),
+        _ => Err("the link is damaged: its checksum does not match"),
     }
 }
 

@@ -218,7 +218,7 @@ fn network(scenario: &Object<'_>) -> Result<Network, String> {
         if object.get(name).is_some() && !models.contains(&model) {
             let users: Vec<_> = models.iter().map(|&model| word(MODELS, model)).collect();
             let (model, users) = (word(MODELS, model), users.join(" and "));
-            return Err(object.says(name, format_args!("the {model} model has no use for it; it is for {users}")));
+            return Err(object.says(name, format_args!("the {model} model does not use it; it is for {users}")));
         }
     }
     let delta_ms = match model {
@@ -269,10 +269,10 @@ fn scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, String> {
         (Scheduler::Random, _) => return Ok(scheduler),
         (Scheduler::Manual, Model::PartiallySynchronous | Model::Asynchronous) => return Ok(scheduler),
         (Scheduler::Manual, Model::Synchronous) => {
-            "the synchronous model keeps its delays by itself; manual is for partially-synchronous and asynchronous"
+            "the synchronous model enforces its own delays; manual is for partially-synchronous and asynchronous"
         }
         (Scheduler::Adversary, Model::Asynchronous) => return Ok(scheduler),
-        (Scheduler::Adversary, _) => "only the asynchronous model has a use for an adversary; use random",
+        (Scheduler::Adversary, _) => "only the asynchronous model allows an adversary; use random",
     };
     Err(network.says("scheduler", sentence))
 }

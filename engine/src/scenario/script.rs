@@ -319,7 +319,7 @@ impl Reader<'_> {
         if from == to {
             return Err(self
                 .object
-                .says("to", format_args!("expected another node than {name}, found {}", node_name::write(&to))));
+                .says("to", format_args!("expected a node other than {name}, found {}", node_name::write(&to))));
         }
         Ok((from, to))
     }

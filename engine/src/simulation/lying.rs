@@ -13,10 +13,12 @@ pub struct TooManyLiars {
     pub sentence: &'static str,
     /// What has happened instead, as a clause.
     pub breach: &'static str,
-    /// The cause, as in "1 liar among 3 nodes".
+    /// The cause, as in "1 Byzantine node among 3 nodes".
     pub by: String,
     /// The time from which the liars lie, µs.
     pub at_us: u64,
+    /// The released value of `broken` in a report, by which programs recognise the assumption.
+    pub(crate) in_report: &'static str,
 }
 
 impl TooManyLiars {
@@ -28,14 +30,18 @@ impl TooManyLiars {
 
     fn among(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyLiars> {
         let nodes = usize::from(scenario.nodes);
-        let (sentence, breach) = if scenario.protocol.tolerates_liars() {
-            ("Fewer than a third of the nodes lie.", "a third of the nodes or more lie")
+        let (sentence, breach, in_report) = if scenario.protocol.tolerates_liars() {
+            (
+                "Fewer than a third of the nodes are Byzantine.",
+                "at least a third of the nodes are Byzantine",
+                "Fewer than a third of the nodes lie.",
+            )
         } else {
-            ("A node may crash, but it never lies.", "a node lies")
+            ("Nodes may crash, but none is Byzantine.", "a node is Byzantine", "A node may crash, but it never lies.")
         };
         (count > scenario.protocol.tolerated_liars(nodes)).then(|| {
             let by = format!("{} among {nodes} nodes", counted_liars(count));
-            TooManyLiars { sentence, breach, by, at_us }
+            TooManyLiars { sentence, breach, by, at_us, in_report }
         })
     }
 }
@@ -48,7 +54,7 @@ pub struct NoHonestQuorum {
     pub sentence: &'static str,
     /// What has happened instead, as a clause.
     pub breach: &'static str,
-    /// The cause, as in "1 liar and 1 crash among 4 nodes".
+    /// The cause, as in "1 Byzantine node and 1 crash among 4 nodes".
     pub by: String,
     /// The time, µs.
     pub at_us: u64,
@@ -57,7 +63,7 @@ pub struct NoHonestQuorum {
 }
 
 fn counted_liars(count: usize) -> String {
-    format!("{count} {}", if count == 1 { "liar" } else { "liars" })
+    format!("{count} {}", if count == 1 { "Byzantine node" } else { "Byzantine nodes" })
 }
 
 impl World {

@@ -131,7 +131,7 @@ impl World {
             return Err("destabilize, stabilize and the steps of the adversary are for the random scheduler".to_owned());
         }
         if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
-            return Err("only the asynchronous model has a use for an adversary".to_owned());
+            return Err("only the asynchronous model allows an adversary".to_owned());
         }
         match self.with_numbers(verb)? {
             Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }

@@ -119,7 +119,7 @@ fn another_run_begins_with_term_1_again() {
     let run = Script::led(3).elect(1, 2, (0, 0), &[0, 2]).text();
     let without_starts: String = run.split_inclusive('\n').skip(3).collect();
     let joined = read(&[&without_starts.repeat(2)]).unwrap().audit();
-    assert!(joined.finding.is_some() && joined.unchecked[0].starts_with("The finding assumes one cluster"));
+    assert!(joined.finding.is_some() && joined.unchecked[0].starts_with("This result assumes one cluster"));
     assert_eq!(broken(&[&run.repeat(2)]), None);
     assert_eq!(broken(&[&without_starts, &without_starts]), None);
     for heading in ["=== RUN   TestElection", "Test: one client (4A) ...", r#"{"Output":"=== RUN   TestA\n"}"#] {

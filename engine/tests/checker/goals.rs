@@ -53,7 +53,7 @@ fn an_unreachable_goal_is_reported() {
 fn a_stage_that_reaches_a_bound_makes_the_search_inconclusive() {
     let goals = ["committed=1,epoch=2"];
     let whole = ask("correct", &goals).expect("an answer");
-    assert_eq!(whole.verdict(), "no violation by way of the goals; runs that take another way were not seen");
+    assert_eq!(whole.verdict(), "no violation in runs through the goals; other runs were not explored");
     let within = |kibibytes: u64| ask_within("correct", &goals, Bounds { bytes: kibibytes << 10, ..Bounds::NONE }).ok();
     let cut_short: Vec<Answer> = (1..100)
         .filter_map(|step| within(8 * step))

@@ -66,7 +66,7 @@ fn a_reply_before_its_question_breaks_causal_order_and_fifo_does_not_promise_it(
         let event = run.deliver(2, 1, 'r');
         (run, event)
     };
-    let why = "n2 delivered r before q, which may have caused it: q was in the past of n1 when it broadcast r";
+    let why = "n2 delivered r before q, which may have caused it: q was in the causal past of n1 when it broadcast r";
     let (run, event) = story("fifo");
     run.counterexample(Name::CausalOrder, event, why);
     run.holds(Name::FifoOrder);
@@ -86,7 +86,7 @@ fn causality_reaches_over_a_third_message() {
     run.deliver(3, 1, 'a');
     run.holds(Name::CausalOrder);
     let event = run.deliver(3, 2, 'c');
-    let why = "n3 delivered c before b, which may have caused it: b was in the past of n2 when it broadcast c";
+    let why = "n3 delivered c before b, which may have caused it: b was in the causal past of n2 when it broadcast c";
     run.violated(Name::CausalOrder, event, why);
 }
 

@@ -37,13 +37,16 @@ fn property(session: &Session, name: &str) -> Property {
 fn a_counterexample_says_whether_it_rests_on_too_many_liars() {
     let request = || json!({"timeouts": 0, "clients_stay": true});
     let too_few = shipped("pbft-too-few-nodes");
-    let blamed = "Total order is violated in a run in which a third of the nodes or more lie (1 liar among 3 nodes)";
+    let blamed = "Total order is violated in a run in which at least a third of the nodes are Byzantine (1 Byzantine node among 3 nodes)";
     assert_eq!(search(&too_few, request()).verdict(), blamed);
     assert_eq!(walks_verdict(&too_few, 3), blamed);
 
     // The walk has its own number of nodes.
     let in_raft = walks_verdict(&scenario("raft", 5, "asynchronous", json!({"settings": {"liars": 1}})).unwrap(), 3);
-    assert!(in_raft.ends_with("is violated in a run in which a node lies (1 liar among 3 nodes)"), "{in_raft}");
+    assert!(
+        in_raft.ends_with("is violated in a run in which a node is Byzantine (1 Byzantine node among 3 nodes)"),
+        "{in_raft}"
+    );
 
     let broken = shipped("pbft-quorum-of-2f");
     assert_eq!(search(&broken, request()).verdict(), "Total order is violated");
@@ -158,7 +161,8 @@ fn a_liar_and_a_crash_that_leave_no_honest_quorum_break_an_assumption() {
             .map(|broken| (broken.broken, broken.at_ms, broken.by))
             .collect()
     };
-    let expected = |at_ms| [("A quorum is honest and up.", at_ms, "1 liar and 1 crash among 4 nodes".to_owned())];
+    let expected =
+        |at_ms| [("A quorum is honest and up.", at_ms, "1 Byzantine node and 1 crash among 4 nodes".to_owned())];
     assert_eq!(broken(&with_crash(3, 0, &[1])), expected(1));
     assert_eq!(broken(&with_crash(3, 10, &[1])), expected(10));
     assert_eq!(broken(&with_crash(0, 0, &[1])), [], "the liar itself has crashed");
@@ -179,7 +183,7 @@ fn a_command_that_liars_may_hold_up_says_why_progress_is_not_promised() {
     let too_many = run("pbft", 4, "synchronous", more);
     for (session, reason) in [
         (with_crash(3, 0, &[1]), "; progress is not promised while fewer than 3 of the 4 nodes are honest and up"),
-        (too_many, "; progress is not promised with 3 liars among 4 nodes"),
+        (too_many, "; progress is not promised with 3 Byzantine nodes among 4 nodes"),
     ] {
         let report = report::Report::of(session.world());
         let validity = &report.properties[0];
@@ -192,11 +196,12 @@ fn a_command_that_liars_may_hold_up_says_why_progress_is_not_promised() {
 fn a_search_names_the_liars_and_their_faces() {
     let too_few = shipped("pbft-too-few-nodes");
     let text = search(&too_few, json!({"timeouts": 0, "clients_stay": true})).text();
-    assert!(text.starts_with("pbft, correct, 3 nodes, n0 lies: "), "{text}");
-    for step in ["n1 receives PRE-PREPARE from face 1 of n0 (", ". face 2 of n0 receives PREPARE from n2 ("] {
+    assert!(text.starts_with("pbft, correct, 3 nodes, n0 is Byzantine: "), "{text}");
+    for step in ["n1 receives PRE-PREPARE from copy 1 of n0 (", ". copy 2 of n0 receives PREPARE from n2 ("] {
         assert!(text.contains(step), "{text}");
     }
-    for (count, header) in [(1, "pbft, correct, n0 and n1 lie: no "), (300, "pbft, correct, 4 nodes, n0 and n1 lie: ")]
+    for (count, header) in
+        [(1, "pbft, correct, n0 and n1 are Byzantine: no "), (300, "pbft, correct, 4 nodes, n0 and n1 are Byzantine: ")]
     {
         let mut plan = Plan::default();
         (plan.walks, plan.steps, plan.nodes) = (count, if count == 1 { 2 } else { plan.steps }, 4..=4);

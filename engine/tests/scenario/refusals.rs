@@ -325,7 +325,7 @@ fn values_of_the_network_out_of_their_bounds_are_refused() {
 fn a_field_that_the_model_has_no_use_for_is_refused() {
     let no_use = |model: &str, name: &str, value: Value, users: &str| {
         let file = with(network(json!({ "model": model })), &format!("/network/{name}"), value);
-        refused(&file, &format!("network.{name}: the {model} model has no use for it; it is for {users}"));
+        refused(&file, &format!("network.{name}: the {model} model does not use it; it is for {users}"));
     };
     no_use("synchronous", "gst_ms", json!(0), "partially-synchronous");
     no_use("synchronous", "drift_ppm", json!(0), "partially-synchronous");
@@ -366,12 +366,12 @@ fn schedulers_that_the_model_does_not_have_are_refused() {
     for model in ["synchronous", "partially-synchronous"] {
         refused(
             &scheduler(model, "adversary"),
-            "network.scheduler: only the asynchronous model has a use for an adversary; use random",
+            "network.scheduler: only the asynchronous model allows an adversary; use random",
         );
     }
     refused(
         &scheduler("synchronous", "manual"),
-        "network.scheduler: the synchronous model keeps its delays by itself; manual is for partially-synchronous \
+        "network.scheduler: the synchronous model enforces its own delays; manual is for partially-synchronous \
          and asynchronous",
     );
     assert_eq!(read(&scheduler("asynchronous", "manual")).unwrap().network.scheduler, Scheduler::Manual);

@@ -69,7 +69,7 @@ fn nodes_that_the_cluster_does_not_have_are_refused() {
         let to = json!({ "do": verb, "from": 1, "to": -1 });
         step_refused(to, "script[0].to: expected a node from 0 to 2, found -1");
         let same = json!({ "do": verb, "from": 1, "to": 1 });
-        step_refused(same, "script[0].to: expected another node than from, found 1");
+        step_refused(same, "script[0].to: expected a node other than from, found 1");
     }
     for end in ["from", "to"] {
         let sentence = format!("script[0].match.{end}: expected a node from 0 to 2, found 9");
@@ -129,7 +129,7 @@ fn details_of_a_step_that_are_not_as_expected_are_refused() {
     );
     step_refused(
         json!({ "do": "slow", "node": 0, "to": 0, "by_ms": 1 }),
-        "script[0].to: expected another node than node, found 0",
+        "script[0].to: expected a node other than node, found 0",
     );
     step_refused(json!({ "do": "skew", "node": 0 }), "script[0]: expected by_ms, ppm or both");
     step_refused(

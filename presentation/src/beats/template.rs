@@ -59,7 +59,7 @@ impl Blanks<'_> {
 
     fn subject(&self) -> String {
         let name = |node: NodeId| match self.faces.iter().find(|(liar, _)| *liar == node) {
-            Some((_, face)) => format!("{node}’s {} face", face.ordinal()),
+            Some((_, face)) => format!("{node}’s {} copy", face.ordinal()),
             None => node.to_string(),
         };
         if self.from.len() > NAMED || self.faces.is_empty() {

@@ -6,7 +6,7 @@ pub const TITLE: &str = "Check all runs within bounds";
 pub const NOTE: &str = "The model checker tries the orders of messages, timeouts and crashes within these bounds. Some rules \
                         matter only after a crash: allow one if it finds no counterexample. Each further node multiplies the \
                         number of states.";
-pub const HERE: &str = "Begin at the present moment";
+pub const HERE: &str = "Start from the current moment";
 pub const PAUSE: &str = "Pause";
 pub const RESUME: &str = "Continue";
 pub const VALENCE: &str = "What can still be decided?";
@@ -16,17 +16,17 @@ pub const WALKS: &str = "Try random walks";
 pub const WALKS_NOTE: &str = "Random walks reach longer runs than a search. They begin at the start, on 3 to 5 nodes, and ignore \
                               the bounds above.";
 pub const WALKS_LIMITS: &str = "Walks try only some runs, so this is no proof. They check neither liveness nor linearizability. \
-                                Try again for other walks.";
+                                Try again for different walks.";
 pub const WALKED: &str = "Walks taken";
 pub const CRASHES: &str = "Crashes";
 pub const TIMEOUTS: &str = "Timeouts of each kind at each node";
-pub const STATES: &str = "States at most";
+pub const STATES: &str = "Maximum number of states";
 pub const START: &str = "Check";
 pub const STOP: &str = "Stop";
 pub const OPEN: &str = "Show the counterexample";
 pub const STOPPED: &str = "Inconclusive: you stopped the search.";
 pub const STARTING: &str = "Starting the search …";
-pub const USED: &str = "States seen, of those allowed";
+pub const USED: &str = "Share of the state limit used";
 pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
@@ -70,7 +70,7 @@ pub fn valence(verdict: &str, reached: &[String]) -> String {
 pub fn progress(states: u64, depth: u32, rate: u64) -> String {
     let (states, rate, steps) = (thousands(states as usize), thousands(rate as usize), depth.saturating_sub(1));
     format!(
-        "{states} distinct states, {rate} generated a second. Each column: the states after one more step, up to {steps}."
+        "{states} distinct states, {rate} generated a second. Each column counts the states at one depth, up to {steps}."
     )
 }
 
@@ -90,7 +90,7 @@ pub fn load(waiting: u64, bytes: u64) -> String {
 /// What a search without a counterexample has not shown. `heuristics` are the names in its report.
 pub fn limits(inconclusive: bool, heuristics: &[String]) -> String {
     if inconclusive {
-        return "The states that were not seen may hold a counterexample. Allow more states, or fewer crashes and timeouts."
+        return "The unexplored states may contain a counterexample. Allow more states, or fewer crashes and timeouts."
             .to_owned();
     }
     let left_out = heuristics.iter().map(|name| match name.as_str() {
@@ -117,7 +117,7 @@ mod tests {
     #[test]
     fn a_verdict_rewords_its_property_whatever_follows() {
         let name = consensus_engine::properties::Name::P2c.text();
-        for rest in ["", " in a run in which a node lies (1 liar among 3 nodes)"] {
+        for rest in ["", " in a run in which a node is Byzantine (1 Byzantine node among 3 nodes)"] {
             let expected = format!("Proposals respect earlier ballots (P2c) is violated{rest}.");
             assert_eq!(verdict(&format!("{name} is violated{rest}")), expected);
         }

@@ -68,7 +68,7 @@ impl BroadcastClaim {
                 format!("Nothing new is broadcast: all clients send through {}, which {} down.", nodes(set), are(set))
             }
             BroadcastClaim::ClientsWait => {
-                "Nothing new is broadcast: every client still waits for its last message.".to_owned()
+                "Nothing new is broadcast: every client is still waiting for its last message.".to_owned()
             }
             BroadcastClaim::Stranded(set) => {
                 format!("{} {} missing a message, and no node is sending it again.", nodes(set), are(set))

@@ -67,7 +67,7 @@ impl DecisionClaim {
             DecisionClaim::Final => "No node can decide another value: that is agreement.".to_owned(),
             DecisionClaim::WillLearn(set) => format!("{} will learn the decision.", nodes(set)),
             DecisionClaim::Apart(set) => {
-                format!("{} {} out of reach of every running node that has decided.", nodes(set), are(set))
+                format!("{} {} cut off from every running node that has decided.", nodes(set), are(set))
             }
             DecisionClaim::ProposersDown(set) => format!("Nothing can be decided: {} crashed.", proposers(set)),
             DecisionClaim::Starved => "No message is lost. No node crashes. Still nothing is decided.".to_owned(),
@@ -77,10 +77,7 @@ impl DecisionClaim {
                     .to_owned()
             }
             DecisionClaim::Abandoned { ballots } => {
-                format!(
-                    "The page stops after {} ballots. The nodes could go on like this for ever.",
-                    thousands(ballots)
-                )
+                format!("The page stops after {} ballots. The nodes could go on like this forever.", thousands(ballots))
             }
         }
     }

@@ -66,19 +66,23 @@ impl LiarClaim {
 
     pub fn sentence(&self) -> String {
         match *self {
-            LiarClaim::Lie(liars) => format!("{} {} two-faced.", nodes(liars), are(liars)),
+            LiarClaim::Lie(liars) => format!("{} {} Byzantine.", nodes(liars), are(liars)),
             LiarClaim::Audiences([NodeSet(0), _] | [_, NodeSet(0)]) => {
-                "All honest nodes hear the same face.".to_owned()
+                "All honest nodes hear the same copy of a Byzantine node.".to_owned()
             }
             LiarClaim::Audiences([first, second]) => {
                 let hear = if first.len() == 1 { "hears" } else { "hear" };
-                format!("{} {hear} one face, and {} the other.", nodes(first), nodes(second))
+                format!(
+                    "A Byzantine node runs two copies: {} {hear} one, and {} the other.",
+                    nodes(first),
+                    nodes(second)
+                )
             }
             LiarClaim::CannotFork { quorum } => {
-                format!("Any two quorums of {} share an honest node, so the logs cannot fork.", number(quorum))
+                format!("Any two quorums of {} share an honest node, so the logs cannot diverge.", number(quorum))
             }
             LiarClaim::NeedsLiar { honest, quorum } => format!(
-                "No progress is promised: a quorum is {}, but {}, and neither face reaches enough.",
+                "No progress is promised: a quorum is {}, but {}, and neither Byzantine copy reaches a quorum.",
                 number(quorum),
                 if honest == 0 {
                     "no honest node is up".to_owned()

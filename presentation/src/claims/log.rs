@@ -116,7 +116,7 @@ impl LogClaim {
                 "It is a quorum by itself, so it commits each command alone.".to_owned()
             }
             LogClaim::CommitRule(quorum) if all_vote => {
-                format!("It numbers each command. All vote on it twice, and each vote needs {}.", quorum.words())
+                format!("It numbers each command. The replicas vote twice, and each vote needs {}.", quorum.words())
             }
             LogClaim::CommitRule(quorum) => {
                 format!("It passes each command on, and commits it once a quorum has it: {}.", quorum.words())
@@ -131,11 +131,12 @@ impl LogClaim {
                 format!("{} followed.", upper(&count(times, "re-election has", "re-elections have")))
             }
             LogClaim::TimeoutRule if all_vote => {
-                "A backup that waits too long for a command blames the primary, and calls for the next view.".to_owned()
+                "A backup that waits too long for a command suspects the primary, and calls for the next view."
+                    .to_owned()
             }
             LogClaim::TimeoutRule => {
                 let election = if has_views { "a view change" } else { "an election" };
-                format!("A node that does not hear from the {leader_word} takes it for dead, and starts {election}.")
+                format!("A node that does not hear from the {leader_word} suspects a crash, and starts {election}.")
             }
             LogClaim::Challenger { node, epoch } if has_views => {
                 format!("{node} has moved on to view {epoch}, and takes part in the view change.")
@@ -162,7 +163,7 @@ impl LogClaim {
             }
             LogClaim::Overwrites => format!("The {leader_word}’s entries replace conflicting, uncommitted ones."),
             LogClaim::EarlierEpoch { ref command, leader } => format!(
-                "{} is from an earlier {epoch_word}. However many nodes have it, {leader} can commit it only together with a new command.",
+                "{} is from an earlier {epoch_word}. Even if all nodes have it, {leader} can commit it only together with a new command.",
                 upper(command)
             ),
         }
@@ -172,7 +173,7 @@ impl LogClaim {
 fn election_rule(election: Election, quorum: &str) -> String {
     match election {
         Election::Votes { pre_vote } => {
-            let first = if pre_vote { ", after a trial vote" } else { "" };
+            let first = if pre_vote { ", after a pre-vote" } else { "" };
             format!(
                 "A follower that hears from no leader becomes a candidate{first}. With the votes of {quorum}, it leads."
             )

@@ -50,11 +50,13 @@ impl NetworkClaim {
                 "No message takes longer than Δ = {}, so an expected message that is overdue means a crash.",
                 short_seconds(delta)
             ),
-            NetworkClaim::Unbounded => "Delays have no bound here, but random ones usually let a run go on.".to_owned(),
+            NetworkClaim::Unbounded => {
+                "Delays have no bound here, but random delays usually allow progress.".to_owned()
+            }
             NetworkClaim::Unstable { stalled: false } => "The network is unstable: messages can be late.".to_owned(),
             NetworkClaim::Unstable { stalled: true } => format!("The network is unstable, and {progress} stalls."),
             NetworkClaim::Adversary { stalled: false } => "An adversary chooses the delays.".to_owned(),
-            NetworkClaim::Adversary { stalled: true } => format!("An adversary holds up {progress}."),
+            NetworkClaim::Adversary { stalled: true } => format!("An adversary stalls {progress}."),
             NetworkClaim::Strategy => match protocol.timing {
                 TimingModel::PartiallySynchronous => {
                     format!(
@@ -77,15 +79,15 @@ impl NetworkClaim {
                 _ => format!("{} been {done} since.", upper(&count(commands, "command has", "commands have"))),
             },
             NetworkClaim::TakenForDead { leader, slowest: Some(delay) } => format!(
-                "{leader} was alive, but was taken for dead: its messages were late, and took up to {}.",
+                "{leader} was alive, but was suspected: its messages were late, and took up to {}.",
                 short_seconds(delay)
             ),
             NetworkClaim::TakenForDead { leader, slowest: None } => {
-                format!(
-                    "{leader} was alive, but was taken for dead: a timeout ran out before its next message arrived."
-                )
+                format!("{leader} was alive, but was suspected: a timeout ran out before its next message arrived.")
             }
-            NetworkClaim::GaveUp { leader } => format!("{leader} heard from no quorum in time, and stepped down."),
+            NetworkClaim::GaveUp { leader } => {
+                format!("{leader} did not hear from a quorum in time, and stepped down.")
+            }
             NetworkClaim::LateElections { .. } => {
                 "No node has crashed, yet late messages have made nodes time out.".to_owned()
             }

@@ -79,7 +79,7 @@ impl NodeClaim {
                 let lack = match taking_part {
                     0 => "none can take part".to_owned(),
                     few if few < quorum.need => format!("only {} can take part", number(few)),
-                    _ => format!("no node reaches {} that can take part", number(quorum.need)),
+                    _ => "no node can reach a quorum".to_owned(),
                 };
                 format!("A quorum is {}, and {lack}.", quorum.words())
             }
@@ -103,7 +103,5 @@ fn last_news(others: &[(NodeId, LastSeen)]) -> String {
         LastSeen::Now => node.to_string(),
     };
     let others = others.iter().map(one).collect::<Vec<_>>().join(", ");
-    format!(
-        "Its last news from the others: {others}. Each row shows how things stood when that news left, even if it said less."
-    )
+    format!("Last heard from: {others}. Each row shows the sender’s whole state when it sent that message.")
 }

@@ -69,19 +69,19 @@ impl OrderClaim {
                 "No node leads. All vote on each other’s batches of commands, and coins settle split votes.".to_owned()
             }
             OrderClaim::GoesOn { held_up: true, .. } => {
-                "It cannot foresee the coins. So the log grows more slowly, but it grows.".to_owned()
+                "It cannot predict the coins, so it can only slow the log down.".to_owned()
             }
             OrderClaim::GoesOn { nodes: alone, .. } if alone.len() == 1 => {
                 format!("{} goes on alone: this log needs no majority.", nodes(alone))
             }
             OrderClaim::GoesOn { nodes: group, .. } => format!("{} go on, without an election.", nodes(group)),
-            OrderClaim::StopsWithout(absent) => format!("Without {}, delivery comes to a stop.", nodes(absent)),
-            OrderClaim::Unheard { from, to } => format!("{to} cannot hear {from}, so its deliveries come to a stop."),
+            OrderClaim::StopsWithout(absent) => format!("Without {}, delivery stalls.", nodes(absent)),
+            OrderClaim::Unheard { from, to } => format!("{to} cannot hear {from}, so its deliveries stall."),
             OrderClaim::UnequalSets => {
                 "Rounds end by the clock, so a node ended an epoch without a command that another one appended.".to_owned()
             }
             OrderClaim::WaitsForAll => {
-                "This protocol never gives up on a node. A silent one might be slow, with an earlier message on its way."
+                "This protocol waits for every node. A silent node might only be slow, with an earlier message in flight."
                     .to_owned()
             }
         }

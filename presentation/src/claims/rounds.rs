@@ -37,7 +37,9 @@ impl RoundClaim {
     pub(super) fn sentence(&self) -> String {
         match *self {
             RoundClaim::Floods(round) => format!("Round {round}: the nodes exchange what they know."),
-            RoundClaim::FloodRule => "In each round, every node sends the others all values that it knows.".to_owned(),
+            RoundClaim::FloodRule => {
+                "In each round, every node sends all the values that it knows to the others.".to_owned()
+            }
             RoundClaim::FloodGoal => {
                 "After the last round, the surviving nodes know the same values, and all pick the \
                 same one by a fixed rule."

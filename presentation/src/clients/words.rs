@@ -39,13 +39,13 @@ pub const EXAMPLE: &str = r#"{"process": 0, "type": "invoke", "f": "write", "val
 pub const EXAMPLE_NOTE: &str = "As in the example below, each operation has a line for its invocation and one for its response. “fail” means that \
     it had no effect, and “info” that its outcome is unknown. Register histories of Jepsen, Maelstrom, Knossos and Porcupine \
     open as they are: as EDN, JSON, columns or logs, also compressed with gzip.";
-pub const NO_VERDICT: &str = "This file has no verdict.";
+pub const NO_VERDICT: &str = "This file could not be checked.";
 pub const INITIAL: &str = "First value of each register";
 pub const STARTS_EMPTY: &str = "empty";
 pub const ENTRY_ORDER: &str = "Order of the entries";
 /// The choices for that order, each behind its word for the reader of histories.
 pub const ENTRY_ORDERS: [(&str, &str); 3] = [("", "automatic"), ("file", "as in the file"), ("time", "by their times")];
-pub const JUDGE_AGAIN: &str = "Judge again";
+pub const JUDGE_AGAIN: &str = "Check again";
 pub const EMPTY: &str = "The file is empty.";
 pub const READING: &str = "Reading the history …";
 pub const EXPLAINING: &str = "The history is not linearizable. Searching for the operations in conflict …";
@@ -135,7 +135,7 @@ const NOT_LINEARIZABLE: &str = "This history is not linearizable.";
 pub fn verdict_on_file(JudgedHistory { clients, why }: &JudgedHistory) -> (String, String) {
     let (title, lead) = verdict(clients);
     match why {
-        _ if clients.all == 0 => ("The file has no operation of a client.".to_owned(), String::new()),
+        _ if clients.all == 0 => ("The file contains no client operations.".to_owned(), String::new()),
         None => (title, lead),
         Some(notes) if !matches!(clients.answers, Answers::Impossible(_)) => (title, format!("{lead} {notes}.")),
         Some(why) if clients.answers == Answers::Impossible(None) => (title, format!("{}.", upper(why))),
@@ -181,7 +181,7 @@ pub fn between(clients: &Clients, Conflict { pair, apart, .. }: &Conflict) -> St
 
 /// What the clients cannot see.
 pub fn curtain(nodes: usize) -> String {
-    format!("Behind the curtain: {}", count(nodes, "node", "nodes"))
+    format!("Hidden from the clients: {}", count(nodes, "node", "nodes"))
 }
 
 pub fn client(name: &str) -> String {

@@ -21,9 +21,9 @@ pub(super) const REPLAY_WITH_CRASH: &str = "Replay with a crash";
 
 /// The heads of the chart's columns.
 pub const COLUMNS: [&str; 4] = ["protocol", "message delays in the cluster", "messages between nodes", "disk writes"];
-pub const CHART_NOTE: &str = "Measured without faults, with equal delays, and with a command that goes straight to the leader or \
-    sequencer, if there is one. These are the playground’s versions: they acknowledge messages and write to disk, to survive \
-    losses and restarts, where some textbooks do neither. Delays count from the request’s arrival to the reply. \
+pub const CHART_NOTE: &str = "Measured without faults and with equal delays. The command goes straight to the leader or sequencer, \
+    if there is one. Unlike some textbook versions, these protocols acknowledge messages and write to disk, to survive losses \
+    and restarts. Delays count from the request’s arrival to the reply. \
     The client’s messages, heartbeats and the wait for a round’s timer are not counted. With 0 delays, the node replies before any other node has the command. Commands that are sent together can share messages.";
 
 pub fn chart_title(nodes: u8) -> String {
@@ -106,7 +106,7 @@ pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (
     if let Some((one, other)) = progress.apart {
         let lead = format!("{one} and {other} have applied the same commands in different orders.");
         let promise = if orders(world) { "" } else { " This protocol does not promise total order." };
-        return ("The states have come apart.".to_owned(), format!("{lead}{promise}"));
+        return ("The states have diverged.".to_owned(), format!("{lead}{promise}"));
     }
     if progress.is_complete() {
         return complete(progress, client, world);
@@ -119,7 +119,7 @@ pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (
         (title, format!("You have your reply from {node}. {} not applied it yet.", nodes_have(lacking)))
     } else if client.timeouts > 0 {
         let title = "You have timed out, and sent your command again.".to_owned();
-        (title, format!("It keeps its serial number, by which the nodes can recognise it. {so_far}"))
+        (title, format!("Its serial number is unchanged, so the nodes can detect a duplicate. {so_far}"))
     } else if client.is_stranded {
         let retry = if is_log { ", so you will send it again after a timeout" } else { "" };
         (
@@ -127,7 +127,7 @@ pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (
             format!("You cannot tell whether your command took effect{retry}. {so_far}"),
         )
     } else if !applied.is_empty() {
-        (committed, format!("{so_far} You still wait for a reply."))
+        (committed, format!("{so_far} You are still waiting for a reply."))
     } else if client.requests > 1 {
         (format!("You were redirected, and have asked {node}."), so_far)
     } else {
@@ -137,7 +137,7 @@ pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (
 
 fn complete(progress: &Progress, client: &Client, world: &World) -> (String, String) {
     let states = match (progress.is_uniform, orders(world)) {
-        (true, true) => "Their states are equal. Total order is what keeps them so, whoever sends commands.",
+        (true, true) => "Their states are equal. Total order keeps them equal, whichever clients send commands.",
         (true, false) => "Their states are equal, but this protocol does not promise total order.",
         (false, _) => "",
     };
@@ -147,7 +147,7 @@ fn complete(progress: &Progress, client: &Client, world: &World) -> (String, Str
     }
     let skipped = match progress.deliveries {
         repeated if repeated > progress.effects => {
-            format!(" It was committed {}, and its serial number marked the repetition.", times(repeated))
+            format!(" It was committed {}, and its serial number revealed the duplicate.", times(repeated))
         }
         _ => String::new(),
     };

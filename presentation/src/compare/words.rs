@@ -21,7 +21,7 @@ pub const FAULTS: &str = "The faults, in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run.";
 /// The note of a protocol that has no run.
-pub const LEFT_OUT: &str = "Not run: its nodes cannot be made to lie here. It assumes that all nodes are honest.";
+pub const LEFT_OUT: &str = "Not run: Byzantine nodes are not modelled for this protocol, which assumes honest nodes.";
 /// The label of the moment at which a run violates a guarantee.
 pub const VIOLATION: &str = "violation";
 
@@ -43,7 +43,7 @@ pub fn choice(choice: FaultChoice) -> &'static str {
         FaultChoice::Partition => "minority cut off",
         FaultChoice::Unstable => "unstable network",
         FaultChoice::Adversary => "adversary",
-        FaultChoice::Liar => "leader lies",
+        FaultChoice::Liar => "Byzantine leader",
         FaultChoice::None => "none",
     }
 }
@@ -52,7 +52,8 @@ pub fn choice(choice: FaultChoice) -> &'static str {
 pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     let (name, note) = name_and_note(bar, kind);
     let Some(liars) = liars::of(&bar.scenario) else { return (name, note) };
-    let (lie, from) = (if liars.nodes.len() == 1 { "lies" } else { "lie" }, period(liars.from_us, 0, 0));
+    let (lie, from) =
+        (if liars.nodes.len() == 1 { "is Byzantine" } else { "are Byzantine" }, period(liars.from_us, 0, 0));
     let is_late = bar.scenario.stop.at_us.is_some_and(|end| liars.from_us >= end);
     let late = if is_late { ", after the end of this comparison" } else { "" };
     (name, format!("{} {lie} {from}{late}. {note}", nodes(liars.nodes)).trim_end().to_owned())
@@ -67,7 +68,7 @@ fn name_and_note(bar: &Bar, kind: Kind) -> (String, String) {
                 Problem::Replication => "The log grows by one epoch at a time.",
                 _ => "Each delivery waits for every node.",
             };
-            (title, format!("No node leads, so a fault of the leader hits another node. {grows}"))
+            (title, format!("This protocol has no leader, so the leader’s faults apply to another node. {grows}"))
         }
         Kind::Protocols => {
             let who = crate::protocols::view(scenario.protocol).succession;
@@ -106,7 +107,7 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     let title = match (stood, back) {
         _ if kind == Kind::Networks => in_networks(comparison),
         _ if violated.is_some() => violated.unwrap_or_default(),
-        (0, _) => format!("All {all} go on without a break."),
+        (0, _) => format!("All {all} run without stalling."),
         (stood, back) if (stood, back) == (bars.len(), bars.len()) => {
             format!("All {all} stall, and all {all} recover.")
         }
@@ -121,17 +122,17 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     };
     let lead = match kind {
         Kind::Protocols if bars.iter().any(|bar| liars::of(&bar.scenario).is_some()) => {
-            "If the leader of your run lies, so does the leader of each run here, and each of its faces gets a command. PBFT is \
-             safe while fewer than a third of the nodes lie; the others assume that none does."
+            "If your run’s leader is Byzantine, so is each leader here, and each of its two copies gets a command. PBFT is safe \
+             while fewer than a third of the nodes are Byzantine; the others assume that none is."
         }
         Kind::Protocols if comparison.faults.is_empty() => {
             "These runs have no fault. Choose one to see how the protocols differ."
         }
         Kind::Protocols => {
-            "The same faults hit each protocol. The protocols differ in who leads next, if anyone, and in their timeouts."
+            "All protocols get the same faults. They differ in their timeouts, and in how they choose the next leader, if any."
         }
         Kind::Networks => "The same protocol and the same faults. Only the network differs.",
-        Kind::Rule => "The same faults, once as the protocol is written and once without one of its rules.",
+        Kind::Rule => "The same faults on the correct protocol, and on a variant that skips one rule.",
     };
     (title, lead)
 }
@@ -156,7 +157,7 @@ fn in_networks(comparison: &Comparison) -> String {
     let clauses: Vec<String> = bars.chunk_by(|a, b| outcome(a) == outcome(b)).filter_map(clause).collect();
     let title = bars.first().map_or("", |bar| bar.scenario.protocol.title);
     match clauses[..] {
-        [] => format!("{title} goes on without a break in all {} networks.", number(bars.len())),
+        [] => format!("{title} runs without stalling in all {} networks.", number(bars.len())),
         _ => format!("{title} {}.", clauses.join(", and ")),
     }
 }
@@ -173,7 +174,7 @@ fn violations(bars: &[Bar], kind: Kind) -> Option<String> {
     }
     let forks = bars.iter().filter_map(|run| run.violated).all(|name| FORKS.map(Name::text).contains(&name));
     let but = if kept.is_empty() { String::new() } else { format!(", but not in {}", joined(&kept)) };
-    Some(format!("{} in {}{but}.", if forks { "The logs fork" } else { "A guarantee is violated" }, joined(&broken)))
+    Some(format!("{} in {}{but}.", if forks { "The logs diverge" } else { "A guarantee is violated" }, joined(&broken)))
 }
 
 /// Returns when a run violates a guarantee, and which one. `at` is in µs.
@@ -253,7 +254,7 @@ fn reason(reason: &Reason) -> String {
         Reason::NoLeader => "No running node leads.".to_owned(),
         Reason::OpenEpoch => "This log grows only at the end of an epoch.".to_owned(),
         Reason::AwaitsAll => "Each delivery waits for a message from every node.".to_owned(),
-        Reason::Lies(leader) => format!("{leader} leads, and lies."),
+        Reason::Lies(leader) => format!("The leader {leader} is Byzantine."),
         Reason::NoQuorum(leader) => format!("{leader} still leads, but reaches no quorum."),
         Reason::Uncommitted(leader) => format!("{leader} leads, and waits for a quorum to acknowledge its entries."),
         Reason::NoRequest(leader) => format!("{leader} leads, and waits for a client’s next request to reach it."),

@@ -10,7 +10,7 @@ pub fn arrives(held: bool, manual: bool, in_ms: u64) -> String {
     match (held, manual) {
         (_, true) => "It waits until you deliver it. You are the network.".to_owned(),
         (true, _) => "It is held until you release it.".to_owned(),
-        _ => format!("It is due in {in_ms} ms, unless you step in. You are the network."),
+        _ => format!("It arrives in {in_ms} ms, unless you intervene. You are the network."),
     }
 }
 

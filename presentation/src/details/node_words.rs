@@ -5,7 +5,7 @@ use crate::english::{count, nodes};
 use consensus_engine::protocol::{TimerPurpose, Wait};
 
 /// What a crash would do.
-pub const FORGETS: &str = "If it crashes now, it forgets what is in its memory.";
+pub const FORGETS: &str = "If it crashes now, its memory is lost.";
 
 /// Says what a node does when a timer fires. `election` is what its protocol does for [`TimerPurpose::Election`].
 pub fn timer(timer: &PendingTimer, election: &str) -> String {

@@ -6,19 +6,18 @@ use consensus_engine::protocol::{MessageKind, NodeId};
 pub const LABEL: &str = "Details";
 pub const PROPERTIES: &str = "Guarantees";
 pub const MESSAGES: &str = "Messages in flight";
-pub const PROPERTIES_NOTE: &str =
-    "What the protocol guarantees, and whether this run has kept to it so far. “Pending” has yet to happen.";
+pub const PROPERTIES_NOTE: &str = "What the protocol guarantees, and whether that holds in this run so far. “Pending” means that it has not happened yet.";
 pub const EVENTS: &str = "Events";
 pub const ASSUMPTIONS: &str = "Broken assumptions";
 pub const NONE_BROKEN: &str =
-    "None: this run keeps to its network model, and to the faults that the protocol tolerates.";
+    "None: this run stays within its network model, and has only faults that the protocol tolerates.";
 /// Before an assumption that is broken.
 pub const ASSUMED: &str = "Assumed: ";
 pub const DURABLE: (&str, &str) = ("On its disk", "survives a crash");
 pub const VOLATILE: (&str, &str) = ("In its memory", "lost in a crash");
 pub const WAITS: &str = "It waits for";
 pub const STATE: &str = "State machine";
-pub const WRITING: &str = "A write is under way. A crash now would lose the newest change.";
+pub const WRITING: &str = "A disk write is in progress. A crash now would lose the newest change.";
 pub const NO_MESSAGES: &str = "No message is in flight.";
 pub const ARRIVED: &str = "The message is no longer in flight.";
 pub const DELIVER: &str = "Deliver it now";
@@ -52,14 +51,14 @@ pub const LINKS_NOTE: &str = "Each direction can be cut or slowed down.";
 pub const CONNECTIONS_NOTE: &str =
     "Nodes talk over connections, as with TCP: a cut stops both directions. Each direction can be slowed down.";
 pub const CUT: &str = "Cut";
-pub const JOIN: &str = "Join";
+pub const JOIN: &str = "Reconnect";
 pub const SLOW_LINK: &str = "+200 ms";
 
 pub const PARTITION: &str = "Partition the network";
 pub const PARTITION_NOTE: &str = "Only nodes of the same group reach each other.";
 pub const APPLY: &str = "Partition it";
 pub const GROUPS: [&str; 3] = ["A", "B", "C"];
-pub const ONE_GROUP: &str = "Put at least one node into another group.";
+pub const ONE_GROUP: &str = "Move at least one node to another group.";
 
 /// Returns the name of a guarantee, in words where its paper has only a code for it.
 pub fn guarantee(name: &str) -> &str {
@@ -67,7 +66,7 @@ pub fn guarantee(name: &str) -> &str {
 }
 
 pub fn not_up(started: bool) -> &'static str {
-    if started { "It has crashed: what was in its memory is gone." } else { "It has not started yet." }
+    if started { "It has crashed, and its memory is lost." } else { "It has not started yet." }
 }
 
 pub fn links_of(node: NodeId) -> String {

@@ -228,6 +228,6 @@ pub fn at_start(world: &World) -> Option<String> {
         let of = epoch.map(|word| format!(" of {}", stage::epoch(word, node.epoch))).unwrap_or_default();
         states.push(words::is(node.id, &(stage::status(node) + &of)));
     }
-    states.extend(world.lying().iter().map(|liar| words::is(liar, "a liar")));
+    states.extend(world.lying().iter().map(|liar| words::is(liar, "Byzantine")));
     (!states.is_empty()).then(|| words::at_start(&states.join("; ")))
 }

@@ -17,7 +17,7 @@ pub struct Options {
     pub heartbeats: Option<bool>,
     /// The width on paper, mm; see [`WIDTH_MM`]. The letters keep their size.
     pub width_mm: Option<u64>,
-    /// Whether to leave out all that tells the outcome, as for an exam.
+    /// Whether to leave out all that reveals the outcome, as for an exam.
     pub bare: bool,
     /// Whether a scenario's point is the default range even while the cursor is in the middle of it.
     pub whole_point: bool,

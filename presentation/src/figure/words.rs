@@ -38,31 +38,31 @@ pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
 pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
-pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a beginning";
+pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a start time";
 pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
     "only the space–time diagram has a width, a choice of messages and a bare form";
-pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of a stretch, and not the rows";
-pub(super) const TOO_LONG_FOR_MERMAID: &str = "the stretch is too long for a sequence diagram; choose a shorter one";
+pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of an interval, and not the rows";
+pub(super) const TOO_LONG_FOR_MERMAID: &str = "the interval is too long for a sequence diagram; choose a shorter one";
 
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
 pub(super) const ACCEPTED: &str = "accepted";
 pub(super) const DECIDED: &str = "accepted and decided";
 pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
-pub(super) const HIDDEN_VALUE: &str = "the way of the value that passed through most nodes";
+pub(super) const HIDDEN_VALUE: &str = "the path of the value that passed through the most nodes";
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
 pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
 pub(super) const UNCOUNTED: &str =
-    "Routine messages are not drawn, nor are most of those that their receivers do not count.";
+    "Routine messages are not drawn. Most messages that their receivers ignore are also left out.";
 pub(super) const ROUNDS: &str = "Each line has its events in their true order; time is not to scale.";
 pub(super) const ALL_REPLY: &str = "The replies are those of the paper, whose client waits for f + 1 equal ones. The playground’s client takes only one.";
-pub(super) const NO_ROUNDS: &str = "The axis does not show rounds, because the stretch has no messages, too many, or a round that is wider than the paper.";
+pub(super) const NO_ROUNDS: &str = "The axis does not show rounds, because the interval has no messages, too many, or a round that is wider than the paper.";
 pub(super) const TWO_AXES: &str = "a diagram has one axis: rounds, time or steps";
 pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
-pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter stretch, or fewer kinds of message.";
-pub(super) const MESSAGES_TELL: &str = "The last messages may still tell the outcome. If they do, end the stretch earlier, or choose fewer kinds of message.";
-pub(super) const ARROW_ORDER: &str = "Each arrow stands where its message arrived or was lost.";
+pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter interval, or fewer kinds of message.";
+pub(super) const MESSAGES_TELL: &str = "The last messages may still reveal the outcome. If they do, end the interval earlier, or choose fewer kinds of message.";
+pub(super) const ARROW_ORDER: &str = "Each arrow is drawn where its message arrived or was lost.";
 
 /// Names a run, as in "Raft, five nodes, seed 1".
 pub(super) fn run(scenario: &Scenario) -> String {
@@ -107,7 +107,7 @@ pub(super) fn range((from, to): (u64, u64), Range { start, end }: &Range<u32>) -
 }
 
 pub(super) fn begins_too_late(world: &World, shown: u64) -> String {
-    format!("the stretch must begin before its end, which is {}", moment(world, shown))
+    format!("the interval must begin before its end, which is {}", moment(world, shown))
 }
 
 /// Returns the heading and the text for a broken guarantee.
@@ -169,25 +169,25 @@ pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
 
 pub(super) fn too_many(most: usize) -> String {
     format!(
-        "No message is drawn, because the stretch has more than {most}. Choose a shorter one, or fewer kinds of message."
+        "No message is drawn, because the interval has more than {most}. Choose a shorter one, or fewer kinds of message."
     )
 }
 
 pub(super) fn drawn_of(drawn: usize, wanted: usize) -> String {
     format!(
-        "Only {drawn} of {} messages are drawn. Choose a shorter stretch, or fewer kinds of message.",
+        "Only {drawn} of {} messages are drawn. Choose a shorter interval, or fewer kinds of message.",
         thousands(wanted)
     )
 }
 
 pub(super) fn without_space(missing: usize, timed: bool) -> String {
     let remedy =
-        if timed { "a shorter stretch, or the axis of steps" } else { "a shorter stretch, or a greater width" };
+        if timed { "a shorter interval, or the axis of steps" } else { "a shorter interval, or a greater width" };
     format!("There is no room for {}. Choose {remedy}.", count(missing, "label or sign", "labels or signs"))
 }
 
 pub(super) fn unlisted(more: usize) -> String {
-    format!("Further faults without a number: {}.", thousands(more))
+    format!("Other faults, not numbered: {}.", thousands(more))
 }
 
 pub(super) fn spacetime(messages: usize) -> String {

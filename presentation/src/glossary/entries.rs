@@ -130,7 +130,7 @@ pub const ENTRIES: &[Entry] = &[
         Networks,
         "adversary",
         "Adversary",
-        "A scheduler that loses no message, but chooses delays and the order of arrival so as to hold up progress.",
+        "A scheduler that loses no message, but chooses delays and the order of arrival to prevent progress.",
     )
     .forms(&["adversary"]),
     Entry::new(
@@ -165,11 +165,11 @@ pub const ENTRIES: &[Entry] = &[
     Entry::new(
         Networks,
         "two-faced",
-        "Two-faced node (liar)",
-        "A node that runs two copies of the protocol, its faces, under one name. Each honest node hears only one \
-         face. It can say two things and vote twice, but it forges no message, so it shows only some Byzantine faults.",
+        "Equivocation",
+        "A Byzantine node equivocates when it tells different nodes different things. Here it runs two copies of \
+         the protocol under one name, and each honest node hears only one copy. It can vote twice but forges no message, so it shows only some Byzantine faults.",
     )
-    .forms(&["two-faced", "liar", "liars"]),
+    .forms(&["equivocation", "equivocate", "equivocates", "equivocating", "two-faced", "liar", "liars"]),
     Entry::new(
         Networks,
         "fsync",
@@ -208,9 +208,9 @@ pub const ENTRIES: &[Entry] = &[
         Protocols,
         "quorum",
         "Quorum",
-        "A set of nodes whose answers are enough to elect a leader or to commit. Any two such quorums have a node \
-         in common, which carries what the first did to the second. By default, every majority is a quorum. In \
-         PBFT, any two quorums must share more nodes than can lie.",
+        "A set of nodes whose answers are enough to elect a leader or to commit. Any two such quorums share a node, \
+         so the later quorum can learn what the earlier one did. By default, every majority is a quorum. In \
+         PBFT, any two quorums must share an honest node.",
     )
     .forms(&["quorum", "quorums"]),
     Entry::new(
@@ -249,7 +249,7 @@ pub const ENTRIES: &[Entry] = &[
         "pre-vote",
         "Pre-vote",
         "An extension of Raft: before a node raises its term, it asks whether a majority would vote for it. Nodes \
-         that still hear from a leader refuse. A node that was cut off therefore does not unseat a working leader.",
+         that still hear from a leader refuse. A node that was cut off therefore does not disrupt a working leader.",
     )
     .forms(&["pre-vote", "pre-votes"]),
     Entry::new(
@@ -257,7 +257,7 @@ pub const ENTRIES: &[Entry] = &[
         "check-quorum",
         "Check quorum",
         "An extension of Raft: a leader steps down if it has not heard from a majority for an election timeout. \
-         Otherwise its heartbeats could keep the nodes that still hear it from electing a leader that can commit.",
+         Otherwise the nodes that still get its heartbeats might never elect a leader that can commit.",
     )
     .forms(&["check quorum", "CheckQuorum"]),
     Entry::new(
@@ -274,7 +274,7 @@ pub const ENTRIES: &[Entry] = &[
         "Epoch",
         "A numbered period with at most one leader. Zab calls it an epoch, Raft a term, Paxos a ballot and \
          Viewstamped Replication a view. In FloodSet and Ben-Or, it is a round. In a log without a leader, it is \
-         one agreement on the next commands.",
+         one instance of consensus on the next commands.",
     )
     .forms(&["epoch", "epochs"]),
     Entry::new(
@@ -387,7 +387,7 @@ pub const ENTRIES: &[Entry] = &[
         Logs,
         "pbft",
         "PBFT (Practical Byzantine Fault Tolerance)",
-        "A replicated log for n replicas of which f = ⌊(n − 1) / 3⌋ may lie. The primary numbers each command, and \
+        "A replicated log for n replicas of which f = ⌊(n − 1) / 3⌋ may be Byzantine. The primary numbers each command, and \
          the replicas vote on it in two rounds. A quorum has ⌊(n + f) / 2⌋ + 1 replicas: three of four, or four of five.",
     )
     .forms(&["PBFT"]),
@@ -396,7 +396,7 @@ pub const ENTRIES: &[Entry] = &[
         "prepared",
         "Prepared",
         "In PBFT, a replica is prepared when it has accepted a command for a sequence number, and knows that a quorum \
-         has done so in the same view. While at most f replicas lie, no honest replica can be prepared for another \
+         has done so in the same view. While at most f replicas are Byzantine, no honest replica can be prepared for another \
          command at that number in that view.",
     )
     .forms(&["prepared"])
@@ -518,7 +518,7 @@ pub const ENTRIES: &[Entry] = &[
         "FLP",
         "The result of Fischer, Lynch and Paterson (1985): in an asynchronous network where even one node may \
          crash, every deterministic protocol that keeps agreement and validity has a run that never decides. Other \
-         runs may well decide.",
+         runs may still decide.",
     )
     .forms(&["FLP"]),
     Entry::new(
@@ -580,8 +580,8 @@ pub const ENTRIES: &[Entry] = &[
         Broadcast,
         "lamport-clock",
         "Lamport clock",
-        "A counter that a node increases at each event and sends with each message. On an arrival, it first takes the \
-         maximum of its own and the message's. If one event happened before another, its clock is smaller. A smaller \
+        "A counter that a node increases at each event and sends with each message. When a message arrives, the node \
+         first takes the maximum of its own counter and the message's. If one event happened before another, its clock is smaller. A smaller \
          clock does not prove that: the events may be concurrent.",
     )
     .forms(&["Lamport clock", "Lamport clocks"])
@@ -591,7 +591,7 @@ pub const ENTRIES: &[Entry] = &[
         "vector-clock",
         "Vector clock",
         "One counter for each node. On a message of causal broadcast, it says how many messages of each node the \
-         sender had delivered or sent, and so describes the causal past. In History, it counts events: one event \
+         sender had delivered or sent, and so describes the causal past. In the Diagram view, it counts events: one event \
          happened before another exactly if their vectors differ and none of its entries is larger.",
     )
     .forms(&["vector clock", "vector clocks"])
@@ -617,14 +617,14 @@ pub const ENTRIES: &[Entry] = &[
         "sequencer",
         "Sequencer",
         "A fixed node that gives every message a number. All nodes deliver in the order of these numbers. While the \
-         sequencer is down, no further message gets a number.",
+         sequencer is down, new messages get no number.",
     )
     .forms(&["sequencer"]),
     Entry::new(
         Properties,
         "property",
         "Property",
-        "A statement that a run fulfils or violates, such as “no two nodes decide different values”.",
+        "A statement that a run satisfies or violates, such as “no two nodes decide different values”.",
     ),
     Entry::new(
         Properties,
@@ -671,8 +671,8 @@ pub const ENTRIES: &[Entry] = &[
         Properties,
         "guarantee",
         "Guarantee",
-        "A property that a protocol claims to fulfil. Other properties are observed too, but a violation is no \
-         error.",
+        "A property that a protocol claims to satisfy. Other properties are monitored too, but violating them \
+         is not an error.",
     ),
     Entry::new(
         Properties,
@@ -716,14 +716,14 @@ pub const ENTRIES: &[Entry] = &[
     Entry::new(
         Testing,
         "swarm",
-        "Swarm",
-        "A large number of random scenarios with random faults, to find violated properties.",
+        "Swarm testing",
+        "Running many random scenarios with random faults, to find violated properties.",
     ),
     Entry::new(
         Testing,
         "storm",
-        "Storm",
-        "One scenario with many faults that runs on several protocols, to compare them.",
+        "Comparison",
+        "The same faults, run on several protocols or networks side by side.",
     ),
     Entry::new(
         Testing,
@@ -744,7 +744,7 @@ pub const ENTRIES: &[Entry] = &[
         Testing,
         "reduction",
         "Reduction",
-        "A method that leaves out states to shorten a search. Most reductions do not change the result. Two are \
+        "A method that skips states to shorten a search. Most reductions do not change the result. Two are \
          heuristics that can miss a violation, and a result says so if one of them had an effect.",
     )
     .page("Model checking", "model-checking.md"),

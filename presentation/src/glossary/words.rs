@@ -64,9 +64,9 @@ pub(super) fn look_for(id: &str) -> &'static str {
         "variant" => "In this broken variant, n2 proposes its own value although a promise reports an accepted one.",
         "reliable" => "This variant does not relay messages. The sender crashes, and only one of the others delivers.",
         "guarantee" => {
-            "The nodes deliver in different orders. That is no error: FIFO broadcast guarantees no total order."
+            "The nodes deliver in different orders. That is not an error: FIFO broadcast does not guarantee total order."
         }
-        "lamport-clock" => "Open History, and choose Lamport under Clocks. Each arrow leads to a larger number.",
+        "lamport-clock" => "Open Diagram, and choose Lamport under Clocks. Each arrow leads to a larger number.",
         "fsync" => "This variant answers before its write has reached the disk.",
         "exactly-once" => "This variant does not recognise a repeated command.",
         "linearizability" => {
@@ -88,7 +88,7 @@ pub(super) fn synonyms(id: &str) -> &'static str {
         "election" => "leader election, split vote",
         "view" => "view change",
         "byzantine" => "BFT, arbitrary fault, malicious node, honest node",
-        "two-faced" => "equivocation, lying node, twins",
+        "two-faced" => "Byzantine node, lying node, twins",
         "lamport-clock" => "logical clock, logical time, Lamport timestamp, happened before, happens before",
         "fsync" => "durability, durable, persist, persistence, flush",
         "exactly-once" => "retry, duplicate, deduplication, idempotent",

@@ -6,11 +6,11 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 /// The button that goes back to the crash after which nothing can be repaired.
 pub const BEFORE_CRASH: &str = "Go back to before the last crash";
 /// The button that plays on after a guarantee was broken, until its effect shows.
-pub const PLAY_ON: &str = "Play on, to see what comes of it";
+pub const PLAY_ON: &str = "Play on to see the effect";
 /// The button that shows the history of a violation.
-pub const SEE_HOW: &str = "See how it came to this";
+pub const SEE_HOW: &str = "See what led to this";
 /// Takes its place where liars have forked the logs. Few of the events before a fork have to do with it.
-pub(super) const BACK_TO_LIE: &str = "Go back, and step through the lie";
+pub(super) const BACK_TO_LIE: &str = "Step through the equivocation";
 /// The button that plays the same steps with the correct protocol.
 pub const RESTORE: &str = "Play the same steps with the rule restored";
 /// The title of that run.
@@ -39,14 +39,14 @@ pub const TOSS_AGAIN: &str = "Try other delays and coins";
 /// The button that opens a broadcast with two orders.
 pub(super) const UNSTOPPABLE: &str = "See a log that it cannot stop";
 /// The button that opens the FloodSet log in a synchronous network.
-pub(super) const IN_ITS_NETWORK: &str = "See it in the network that it needs";
+pub(super) const IN_ITS_NETWORK: &str = "See it in the network that it assumes";
 /// The button that opens PBFT with a two-faced primary.
-pub(super) const SURVIVES_LIAR: &str = "See a log that survives a liar";
+pub(super) const SURVIVES_LIAR: &str = "See PBFT tolerate a Byzantine node";
 pub const DISAGREE: &str = "See two orders, with FIFO broadcast";
 /// The button that lets one node order all messages.
 pub const NUMBER_THEM: &str = "Let one node number all messages";
 /// What to watch in a broken variant.
-pub const SOON_BROKEN: &str = "Soon a guarantee breaks. See which one.";
+pub const SOON_BROKEN: &str = "A guarantee is about to be violated. See which one.";
 /// What to watch in that run if it breaks an assumption of the protocol.
 pub const RESTORED_OUTSIDE: &str =
     "This run is outside the protocol’s model, so a guarantee can break even with the rule.";
@@ -64,9 +64,9 @@ pub fn restored(problem: Problem) -> &'static str {
 /// The suggestion to divide the network. Crashed nodes restart first.
 pub fn cut(crashed: NodeSet) -> String {
     if crashed.is_empty() {
-        "Cut the network".to_owned()
+        "Create a partition".to_owned()
     } else {
-        format!("Restart {}, then cut the network", nodes(crashed))
+        format!("Restart {}, then create a partition", nodes(crashed))
     }
 }
 

@@ -9,8 +9,8 @@ pub const CRASH: &str = "Add one crash";
 pub const CRASH_NOTE: &str = "The leader or the sequencer crashes, or another node if there is none.";
 pub const ADVERSARY: &str = "Add an adversary";
 pub const ADVERSARY_NOTE: &str = "It chooses the delays of the asynchronous network, and loses no message.";
-pub const LIAR: &str = "Add one liar";
-pub const LIAR_NOTE: &str = "The leader becomes two-faced, after GST if there is one, and a crash hits another node. Only the logs with a leader are shown. With a crash as well, the two faces seldom both find a quorum, so few runs fork.";
+pub const LIAR: &str = "Add a Byzantine node";
+pub const LIAR_NOTE: &str = "The leader becomes Byzantine, after GST if there is one, and a crash hits another node. Only the logs with a leader are shown. With a crash as well, its two copies seldom both find a quorum, so few runs diverge.";
 pub const WITH_ADVERSARY: &str = "with an adversary";
 pub const BACK: &str = "Back to the run";
 
@@ -36,12 +36,13 @@ pub fn notes() -> [String; 4] {
             .to_owned(),
         format!(
             "Stalled: after {} s, a running node still lacks a command, a decision or a message; against the adversary, \
-             single decisions and broadcasts get {} s. The slow logs without a leader get {} s, and so does PBFT while it outlasts a liar. A shaded stretch is unstable and ends at GST, or belongs to the adversary. A cross marks the crash.",
+             single decisions and broadcasts get {} s. The slow logs without a leader get {} s, and so does PBFT with a Byzantine node. \
+             A shaded stretch is unstable and ends at GST, or belongs to the adversary. A cross marks the crash.",
             LIMIT_US / 1_000_000,
             ADVERSARY_LIMIT_US / 1_000_000,
             LEADERLESS_LIMIT_US / 1_000_000
         ),
-        "Without the liar, theory assumes that nodes fail only by crashing, and that no link between correct nodes stays cut. Paxos and the \
+        "Without a Byzantine node, theory assumes that nodes fail only by crashing, and that no link between correct nodes stays cut. Paxos and the \
          logs with a leader also need timeouts that are long enough for Δ. Paxos, Multi-Paxos and Raft rely on random \
          timeouts to end a contest for the lead. Paxos and Ben-Or need a proposer that stays up."
             .to_owned(),

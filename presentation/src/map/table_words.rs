@@ -6,23 +6,23 @@ use crate::english::number;
 use crate::setup::{Family, Needs, Progress, Safety};
 
 pub const TITLE: &str = "When does total order grow, stall or diverge?";
-pub const LEAD: &str = "Each curve is a real run. Choose one for the theorem behind it.";
+pub const LEAD: &str = "Each curve is a real run. Choose one to see the theorem behind it.";
 pub const FAULTS: &str = "Crashes";
 pub const NO_CRASH: &str = "No crash";
 pub const ONE_CRASH: &str = "One node crashes";
 pub const NOT_MODELLED: &str = "not modelled";
 pub const THEORY: &str = "Theory";
-pub const KEY: &str = "A curve shows the progress of the slowest running node. A cross marks the crash, which hits the leader or the \
-                       sequencer if there is one. A shaded stretch is unstable or belongs to the adversary.";
+pub const KEY: &str = "A curve shows the progress of the slowest running node. A cross marks the crash of the leader or the sequencer, \
+                       if there is one. Shading marks an unstable network or an active adversary.";
 
 /// Returns the name of a column, its short form, and what its runs meet.
 pub fn column(column: Column) -> [&'static str; 3] {
     match column {
         Column::Synchronous => ["Synchronous", "Sync.", "always on time"],
-        Column::PartiallySynchronous => ["Partially synchronous", "Partially sync.", "on time after a while"],
+        Column::PartiallySynchronous => ["Partially synchronous", "Partially sync.", "eventually on time"],
         Column::Random => ["Asynchronous", "Async., random", "random delays"],
-        Column::Adversary => ["Asynchronous", "Async., hostile", "an adversary’s delays"],
-        Column::Liar => ["Lying leader", "Lying leader", "on time, no crash"],
+        Column::Adversary => ["Asynchronous", "Async., adversary", "an adversary’s delays"],
+        Column::Liar => ["Byzantine leader", "Byzantine", "on time, no crash"],
     }
 }
 
@@ -79,53 +79,53 @@ pub fn theorem(square: Square) -> &'static str {
     let (protocol, promise) = (square.row.first, square.promise());
     match (square.column, promise.safety, promise.progress) {
         (Column::Liar, ..) if protocol.tolerates_liars() => {
-            "With at least 3f + 1 nodes, any two quorums share an honest node, so f liars cannot fork the log. The honest nodes \
-             replace a leader that makes no progress. The paper’s signed proofs are left out here: our liars show two faces, but \
-             forge no report."
+            "With at least 3f + 1 nodes, any two quorums share an honest node, so f Byzantine nodes cannot make the logs diverge. The honest nodes \
+             replace a leader that makes no progress. The paper’s signed proofs are left out: Byzantine nodes here equivocate, \
+             but forge no report."
         }
         (Column::Liar, ..) => {
-            "Two majorities may share only one node. If that node lies, they can commit different commands, although every \
+            "Two majorities may share only one node. If that node equivocates, they can commit different commands, although every \
              message is on time."
         }
         (_, Safety::NoAgreement, _) => {
-            "The protocol takes silence at the end of a round for a crash. A late message misses its round, so nodes can decide \
-             from different values. A later calm does not undo that."
+            "The protocol treats a node that is silent for a round as crashed. A late message misses its round, so nodes can know \
+             different values when they decide. A stable network cannot undo that later."
         }
         (_, Safety::WithinBounds, _) => {
             "With a known bound on delays, silence means a crash. If at most f nodes crash, one of f + 1 rounds has no crash, and \
              after it all running nodes know the same values."
         }
         (.., Progress::ProbabilityOne) => {
-            "The FLP theorem binds only deterministic protocols. Coins end a split vote with probability 1 under any delays, but \
-             within no fixed time."
+            "The FLP theorem applies only to deterministic protocols. Coins end a split vote with probability 1 under any delays, \
+             but there is no time bound."
         }
         (.., Progress::WithTimeouts) => {
-            "Any two quorums overlap, so safety needs no timing. With timeouts that are long enough for the delays, one leader \
+            "Any two quorums overlap, so safety does not depend on timing. With timeouts that are long enough for the delays, one leader \
              lasts long enough to reach a quorum."
         }
         (.., Progress::WithTimeoutsAfterGst) => {
-            "Any two quorums overlap, so safety needs no timing. Progress can stop while messages are late. It resumes once they \
-             stay on time, a moment that is called GST, if the timeouts are long enough."
+            "Any two quorums overlap, so safety does not depend on timing. Progress can stop while messages are late. It resumes after GST, \
+             when they stay on time, if the timeouts are long enough."
         }
         (Column::Adversary, _, Progress::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. This \
-             adversary delays each leader until it is replaced, and loses no message. It outlasts random timeouts too."
+             adversary delays each leader until it is replaced, and loses no message. Random timeouts do not help against it."
         }
         (.., Progress::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. Random \
-             delays seldom stop one for long, but they allow the same runs as the adversary."
+             delays seldom stall a protocol for long, but they can produce the same runs as the adversary."
         }
         _ if Family::of(protocol) == Family::WeakerOrder => {
             "Nodes need not agree on an order, so they wait for no quorum and the FLP theorem does not apply. Two nodes may \
              deliver the same messages in different orders."
         }
         _ if square.crash => {
-            "Each delivery waits for certain nodes, and the protocol cannot replace them. That would take consensus, as in the rows \
+            "Each delivery waits for certain nodes, and the protocol cannot replace them. Replacing them requires consensus, as in the rows \
              that survive a crash."
         }
         _ => {
             "Every message arrives eventually, so waiting is enough while no node crashes. The FLP theorem does not apply: it \
-             binds protocols that survive a crash."
+             is about protocols that tolerate a crash."
         }
     }
 }

@@ -50,19 +50,19 @@ pub fn promise_of(trial: Trial) -> String {
     let Cell { protocol, crash, .. } = trial.cell;
     match trial.cell.promise() {
         usual if !trial.liar => promise(protocol, usual),
-        _ if !protocol.tolerates_liars() => "Not safe: it assumes that no node lies.".to_owned(),
-        _ if crash => "Safe against a two-faced node. Progress is not promised with a crash as well.".to_owned(),
-        Promise { progress: Progress::WithTimeouts, .. } => "Safe against a two-faced node, and commits.".to_owned(),
+        _ if !protocol.tolerates_liars() => "Not safe: it assumes that no node is Byzantine.".to_owned(),
+        _ if crash => "Safe against equivocation. Progress is not promised with a crash as well.".to_owned(),
+        Promise { progress: Progress::WithTimeouts, .. } => "Safe against equivocation, and commits.".to_owned(),
         Promise { progress: Progress::WithTimeoutsAfterGst, .. } => {
-            "Safe against a two-faced node, and commits after GST.".to_owned()
+            "Safe against equivocation, and commits after GST.".to_owned()
         }
-        _ => "Safe against a two-faced node. Progress is not promised.".to_owned(),
+        _ => "Safe against equivocation. Progress is not promised.".to_owned(),
     }
 }
 
 /// What a click on a cell plays.
 pub fn point_of(trial: Trial) -> &'static str {
-    if trial.liar { "Watch the leader lie" } else { point(trial.point()) }
+    if trial.liar { "Watch the leader equivocate" } else { point(trial.point()) }
 }
 
 /// Returns the strongest guarantee of a broadcast.
@@ -71,7 +71,7 @@ fn broadcast_guarantee(info: &ProtocolInfo) -> &'static str {
         (Name::TotalOrder, "One order for all nodes."),
         (Name::CausalOrder, "Reliable, in causal order."),
         (Name::FifoOrder, "Reliable, in each sender’s order."),
-        (Name::Agreement, "All correct nodes get a message, or none."),
+        (Name::Agreement, "All correct nodes deliver a message, or none does."),
     ];
     let promised = strongest_first.into_iter().find(|(name, _)| info.promises.contains(&name.text()));
     promised.map_or("A crashing sender may reach only some nodes.", |(_, guarantee)| guarantee)
@@ -105,9 +105,9 @@ pub fn point(point: Point) -> &'static str {
         Point::SurvivesCrash => "Watch it survive the crash",
         Point::StallsWithoutSequencer => "Watch it stall",
         Point::ResumesAfterGst => "Watch it wait for GST",
-        Point::GoesOnDespiteDelays => "Watch it outlast the delays",
-        Point::LiveLeaderSuspected => "Watch a live leader be taken for dead",
-        Point::HeldUp => "Watch an adversary hold it up",
+        Point::GoesOnDespiteDelays => "Watch it finish despite delays",
+        Point::LiveLeaderSuspected => "Watch nodes suspect a live leader",
+        Point::HeldUp => "Watch an adversary stall it",
         Point::Disagreement => "Watch nodes disagree",
     }
 }

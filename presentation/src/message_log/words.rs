@@ -23,7 +23,7 @@ pub const KEY: &str = "Time runs downwards. Choose an event to see its causal pa
                        and a cross marks a message that is never received.";
 pub const OWN_RAFT: &str = "Debug your own Raft in Go, Java, Python or Rust";
 pub const BREAKS: &str = "breaks the rule";
-const ONE_RUN: &str = "Progress is not checked, and a mistake may show in only one run of many.";
+const ONE_RUN: &str = "Progress is not checked, and a bug may appear in only a few runs.";
 
 pub fn scope(scope: Scope) -> &'static str {
     match scope {

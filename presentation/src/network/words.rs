@@ -13,7 +13,7 @@ pub const CLOCK_COLUMNS: [&str; 4] = ["Node", "Clock shows", "Ahead of true time
 pub const CLOCKS_NOTE: &str =
     "A node measures its timeouts on its own clock. A drift of 100 ppm gains 0.1 ms in each second.";
 
-pub const RECONNECT: &str = "Connect it again";
+pub const RECONNECT: &str = "Reconnect it";
 pub const PARTITION: &str = "Partition";
 pub const PARTITION_HINT: &str = "Divide the nodes into groups";
 
@@ -129,7 +129,7 @@ pub fn delays(status: &NetworkStatus) -> String {
     };
     let late = status.delays.iter().filter(|delay| delay.late).count();
     format!(
-        "{promise} Each mark is a recent message, and a higher one took longer. Late: {late} of {}.",
+        "{promise} Each mark is a recent message; its height is the delay. Late: {late} of {}.",
         status.delays.len()
     )
 }

@@ -221,8 +221,8 @@ pub const LOG: Phrase =
 pub const PREPARE: Phrase = phrase(
     Part::Election,
     "{from} asks for promises",
-    "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}, one of the \
-     numbers that only it may use.",
+    "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}. Only {from} \
+     may use that number.",
     PROMISES,
 );
 pub const BROADCAST: Phrase = phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");

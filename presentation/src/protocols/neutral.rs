@@ -76,8 +76,8 @@ pub fn committed(node: &Subject<'_>, position: u64) -> String {
 /// Says whom a node takes for the leader.
 pub fn leader(node: &Subject<'_>, leader: &Datum) -> String {
     match leader {
-        Datum::Node(leader) if *leader == node.id => "It takes itself for the leader.".to_owned(),
-        Datum::Node(leader) => format!("It takes {leader} for the leader."),
+        Datum::Node(leader) if *leader == node.id => "It believes that it leads.".to_owned(),
+        Datum::Node(leader) => format!("It believes that {leader} leads."),
         _ => "It knows of no leader.".to_owned(),
     }
 }

@@ -54,13 +54,13 @@ impl Family {
 
     pub fn title(self) -> &'static str {
         match self {
-            Family::AfterGst => "One order, with a majority and a calm network",
-            Family::WithoutCrashes => "One order, while no needed node crashes",
+            Family::AfterGst => "One order, with a majority and timely messages",
+            Family::WithoutCrashes => "One order, until a required node crashes",
             Family::KnownBound => "One order, with a known Δ",
             Family::Coins => "One order, with coins",
-            Family::Liars => "One order, although nodes lie",
+            Family::Liars => "One order, despite Byzantine nodes",
             Family::OneValue => "One value",
-            Family::WeakerOrder => "Broadcast without one order",
+            Family::WeakerOrder => "Broadcast without total order",
         }
     }
 }

@@ -7,17 +7,17 @@ use consensus_engine::scenario::{LEADER, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 
-pub const TITLE: &str = "Who hears which face";
-pub const NOTE: &str = "A liar runs the protocol twice, under one name. Each honest node hears one of the two faces. The run goes \
-                        back to the moment at which the lying began.";
-pub const FACES: [&str; 2] = ["Face 1", "Face 2"];
-pub const ONE_FACE: &str = "At least one node must hear face 2.";
-pub const APPLY: &str = "Lie like this";
+pub const TITLE: &str = "Choose who hears each copy";
+pub const NOTE: &str = "A Byzantine node equivocates by running two copies of the protocol. Each honest node hears one copy. The \
+                        run goes back to the moment when the node became Byzantine.";
+pub const FACES: [&str; 2] = ["Copy 1", "Copy 2"];
+pub const ONE_FACE: &str = "At least one node must hear copy 2.";
+pub const APPLY: &str = "Equivocate like this";
 pub const STOP: &str = "Make it honest";
 
 /// The button that makes the leader lie.
 pub fn make_lie(protocol: &ProtocolInfo) -> String {
-    format!("Make the {} lie", protocol.leader_word())
+    format!("Make the {} equivocate", protocol.leader_word())
 }
 
 /// The label of a node's choice.

@@ -11,7 +11,7 @@ pub const OVER: &str = " over ";
 pub const NETWORK: &str = " network";
 pub const PROTOCOLS: &str = "Choose a protocol";
 pub const NODES: &str = "How many nodes?";
-pub const AGAIN: &str = "Start again with other random choices";
+pub const AGAIN: &str = "Start again with a new seed";
 pub const MODELS: &str = "What does the network promise?";
 pub const MORE: &str = "All settings";
 pub const GROUPS: [&str; 3] = ["Many commands, one order", "One value", "Broadcast"];
@@ -26,18 +26,18 @@ pub fn promises(model: Model) -> [&'static str; 4] {
             "Silence means a crash. A suitable protocol decides after f + 1 rounds if at most f nodes crash.",
         ],
         Model::PartiallySynchronous => [
-            "On time, after a while",
+            "Eventually on time",
             "From some moment on, called GST, each arrives within Δ. No node knows that moment.",
-            "They differ, and drift by a bounded rate.",
+            "They differ, and drift at a bounded rate.",
             "A suitable protocol is safe at all times, and may stall before GST. After GST it decides, if a majority of the \
              nodes is correct.",
         ],
         Model::Asynchronous => [
-            "No promise about time",
+            "No bound on delays",
             "Each arrives eventually. There is no bound.",
             "No node can rely on them.",
             "A slow node looks like a crashed one. If even one node may crash, no deterministic protocol decides in every \
-             run. With coins and a correct majority, nodes decide with probability 1. Random delays usually let a run go on.",
+             run. With coins and a correct majority, nodes decide with probability 1. Random delays usually allow progress.",
         ],
     }
 }
@@ -57,7 +57,7 @@ pub fn about(title: &str) -> String {
 }
 pub const STORY: &str = "What this scenario shows";
 pub const NO_LIMIT: &str = "no bound";
-pub const DOTS: &str = "Each dot is a message of a real run. The higher it is, the longer the message took.";
+pub const DOTS: &str = "Each dot is a message of a real run; its height is the delay.";
 
 /// The longest delay, as in "Δ = 36 ms after GST".
 pub fn limit(us: u64, from_here: bool) -> String {

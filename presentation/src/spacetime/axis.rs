@@ -16,7 +16,7 @@ pub const EARLIER: &str = "Show earlier rounds";
 pub const LATER: &str = "Show later rounds";
 pub const KEYS: &str = "With the diagram in focus, Page Up and Page Down move it.";
 /// The sentence above the rounds.
-pub const ROUNDS: &str = "A column is one round of messages. Of commands that overlap, one is shown.";
+pub const ROUNDS: &str = "A column is one round of messages. If commands overlap, only one is shown.";
 /// The sentence above the clocks of a broadcast.
 pub const BROADCASTS: &str = "An observer keeps these clocks. A vector counts each node’s broadcasts in the causal past of an \
                               event, and a Lamport clock counts all events.";

@@ -8,7 +8,7 @@ use consensus_engine::simulation::EventKind;
 
 pub const ZOOM_IN: &str = "Show less time";
 pub const ZOOM_OUT: &str = "Show more time";
-pub const LABEL: &str = "What each node has sent and received. The list of events says the same in words.";
+pub const LABEL: &str = "What each node has sent and received. The list of events has the same information as text.";
 pub const GST: &str = "on time from here";
 pub const BACK: &str = "Back to now";
 pub const FOLLOW: &str = "Follow the run";
@@ -24,7 +24,7 @@ pub(crate) const TOSSES: &str = "tosses";
 pub(crate) const ADOPTS: &str = "adopts";
 pub(crate) const REQUEST: &str = "request";
 pub(crate) const REPLY: &str = "reply";
-pub(crate) const NO_ROUNDS: &str = "No messages lately, except heartbeats.";
+pub(crate) const NO_ROUNDS: &str = "No recent messages, except heartbeats.";
 pub(crate) const VIOLATION: &str = "violation";
 pub(crate) const NO_DECISION: &str = "no decision";
 pub(crate) const CLIENT: &str = "client";
@@ -74,8 +74,8 @@ pub fn event(detail: &EventDetail, all: usize) -> (String, String) {
 
 /// Says what led to the violation of a guarantee.
 pub fn violation(detail: &EventDetail, missing: Option<&str>) -> (String, String) {
-    let missing = missing.map_or(String::new(), |rule| format!(" This rule is missing: {rule}"));
-    ("How it came to this".to_owned(), format!("Its causal past has {}.{missing}", events(detail.cone.0)))
+    let missing = missing.map_or(String::new(), |rule| format!(" {}{rule}", crate::labels::LEFT_OUT));
+    ("What led to the violation".to_owned(), format!("Its causal past has {}.{missing}", events(detail.cone.0)))
 }
 
 fn events(number: usize) -> String {
@@ -202,7 +202,7 @@ pub(crate) fn fault(kind: EventKind) -> &'static str {
         EventKind::Heal => "heal",
         EventKind::Cut => "cut",
         EventKind::Join => "join",
-        EventKind::Duplicate => "copy",
+        EventKind::Duplicate => "duplicate",
         EventKind::Stabilize | EventKind::StopAdversary => "on time",
         EventKind::StartAdversary => "adversary",
         _ => "delays",

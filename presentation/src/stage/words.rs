@@ -13,14 +13,14 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 
 pub const LABEL: &str = "The nodes and their logs";
 /// Follows the key of the seats.
-pub const ONE_RECEIVER: &str = "Of many arrows, only those to one node show: point at a node to see its own.";
+pub const ONE_RECEIVER: &str = "Only the arrows to one node are shown. Point at a node to see its arrows.";
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
 /// In place of the second part, if no node of this side knows it yet.
 pub const BY_OTHERS: &str = "by the others up to here";
 /// In place of the second part, if no committed command is shown.
 pub const FURTHER_LEFT: &str = "further left";
 /// Among many nodes, messages are painted small.
-pub const DOTS: &str = "What moves here are messages.";
+pub const DOTS: &str = "The moving dots are messages.";
 pub const NO_MESSAGE_PASSES: &str = "no message passes";
 pub const ENOUGH: &str = "a quorum";
 pub const ENOUGH_TO_ELECT: &str = "a quorum, without a leader";
@@ -31,7 +31,7 @@ pub const CAPTION: &str = "The goal is one order everywhere: total order broadca
 pub const CAPTION_BROKEN: &str = CAPTION;
 pub(crate) const CAPTION_WITH_LIARS: &str = "The goal is one order on every honest node: total order broadcast";
 /// Explains the frames around the rows of a run with liars.
-pub(crate) const AUDIENCE: &str = "A frame: one face, and the nodes that hear it";
+pub(crate) const AUDIENCE: &str = "A frame: one Byzantine copy, and the nodes that hear it";
 pub const CONSENSUS: &str = "The goal is one value on every node: consensus";
 pub const TOTAL_ORDER: &str =
     "A committed command keeps its index, and every node that applies it does so in the same order.";
@@ -47,7 +47,7 @@ pub const AGAIN: &str = "sent twice, applied once";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: second command of client A";
 /// Explains two entries with one name, of which neither is committed.
-pub(crate) const RESENT: &str = "a name twice: its client has sent it again";
+pub(crate) const RESENT: &str = "repeated name: the client retried";
 pub const REPLACED: &str = "will be replaced";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";
@@ -60,8 +60,12 @@ pub(crate) const LATE: &str = "late";
 /// The looks of a command, what they mean, and the exact condition.
 pub const KEY: [(&str, &str, &str); 3] = [
     ("confirmed", "committed", "The entry is committed, and this node knows that."),
-    ("unheard", "committed, not known here", "The entry is committed, and this node's commit index is lower."),
-    ("waiting", "not committed", "The entry is in the log, and no node on this side knows it to be committed."),
+    (
+        "unheard",
+        "committed; this node does not know yet",
+        "The entry is committed, and this node's commit index is lower.",
+    ),
+    ("waiting", "not committed", "The entry is in the log, and no node on this side knows that it is committed."),
 ];
 
 /// What the look of a command means.
@@ -270,18 +274,18 @@ pub fn list(node: NodeId) -> String {
 
 /// Names a face of a liar, 0 or 1.
 pub fn face(face: usize) -> String {
-    format!("face {}", face + 1)
+    format!("copy {}", face + 1)
 }
 
 /// Names the log of a liar's second face, for screen readers.
 pub fn second_list(node: NodeId) -> String {
-    format!("The log of {node}’s second face")
+    format!("The log of {node}’s second copy")
 }
 
 /// Says which face a node hears, or that it lies. `short`: there is room for two words.
 pub fn hears(heard: Option<usize>, short: bool) -> String {
     match heard {
-        None => "two-faced".to_owned(),
+        None => "Byzantine".to_owned(),
         Some(heard) if short => face(heard),
         Some(heard) => format!("hears {}", face(heard)),
     }
@@ -316,7 +320,7 @@ pub fn needs(more: usize) -> String {
 /// What the number of an epoch means, for the paper's word for it.
 pub fn epochs(word: &str, numbered: bool) -> String {
     let commands = if numbered { "; on a command: when it was written" } else { "" };
-    format!("{word}: a higher one is newer{commands}")
+    format!("{word}: higher is newer{commands}")
 }
 
 /// The size of a side of the network, as in "Three of five".
@@ -325,7 +329,7 @@ pub fn side(nodes: usize, all: usize) -> String {
 }
 
 pub fn cut_between(above: NodeId, below: NodeId) -> String {
-    format!("Cut the network between {above} and {below}")
+    format!("Partition the network between {above} and {below}")
 }
 
 pub fn asks_in(ms: u64) -> String {

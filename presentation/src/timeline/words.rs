@@ -10,11 +10,11 @@ pub const PAUSE: &str = "Pause";
 pub const AGAIN: &str = "Play again from the start";
 #[doc(hidden)]
 pub const NEXT_MESSAGES: &str = "Next messages";
-pub const SCRUB: &str = "The story so far: drag to go back";
+pub const SCRUB: &str = "Timeline: drag to go back";
 pub const SPEED: &str = "Speed";
-pub const QUIET: &str = "faster for now";
-pub const CLOSER: &str = "Look closer";
-pub const HISTORY: &str = "History";
+pub const QUIET: &str = "fast-forward";
+pub const CLOSER: &str = "More views";
+pub const HISTORY: &str = "Diagram";
 pub const CLIENTS: &str = "Clients";
 pub const PROPERTIES: &str = "Guarantees";
 pub const EVENTS: &str = "Events";
@@ -43,7 +43,7 @@ pub fn mark(kind: MarkKind, node: NodeId) -> String {
         MarkKind::Elected => format!("{node} leads"),
         MarkKind::Crashed => format!("{node} crashes"),
         MarkKind::Restarted => format!("{node} restarts"),
-        MarkKind::Cut => "network cut".to_owned(),
+        MarkKind::Cut => "partition or cut".to_owned(),
         MarkKind::Healed => "network healed".to_owned(),
         MarkKind::Violated => "guarantee broken".to_owned(),
     }
@@ -88,7 +88,7 @@ pub fn goal(goal: Goal, problem: Problem) -> String {
         Goal::Delivered(1) => format!("one more {one} is {done}"),
         Goal::Delivered(more) => format!("{more} more {many} are {done}"),
         Goal::Violated => "a guarantee is broken".to_owned(),
-        Goal::Stalled => "something holds up progress".to_owned(),
+        Goal::Stalled => "progress stalls".to_owned(),
     }
 }
 
@@ -107,5 +107,5 @@ pub fn at(now: u64, event: u32) -> String {
 /// Whether the run has reached a goal.
 pub fn run_until(goal: Goal, problem: Problem, reached: bool) -> String {
     let goal = self::goal(goal, problem);
-    if reached { format!("Stopped: {goal}.") } else { format!("The run went on for a long time without this: {goal}.") }
+    if reached { format!("Stopped: {goal}.") } else { format!("This has not happened for a long time: {goal}.") }
 }

@@ -16,9 +16,8 @@ pub const MESSAGE: &str = "fields";
 pub const WENT_WRONG: &str = " (things go wrong here)";
 pub const MEMORY: &str = "state";
 pub const DISK: &str = "disk";
-pub const PROPERTIES_NOTE: &str =
-    "What the program promises, and whether this run has kept to it so far. “Pending” has yet to happen.";
-pub const NONE_BROKEN: &str = "None: this run keeps to its network model.";
+pub const PROPERTIES_NOTE: &str = "What the program promises, and whether that holds in this run so far. “Pending” means that it has not happened yet.";
+pub const NONE_BROKEN: &str = "None: this run stays within its network model.";
 
 /// Stands beside the handler that is lit.
 pub fn lit(step: Option<u32>, node: NodeId) -> String {

@@ -186,7 +186,7 @@ fn a_candidate_counts_the_votes_that_have_arrived_and_a_cut_names_those_that_it_
     session.seek(before);
     assert_eq!(examine("cut", &session, &mut Default::default()), [""; 0]);
     let voters = english::nodes(votes.messages.iter().map(|message| message.from).collect());
-    go_to(&mut session, &format!("This stops the answers of {voters} on their way to {}.", support.node));
+    go_to(&mut session, &format!("This blocks the answers of {voters} to {}.", support.node));
 }
 
 #[test]

@@ -22,13 +22,13 @@ pub fn check(witness: &Witness, beat: &Beat) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
     let audiences = world.liars().audiences;
     for (liar, face) in world.liars().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
-        if beat.sentence.contains(&format!("{liar}’s {} face", FACES[face])) {
+        if beat.sentence.contains(&format!("{liar}’s {} copy", FACES[face])) {
             ensure!(world.lying().contains(liar));
             ensure!(
                 beat.messages.iter().all(|message| message.from != liar || !audiences[1 - face].contains(message.to))
             );
         }
-        if beat.sentence.contains(&format!("its {} face has sent", FACES[face])) && beat.nodes.contains(liar) {
+        if beat.sentence.contains(&format!("its {} copy has sent", FACES[face])) && beat.nodes.contains(liar) {
             let differs = beat.sentence.contains(" instead.");
             let own = || beat.messages.iter().flat_map(|sent| &sent.contents.commands);
             let step = (liar, beat.messages[0].kind, beat.messages[0].contents.epoch);
@@ -84,13 +84,13 @@ fn says(session: &Session, expected: &[&str]) {
 #[test]
 fn each_face_of_the_leader_of_raft_finds_a_majority() {
     let expected = [
-        "n4 begins to lie.",
+        "n4 becomes Byzantine.",
         "n0 and n1 hear only the first, and n2 and n3 only the second.",
-        "n4’s first face sends AppendEntries to n0 and n1, with “red”.",
-        "n4’s second face sends AppendEntries to n2 and n3, with “blue”. For index 2, its first face has sent “red” instead.",
+        "n4’s first copy sends AppendEntries to n0 and n1, with “red”.",
+        "n4’s second copy sends AppendEntries to n2 and n3, with “blue”. For index 2, its first copy has sent “red” instead.",
         "n0 and n1 acknowledge “red”. With n4 itself, that makes three once the answers arrive; a quorum is three.",
         "n2 and n3 acknowledge “blue”. With n4 itself, that makes three once the answers arrive; a quorum is three.",
-        "On a message from n4’s second face, n2 commits “blue”",
+        "On a message from n4’s second copy, n2 commits “blue”",
         "is violated.",
     ];
     says(&opened("raft-lying-leader"), &expected);
@@ -99,12 +99,12 @@ fn each_face_of_the_leader_of_raft_finds_a_majority() {
 #[test]
 fn no_face_of_the_primary_finds_a_quorum_and_the_view_changes() {
     let expected = [
-        "n0 begins to lie.",
-        "n0’s first face gives “red” sequence number 1",
-        "n0’s second face gives “blue” sequence number 1",
+        "n0 becomes Byzantine.",
+        "n0’s first copy gives “red” sequence number 1",
+        "n0’s second copy gives “blue” sequence number 1",
         "With the PRE-PREPARE of n0, that makes only three; a quorum is four.",
         "With the PRE-PREPARE of n0, that makes only three; a quorum is four.",
-        "blames the primary n0.",
+        "suspects the primary n0.",
         "calls for view 1.",
         "n1 leads.",
         "and send COMMIT. That makes four once the votes arrive; a quorum is four.",
@@ -116,8 +116,8 @@ fn no_face_of_the_primary_finds_a_quorum_and_the_view_changes() {
 #[test]
 fn with_too_many_liars_both_commands_pass_both_rounds() {
     for (stem, lie, tally) in [
-        ("pbft-too-few-nodes", "n0 begins to lie.", "makes two once the votes arrive; a quorum is two."),
-        ("pbft-too-many-liars", "n0 and n1 begin to lie.", "makes three once the votes arrive; a quorum is three."),
+        ("pbft-too-few-nodes", "n0 becomes Byzantine.", "makes two once the votes arrive; a quorum is two."),
+        ("pbft-too-many-liars", "n0 and n1 become Byzantine.", "makes three once the votes arrive; a quorum is three."),
     ] {
         says(&opened(stem), &[lie, " instead.", tally, tally, tally, tally, "is violated."]);
     }
@@ -133,12 +133,12 @@ fn the_lie_of_a_visitor_is_told_in_every_protocol() {
         match id {
             "pbft" => says(
                 &session,
-                &["begins to lie.", " instead.", "only three; a quorum is four.", "calls for view 1.", "n1 leads."],
+                &["becomes Byzantine.", " instead.", "only three; a quorum is four.", "calls for view 1.", "n1 leads."],
             ),
             _ => says(
                 &session,
                 &[
-                    "begins to lie.",
+                    "becomes Byzantine.",
                     " instead.",
                     "makes three once the answers arrive; a quorum is three.",
                     "is violated.",

@@ -76,7 +76,7 @@ fn the_beats_of_rare_runs_are_true() {
         // In such an event, some of the winner's messages wait for its disk.
         (1904, "n1 becomes the leader of ballot 10"),
         // A node delivers two messages with the same value in one event.
-        (916, "It has the same name as the previous one, but it is another message."),
+        (916, "It has the same name as the previous one, but it is a different message."),
         // A leader steps down before its disk has written. Also, one handler sends two different Accepts to one node.
         (1172, "n3 became the leader of ballot 24, but it stepped down while its disk was writing."),
     ];

@@ -79,12 +79,12 @@ const POINTS: &[(&str, &str)] = &[
     ("ben-or-log-wait-for-all", "the run ends"),
     ("causal-tick-on-delivery", "hold “answer” back"),
     ("lamport-no-acknowledgements", "the run ends"),
-    ("multi-paxos-gap-not-filled", "the run rests"),
+    ("multi-paxos-gap-not-filled", "the run is idle"),
     ("paxos-id-first", "more attempts fail"),
     ("paxos-no-backoff", "more attempts fail"),
     ("raft-no-pre-vote", "more candidacies fail"),
-    ("reliable-no-relay", "the run rests"),
-    ("zab-commit-ld-echoes", "the run rests"),
+    ("reliable-no-relay", "the run is idle"),
+    ("zab-commit-ld-echoes", "the run is idle"),
 ];
 
 #[test]

@@ -29,9 +29,9 @@ fn an_election_of_raft_has_a_beat_for_timeout_request_votes_and_result() {
         election("raft", r#""pre_vote": false"#),
         [
             "n1 has crashed. The leader n1 falls silent. No message tells the others why.",
-            "n0 times out. n0 has heard nothing from n1 for 236 ms, and takes it for crashed.",
+            "n0 times out. n0 has heard nothing from n1 for 236 ms, and suspects that it has crashed.",
             "n0 asks for votes. n0 begins term 2 as a candidate, votes for itself, and sends RequestVote to all others.",
-            "n2 says no to n0. n2 refuses, because it still takes n1 for the leader. So far, n0 has only itself; a quorum is two.",
+            "n2 says no to n0. n2 refuses, because it still believes that n1 leads. So far, n0 has only itself; a quorum is two.",
             "Five more candidacies fail. No command is committed in this time.",
             "n2 times out. The election in which n2 took part has not ended in time, so n2 tries again.",
             "n2 asks for votes. n2 begins term 5 as a candidate, votes for itself, and sends RequestVote to all others.",
@@ -47,7 +47,7 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
         election("vr", ""),
         [
             "n0 has crashed. The primary n0 falls silent. No message tells the others why.",
-            "n1 times out. n1 has heard nothing from n0 for 372 ms, and takes it for crashed.",
+            "n1 times out. n1 has heard nothing from n0 for 372 ms, and suspects that it has crashed.",
             "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others. The next primary is n1, because 1 mod 3 = 1.",
             "n2 joins the view change. It sends STARTVIEWCHANGE back to n1, and to every other node.",
             "n2 sends its log to n1. The primary of view 1 is n1, because 1 mod 3 = 1. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
@@ -88,7 +88,7 @@ fn ben_or_tells_how_each_node_comes_to_its_next_value() {
 fn a_refusal_has_its_reason() {
     let beats = told(&opened("partial/constrained-election-raft"), 2000);
     let refusal = beats.iter().find(|beat| beat.name.contains("say no")).unwrap();
-    let sentence = "n0 and n4 refuse, because they still take n1 for the leader. n3 refuses, because its log is more up to \
+    let sentence = "n0 and n4 refuse, because they still believe that n1 leads. n3 refuses, because its log is more up to \
         date than n2’s. So far, n2 has only itself; a quorum is three.";
     assert_eq!(refusal.sentence, sentence);
 }
@@ -146,7 +146,7 @@ fn acceptors_tell_every_node() {
 
 #[test]
 fn a_command_names_those_that_the_story_passes_over() {
-    says(&opened("zab-first-run"), "first; the story passes over its messages.");
+    says(&opened("zab-first-run"), "first; its messages are not shown.");
 }
 
 #[test]

@@ -163,7 +163,7 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
     let comparison = compared(session.recording(), Kind::Protocols).comparison;
     assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Lamport’s total order.");
     let calm = compared(Recording::new(setup::opening()), Kind::Protocols).comparison;
-    assert_eq!(words::headline(&calm, Kind::Protocols).0, "All six go on without a break.");
+    assert_eq!(words::headline(&calm, Kind::Protocols).0, "All six run without stalling.");
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
     for recording in [visitor, shipped("raft-lying-leader"), shipped("pbft-lying-primary")] {
         let comparing = compared(recording, Kind::Protocols);
         let title = words::headline(&comparing.comparison, Kind::Protocols).0;
-        assert_eq!(title, "The logs fork in Multi-Paxos, Raft, Zab and Viewstamped Replication, but not in PBFT.");
+        assert_eq!(title, "The logs diverge in Multi-Paxos, Raft, Zab and Viewstamped Replication, but not in PBFT.");
         for (place, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::new((*bar.scenario).clone()).unwrap();
             session.start_nodes();
@@ -183,7 +183,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
             let liar = session.world().lying().iter().next().unwrap();
             assert!(session.world().leadership(liar).is_some(), "{}", bar.scenario.protocol.id);
             assert_eq!(comparing.violated_at(place).is_some(), bar.violated.is_some());
-            assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} lies from")));
+            assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} is Byzantine from")));
         }
         assert_eq!(comparing.left_out().iter().map(|protocol| protocol.id).collect::<Vec<_>>(), ["lamport"]);
     }

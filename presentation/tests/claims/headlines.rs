@@ -32,7 +32,7 @@ fn elections_behind_a_partial_cut_are_the_headline() {
     while !view(&mut session).headline.title.starts_with("Some links are cut.") {
         assert!(session.step() && session.world().now() < 20_000_000);
     }
-    let view = assert_says(&mut session, &["re-election", "takes it for dead"], &[]);
+    let view = assert_says(&mut session, &["re-election", "suspects a crash"], &[]);
     assert_eq!(view.headline.suggestion.as_ref().unwrap().label, "Heal the network");
 }
 
@@ -86,7 +86,7 @@ fn a_node_without_its_log_takes_no_part() {
 fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
     let (mut session, _) = led(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
     let mut labels = Vec::new();
-    while labels.last().is_none_or(|label: &String| !label.to_lowercase().contains("cut the network")) {
+    while labels.last().is_none_or(|label: &String| !label.to_lowercase().contains("create a partition")) {
         let first = view(&mut session).headline.suggestion.clone();
         if let Some(Suggestion { label, what: Try::Act(actions) }) = first {
             assert!(actions.into_iter().all(|action| session.act(action)));
@@ -94,7 +94,7 @@ fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
         }
         assert!(session.step() && session.world().now() < 10_000_000, "{labels:?}");
     }
-    assert_eq!(labels, ["Crash the primary", "Restart n0", "Cut the network"]);
+    assert_eq!(labels, ["Crash the primary", "Restart n0", "Create a partition"]);
     let before = session.world().frontier();
     session.advance(session.world().now() + 3_000_000);
     assert!(session.world().frontier() > before + 2, "the larger side goes on");
@@ -123,7 +123,7 @@ fn each_network_is_named_as_a_cause() {
         assert_says(&mut led(run(Model::Synchronous)).0, &["Δ = 36 ms", "means a crash"], &[]);
         for (model, start, stalls, recovers) in [
             (Model::PartiallySynchronous, "Make the network unstable", "the log stalls", "GST has come"),
-            (Model::Asynchronous, "Let an adversary hold up progress", "An adversary holds up the log", "usually"),
+            (Model::Asynchronous, "Let an adversary stall progress", "An adversary stalls the log", "usually"),
         ] {
             let mut session = Session::new(run(model)).unwrap();
             session.advance(12_000_000);
@@ -147,7 +147,7 @@ fn each_network_is_named_as_a_cause() {
                 }
             };
             follow(&mut session, Some(start));
-            until(&mut session, "was alive, but was taken for dead");
+            until(&mut session, "was alive, but was suspected");
             until(&mut session, stalls);
             follow(&mut session, None);
             until(&mut session, recovers);

@@ -57,7 +57,7 @@ fn a_leader_is_not_said_to_be_taken_for_dead_and_elections_are_counted() {
 
 #[test]
 fn a_recovering_node_is_named_as_the_one_that_a_quorum_lacks() {
-    let said = ["no node reaches three that can take part", "n0 has restarted and cannot take part yet"];
+    let said = ["no node can reach a quorum", "n0 has restarted and cannot take part yet"];
     assert_says(&mut open("P12"), &said, &[]);
 }
 

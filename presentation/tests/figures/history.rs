@@ -207,7 +207,7 @@ fn while_a_beat_is_told_its_messages_stand_out() {
     };
     assert_eq!(arrows(&free, 2.0), 0);
     assert!((1..=beat.messages.len()).contains(&arrows(&told, 2.0)), "{}", arrows(&told, 2.0));
-    assert!(arrows(&told, 0.0) <= arrows(&free, 0.0) && words(&told).contains(&"not in the story"));
+    assert!(arrows(&told, 0.0) <= arrows(&free, 0.0) && words(&told).contains(&"not narrated"));
 }
 
 #[test]

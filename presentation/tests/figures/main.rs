@@ -120,7 +120,7 @@ fn the_note_of_a_side_stands_above_its_rows_as_on_the_stage() {
 fn each_family_has_its_picture() {
     let cases = [
         ("raft-split-brain", 4500, &["old leader", "Two of five: no quorum", "no message passes", "not committed"][..]),
-        ("paxos-own-value", 100, &["n2 proposes blue", "had red", "Broken: Agreement", "This rule is missing"]),
+        ("paxos-own-value", 100, &["n2 proposes blue", "had red", "Broken: Agreement", "The correct rule is"]),
         ("floodset-rounds", 1000, &["After round 3", "crashed", "Decides"]),
         ("ben-or-coin", 30_000, &["Round 2", "tosses a coin", "adopts 1"]),
         ("fifo-two-orders", 100, &["n0 delivered a before b, but n1 delivered b before a."]),

@@ -202,7 +202,7 @@ fn a_bare_figure_tells_no_outcome() {
         for word in telling {
             assert!(!svg.contains(word) && !diagram.contains(word), "{name}: {word}");
         }
-        assert!(svg.matches("z\" fill").count() >= 2 && advice[0].contains("may still tell the outcome"), "{name}");
+        assert!(svg.matches("z\" fill").count() >= 2 && advice[0].contains("may still reveal the outcome"), "{name}");
         assert_legible(&svg, 160, name);
     }
 }
@@ -282,17 +282,14 @@ fn the_default_of_a_scenario_with_a_liar_shows_the_lie_and_what_comes_of_it() {
     {
         let outcome = if scenario.stem == "pbft-lying-primary" { "NEW-VIEW" } else { "Broken: " };
         let usual = words(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);
-        assert!(["face 1", "face 2", "to lie", outcome].iter().all(|part| usual.contains(part)), "{usual}");
+        assert!(["copy 1", "copy 2", "becomes Byzantine", outcome].iter().all(|part| usual.contains(part)), "{usual}");
         let svg = draw(&finished(scenario.stem), &steps(), &Options::default()).0;
         let said = words(&svg);
-        for part in ["face 1)", "face 2)", " instead.", outcome] {
+        for part in ["copy 1)", "copy 2)", " instead.", outcome] {
             assert!(said.contains(part), "{}: {part}: {said}", scenario.stem);
         }
         let legend = texts(&svg, "text");
-        assert!(
-            ["liar", "from a second face"].iter().all(|sign| legend.iter().any(|entry| entry == sign)),
-            "{legend:?}"
-        );
+        assert!(["Byzantine", "from copy 2"].iter().all(|sign| legend.iter().any(|entry| entry == sign)), "{legend:?}");
         seen += 1;
     }
     assert!(seen >= 4);

@@ -72,7 +72,7 @@ export async function explain(known, error) {
 export async function hostTrouble() {
   const files = startFiles();
   if (location.protocol === "file:" && files.length > 0) {
-    return `This page needs a web server. From a disk, open ${SINGLE_FILE}, which lies beside it.`;
+    return `This page needs a web server. From a disk, open ${SINGLE_FILE}, which is in the same folder.`;
   }
   const policy = "The content-security policy of its host";
   const compiles = await WebAssembly.compile(new Uint8Array(EMPTY_PROGRAM)).catch(() => undefined);

@@ -10,7 +10,7 @@ use consensus_engine::scenario::Scenario;
 use std::ops::RangeInclusive;
 
 /// What a search that has reached a bound suggests.
-pub const HINT: &str = "random walks reach longer runs: use --walks 4000 in place of the bounds";
+pub const HINT: &str = "random walks reach longer runs: use --walks 4000 instead of the bounds";
 
 /// The options that only a search has.
 const OF_A_SEARCH: [&str; 15] = [
@@ -51,7 +51,7 @@ pub struct Arguments {
     /// The number of nodes, or a range from which each walk draws it [default: 3-5]
     #[arg(long, value_name = "N|A-B", value_parser = sizes, requires = "walks")]
     walk_nodes: Option<RangeInclusive<u8>>,
-    /// Also judge rules that fail at the faulty step, before a promise does
+    /// Also check local rules, which fail at the faulty step, before a property is violated
     #[arg(long, requires = "walks")]
     local_rules: bool,
 }

@@ -95,7 +95,7 @@ impl Coverage {
         ];
         let (mut checked, mut sentences) = (RULES.to_vec(), Vec::new());
         if self.lacks_starts {
-            let caution = "The finding assumes one cluster. If the log has several tests or stopped processes, add lines of the \
+            let caution = "This result assumes one cluster. If the log has several tests or stopped processes, add lines of the \
                            kinds start and restart.";
             sentences.push(caution.to_owned());
         }
@@ -106,7 +106,7 @@ impl Coverage {
             checked.retain(|rule| !rules.contains(rule));
         }
         let obstacles: [(Option<usize>, &[RaftRule], &str); 10] = [
-            (self.lost_disk, &RULES, "A node loses its disk, and Raft's rules rest on stable storage."),
+            (self.lost_disk, &RULES, "A node loses its disk, and Raft's rules assume stable storage."),
             (
                 self.members_change,
                 COUNTING,
@@ -119,8 +119,12 @@ impl Coverage {
                 "A damaged line precedes it; print each line in one call.",
             ),
             (self.overflow, BY_LOGS, "Too many requests have no reply; log each reply, with a matchIndex."),
-            (self.begins_late, COMPLETE, "The log lacks the node's past; log from a line of the kind start on."),
-            (self.early_reply, REPLIES, "A reply may answer a request from before the log; log from the start on."),
+            (self.begins_late, COMPLETE, "The log lacks the node's past; begin the log with a line of the kind start."),
+            (
+                self.early_reply,
+                REPLIES,
+                "A reply may answer a request from before the log; log the run from its start.",
+            ),
             (self.vague_reply, BY_COUNTING, "A reply may answer any of several requests; add a matchIndex to it."),
             (self.silent_voter, &[CommitsHaveAMajority], "A leader stops sending to a node, and may have removed it."),
             (

@@ -281,7 +281,7 @@ pub(crate) fn prepare(
     let info = scenario.protocol;
     let n = usize::from(scenario.nodes);
     if world.is_some_and(|world| world.lying() != world.liars().nodes) {
-        return Err("a search has no clock, so it can start only after the liars have begun to lie".to_owned());
+        return Err("a search has no clock, so it can start only after the Byzantine faults have begun".to_owned());
     }
     let handlers = info.handlers(&scenario.setup())?;
     let mut values = world.map_or_else(Values::default, |world| world.values().clone());
@@ -322,12 +322,12 @@ pub(crate) fn judged(scenario: &Scenario, only: &[Name], handlers: &dyn ErasedPr
     let info = scenario.protocol;
     let watched = if scenario.setup().has_liars() { NameSet::among_liars(info) } else { NameSet::watched(info) };
     if let Some(name) = only.iter().find(|name| judges(info, **name) && !watched.has(**name)) {
-        return Err(format!("{} cannot be judged with liars, because it speaks of all nodes", name.text()));
+        return Err(format!("{} cannot be checked with Byzantine nodes, because it applies to all nodes", name.text()));
     }
     let wanted = |name: &Name| watched.has(*name) && judges(info, *name) && (only.is_empty() || only.contains(name));
     let judged: Vec<Name> = Name::ALL.iter().copied().filter(wanted).collect();
     if judged.is_empty() && !handlers.can_fail() {
-        return Err(format!("{} promises nothing that the search can judge", info.title));
+        return Err(format!("{} guarantees nothing that the search can check", info.title));
     }
     Ok(judged)
 }

@@ -142,7 +142,7 @@ impl Setting {
             sizes.retain(|nodes| tolerates(*nodes));
             if sizes.is_empty() {
                 return Err(format!(
-                    "{most} nodes are too few for the liars of this scenario: a walk needs {}",
+                    "{most} nodes are too few for the Byzantine nodes of this scenario: a walk needs {}",
                     3 * count + 1
                 ));
             }

@@ -16,7 +16,7 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
     notes.extend(history.readings.iter().map(|reading| (*reading).to_owned()));
     notes.extend(history.ignored_fields.clone());
     if history.initial != NULL {
-        notes.push(format!("every register is taken to start with {}", why::value(history, history.initial)));
+        notes.push(format!("every register is assumed to start with {}", why::value(history, history.initial)));
     }
     let among = |ids: &[u32], test: fn(&Operation) -> bool| {
         ids.iter().filter_map(|id| history.operations.get(*id as usize)).any(test)
@@ -25,7 +25,7 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
         Witness::Linearization(order) => &[
             (
                 history.initial == NULL && among(order, |operation| matches!(operation.action, Action::ReadBlank(_))),
-                "a get that returns \"\" is taken to fit a key that was never written",
+                "a get that returns \"\" is assumed to match a key that was never written",
             ),
             (
                 among(order, |operation| operation.end == End::Open),
@@ -36,12 +36,12 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
                     .operations
                     .iter()
                     .any(|operation| matches!((operation.action, operation.end), (Action::Cas { .. }, End::Fail(_)))),
-                "a cas that fails is taken to say nothing about the value of its register",
+                "a cas that fails is assumed to say nothing about the value of its register",
             ),
         ],
         Witness::Conflict(conflict) => &[(
             among(&conflict.operations, |operation| matches!(operation.end, End::Fail(_))),
-            "an operation that fails is taken to have had no effect; one that timed out needs the type info",
+            "an operation that fails is assumed to have had no effect; one that timed out needs the type info",
         )],
         Witness::Unsettled { .. } => &[],
     };
@@ -54,8 +54,8 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
 pub(super) fn first_value(part: &RegisterHistory<'_>, core: &[u32], steps: &mut ExplanationBudget) -> Option<String> {
     let history = part.history;
     let start = match history.initial {
-        NULL => "registers are taken to start empty".to_owned(),
-        initial => format!("registers are taken to start with {}", why::value(history, initial)),
+        NULL => "registers are assumed to start empty".to_owned(),
+        initial => format!("registers are assumed to start with {}", why::value(history, initial)),
     };
     let actions = core.iter().map(|id| history.operations[*id as usize].action);
     let mut values: IndexSet<ValueId> = actions.clone().filter_map(observed).collect();

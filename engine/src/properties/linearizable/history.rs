@@ -304,10 +304,10 @@ impl History {
         let index = *self.open.get(&process).ok_or_else(|| format!("process {process} completes without an invoke"))?;
         let operation = self.operations[index as usize];
         if entry.f.is_some_and(|f| f != operation.function) {
-            return Err(format!("completes another f than was invoked in {}", self.place(operation.invoked)));
+            return Err(format!("completes with a different f than was invoked in {}", self.place(operation.invoked)));
         }
         if entry.key.is_some() && entry.key != self.keys[operation.key as usize] {
-            return Err(format!("completes on another key than was invoked in {}", self.place(operation.invoked)));
+            return Err(format!("completes on a different key than was invoked in {}", self.place(operation.invoked)));
         }
         let cas_ok = operation.function == Function::Cas && entry.kind == Kind::Ok;
         match entry.result {
@@ -330,7 +330,7 @@ impl History {
                     && self.asked(operation.function, entry.value)? != *written
                 {
                     return Err(format!(
-                        "completes with another value than was invoked in {}",
+                        "completes with a different value than was invoked in {}",
                         self.place(operation.invoked)
                     ));
                 }

@@ -111,7 +111,7 @@ pub(super) fn arrange(history: &mut History, stamps: &Stamps, wanted: Option<Ord
         let order = stamps.sorted();
         if !stamps.whole_operations && stamps.splits_a_tie(&order) {
             let tie = "where two processes each complete one operation and invoke the next at the same time, both \
-                       completions are taken to come first";
+                       completions are assumed to come first";
             history.readings.push(tie);
         }
         history.reorder(&order);

@@ -83,7 +83,7 @@ impl BroadcastMonitor {
             say!("{} delivered {} before {}, which {} had broadcast first", node, later, earlier, sender)
         } else {
             say!("{} delivered {} before {}, which may have caused it", node, later, earlier).then(&say!(
-                ": {} was in the past of {} when it broadcast {}",
+                ": {} was in the causal past of {} when it broadcast {}",
                 earlier,
                 sender,
                 later

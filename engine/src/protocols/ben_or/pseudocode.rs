@@ -84,7 +84,7 @@ crate::pseudocode! {
         "  send it to the nodes not in known"
             TELL: "as far as I know, the decision has reached {0}";
             ANSWER_DECIDED: "I tell {0} that I have decided {1}";
-            FALL_SILENT in "fall-silent": "skipped: I keep the decision to myself";
+            FALL_SILENT in "fall-silent": "skipped: I tell no node the decision";
     }
     Core, "On Decided(v, K)", "our addition" {
         "if decided = none:"

@@ -88,7 +88,7 @@ crate::pseudocode! {
         "if e < epoch, or after > length of log: stop"
         "end(e, the commands that log lacks)"
             LEARN: "{1} tells me how epoch {0} has ended";
-            NO_NEWS: "ignored: what {1} says of epoch {0} is old, or does not join on to my log";
+            NO_NEWS: "ignored: what {1} says of epoch {0} is old, or does not continue my log";
     }
     Core, "On a client's command c", "our addition" {
         "if log has c: answer the client again; stop"
@@ -105,7 +105,7 @@ crate::pseudocode! {
         "on the timer, for each node that I wait for"
         "    or that may be in another epoch:"
         "  send Status(epoch, step, length of log, true)"
-            ASK: "I compare notes with {0}";
+            ASK: "I exchange my status with {0}";
         "on Status(e, s, length, asks):"
         "  if e < epoch:"
         "    answer Decided(epoch − 1, length, the rest)"

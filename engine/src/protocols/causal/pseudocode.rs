@@ -34,7 +34,7 @@ crate::pseudocode! {
             DELIVER_PENDING: "{0} was waiting and is delivered now: it has VT = {1}, and I had {2}";
     }
     Core, "deliver(m), of origin s", "CBCAST, rule 3" {
-        "hand m over; delivered ← delivered + 1"
+        "hand m to the application; delivered ← delivered + 1"
         "VT[s] ← VT[s] + 1 // no other entry"
             COUNT: "my VT is now {0}";
             COUNT_OWN_ENTRY in "tick-on-delivery": "skipped: I raise my own entry too, and my VT is now {0}";

@@ -48,7 +48,7 @@ pub mod relay {
         Core, "On a new message m of another node", "Algorithm 3.3" {
             "send it to all others as Relay"
                 RELAY: "I pass {0} on";
-                NO_RELAY in "no-relay": "skipped: I keep {0} to myself";
+                NO_RELAY in "no-relay": "skipped: I do not pass {0} on";
         }
     }
 }

@@ -17,7 +17,7 @@ crate::pseudocode! {
         "if number ≠ next[s]:"
         "  add m to pending; stop"
             HOLD_BACK: "{0} must wait: it is message {1} of {2}, and the next one to deliver is {3}";
-            NO_GAP_CHECK in "no-gap-check": "skipped: I deliver {0}, message {1} of {2}, without a look at its number";
+            NO_GAP_CHECK in "no-gap-check": "skipped: I deliver {0}, message {1} of {2}, without checking its number";
         "deliver m; next[s] ← next[s] + 1"
         "delivered ← delivered + 1"
             DELIVER: "delivered: {0} is the next message of {2}, number {1}";

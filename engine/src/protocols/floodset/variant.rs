@@ -47,7 +47,7 @@ pub const VARIANTS: [Variant<Broken>; 3] = [
         broken: Broken::FirstQuietRound,
         id: "first-quiet-round",
         code: "FS3",
-        title: "A round without news counts as the last one",
+        title: "A round without new values counts as the last one",
         rule: "A node decides only after f + 1 rounds, even if a round brings no new value.",
         source: "Lynch, Distributed Algorithms §6.2.1: the decision comes after f + 1 rounds",
         breaks: "Agreement",

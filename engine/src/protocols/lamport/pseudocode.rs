@@ -79,7 +79,7 @@ crate::pseudocode! {
         "on the timer, for each p that holds queue back,"
         "    may lack my last Data, or owes me one:"
         "  send Status(taken[p], true) to p"
-            ASK: "I compare notes with {0}";
+            ASK: "I exchange my status with {0}";
         "on Status(k, asks) from p:"
         "  has[p] ← max(has[p], k)"
         "  repeat up to 64 of my messages after k"

@@ -17,8 +17,8 @@ pub const VARIANTS: [Variant<Broken>; 3] = [
         id: "no-acknowledgements",
         code: "L1",
         title: "No acknowledgements",
-        rule: "A node acknowledges every broadcast message to all, so that it is heard even if it has nothing to \
-               broadcast.",
+        rule: "A node acknowledges every broadcast message to all nodes, so that they learn its timestamp even if \
+               it has nothing to broadcast.",
         source: "adapted from Lamport 1978, “Ordering the Events Totally”, rule 2",
         breaks: "Validity",
     },
@@ -27,7 +27,7 @@ pub const VARIANTS: [Variant<Broken>; 3] = [
         id: "no-fifo",
         code: "L2",
         title: "Messages may overtake each other",
-        rule: "A node takes the messages of another node in the order in which that node sent them.",
+        rule: "A node processes the messages of each sender in the order in which they were sent.",
         source: "Lamport 1978, “Ordering the Events Totally”, the first assumption of the algorithm",
         breaks: "Total order",
     },

@@ -31,7 +31,7 @@ impl Config {
     /// Reads the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
-        let harm = "nodes try to lead under a leader that is well";
+        let harm = "nodes try to replace a healthy leader";
         let heartbeat = setup.shorter_us("heartbeat_ms", "election_timeout_ms", harm)?;
         Ok(Config {
             n: setup.nodes as u8,
@@ -50,7 +50,7 @@ impl Config {
 const SETTINGS: &[Setting] = &[
     Setting::timeout("election_timeout_ms", (150, 300), 1..=600_000).about(
         "Time without a message from a leader after which a node tries to lead. It doubles each time another node \
-         overtakes it.",
+         preempts its ballot.",
     ),
     Setting::integer("backoff_max_ms", 2000, 1..=600_000).about("Longest time that this doubling can reach."),
     Setting::integer("heartbeat_ms", 50, 1..=60_000).about(

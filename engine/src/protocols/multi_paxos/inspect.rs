@@ -122,7 +122,7 @@ impl Inspect for MultiPaxos {
     fn check_invariants(&self, config: &Config) {
         debug_assert!(
             (self.log.base()..=self.log.last()).contains(&self.chosen),
-            "the chosen slots lie within the log"
+            "the chosen slots are within the log"
         );
         debug_assert!(self.promised <= self.seen, "a node has seen what it has promised");
         debug_assert!(

@@ -126,7 +126,7 @@ pub const VARIANTS: [Variant<Broken>; 10] = [
         code: "P7",
         title: "The node's id counts more than the round",
         rule: "A refused proposer can choose a ballot above all that it has seen. If ballots are ordered by the ids of \
-               their nodes first, nobody gets past a node with a high id, even after it has crashed.",
+               their nodes first, no proposer can outbid a node with a high id, even after that node has crashed.",
         source: "Paxos Made Simple §2.4: progress needs a proposer that can exceed every number in use",
         breaks: "Termination",
     },

@@ -124,7 +124,7 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "pbft",
     title: "PBFT",
     about: "A primary orders the commands, and the replicas check each other in two rounds. Fewer than a third of them \
-            may lie.",
+            may be Byzantine.",
     problem: Problem::Replication,
     timing: TimingModel::PartiallySynchronous,
     values: &[],

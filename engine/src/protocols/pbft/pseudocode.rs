@@ -5,12 +5,12 @@ crate::pseudocode! {
 
     [Assumption] {
         "Replicas":
-            "There are N, numbered from 0, of which at most f = ⌊(N − 1) / 3⌋ lie. A quorum has q = ⌊(N + f) / 2⌋ + 1. \
+            "There are N, numbered from 0, of which at most f = ⌊(N − 1) / 3⌋ are Byzantine. A quorum has q = ⌊(N + f) / 2⌋ + 1. \
              primary(v) is replica v mod N, and the others are backups. “All” means all others.";
         "No forgery":
             "The lines believe what a message reports. In the paper, signed votes prove each report. Here, one false \
-             VIEW-CHANGE, NEW-VIEW or EXECUTED could fork the logs. The playground's liars show two faces, but each face \
-             reports truly.";
+             VIEW-CHANGE, NEW-VIEW or EXECUTED could make the logs diverge. The playground's Byzantine nodes equivocate, \
+             but forge no report.";
         "Left out":
             "The paper's checkpoints, water marks, digests and signed requests, and its client's wait for f + 1 equal replies. \
              A VIEW-CHANGE carries the executed log instead, so the lines \
@@ -89,7 +89,7 @@ crate::pseudocode! {
         "    prepared[n] ← (view, m)"
         "    vote COMMIT(view, n, m)"
             PREPARED: "I am prepared for {0} at number {1}, with {2}";
-            PREPARED_BY_TWO_F in "quorum-of-2f": "skipped: {0} at number {1} has only {2}, and I take that for a quorum";
+            PREPARED_BY_TWO_F in "quorum-of-2f": "skipped: {0} at number {1} has only {2}, and I treat that as a quorum";
             PREPARED_BY_MAJORITY in "majority-quorum": "skipped: {0} at number {1} has {2}, which is only a majority";
         "while prepared[executed + 1] = (view, m)"
         "    and q voted COMMIT for that:"
@@ -128,7 +128,7 @@ crate::pseudocode! {
     Core, "After every step, first", "§4.4, §4.5.2" {
         "v ← the (f + 1)-th highest view in changes"
         "if v > view: leave(v)"
-            JOIN: "{1} replicas have left for view {0} or beyond, and not all of them can be lying";
+            JOIN: "{1} replicas have left for view {0} or beyond, and at least one of them is honest";
         "V ← the messages of view in changes"
         "if changing, I am primary(view) and V has q:"
         "  begin(view, V)"
@@ -169,7 +169,7 @@ crate::pseudocode! {
         "if I wait for anything: send STATUS to all"
         "else: send it to those that may differ from me"
         "send REQUEST(my oldest pending command) to all"
-            ASK: "I compare notes with {0}";
+            ASK: "I exchange my status with {0}";
     }
     Detail, "On STATUS(v, its changing, e, asks)", "" {
         "if e < executed: answer EXECUTED(e, the later ones)"
@@ -182,8 +182,8 @@ crate::pseudocode! {
     Detail, "On EXECUTED(after, commands)", "" {
         "if after > executed: stop"
         "for each m that I lack, in order:"
-        "  execute(m) // unsafe if the sender lies"
-            CATCH_UP: "I take the word of {0} for the commands up to number {1}";
+        "  execute(m) // unsafe if the sender is Byzantine"
+            CATCH_UP: "I trust {0} for the commands up to number {1}";
     }
     Detail, "On start", "" {
         "deliver the executed commands again"

@@ -27,7 +27,7 @@ pub const VARIANTS: [Variant<Broken>; 4] = [
         id: "majority-quorum",
         code: "PF2",
         title: "A majority counts as a quorum",
-        rule: "Any two quorums share more replicas than can lie. Two majorities may share only one.",
+        rule: "Any two quorums share an honest replica. Two majorities may share only a Byzantine one.",
         source: "Castro and Liskov 1999, §4.2; Malkhi and Reiter 1998, dissemination quorum systems",
         breaks: "State Machine Safety",
     },

@@ -66,7 +66,7 @@ const SETTINGS: &[Setting] = &[
     Setting::flag("lease_reads", false)
         .about("A leader answers reads without a log entry while a majority has recently acknowledged its heartbeats."),
     Setting::integer("clock_drift_ppm", 1000, 0..=500_000)
-        .about("Largest error in the speed of a clock for which leases allow, in parts per million."),
+        .about("Largest clock drift that leases tolerate, in parts per million."),
     LIARS,
     FIRST_LIAR,
     SECOND_FACE,
@@ -107,7 +107,7 @@ impl Config {
                 "lease_reads needs check_quorum: without it nodes that hear a leader vote for another".to_string()
             );
         }
-        let harm = "followers stand for election under a leader that is well";
+        let harm = "followers start elections against a healthy leader";
         Ok(Config {
             nodes: setup.nodes as u8,
             broken,

@@ -128,7 +128,7 @@ impl Inspect for Raft {
     fn check_invariants(&self, config: &Config) {
         let (log, last) = (&self.log, self.log.last_index());
         debug_assert!(log.last_term() <= self.current_term, "no entry has a later term than currentTerm");
-        debug_assert!((log.base()..=last).contains(&self.commit_index), "commitIndex lies within the log");
+        debug_assert!((log.base()..=last).contains(&self.commit_index), "commitIndex is within the log");
         debug_assert_eq!(self.members, log.members(config.initial, last), "the latest configuration applies");
         let (follows, leads) = (self.role == Role::Follower, matches!(self.role, Role::Leader(_)));
         let fits_role = |leader| if leader == self.me { leads } else { follows };
@@ -140,7 +140,7 @@ impl Inspect for Raft {
             let is_in_range = |peer: &super::Progress| (peer.match_index + 1..=last + 1).contains(&peer.next_index);
             debug_assert!(
                 leadership.peers.iter().all(is_in_range),
-                "nextIndex lies between matchIndex and the log's end"
+                "nextIndex is between matchIndex and the log's end"
             );
         }
     }

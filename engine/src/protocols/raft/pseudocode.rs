@@ -5,7 +5,7 @@ crate::pseudocode! {
              Ongaro's thesis, Consensus: Bridging Theory and Practice, 2014";
 
     [Assumption] {
-        "Nodes": "may crash and restart, but do not lie. A majority is more than half of members. “All” means all other members.";
+        "Nodes": "may crash and restart, but are not Byzantine. A majority is more than half of members. “All” means all other members.";
         "Links": "may lose, duplicate, delay and reorder messages. The receiver knows the sender.";
         "Disk":
             "survives a crash. A line's changes to it are one atomic write, and all that follows in the step waits \
@@ -175,9 +175,9 @@ crate::pseudocode! {
         "answer success, with matchIndex m"
             ANSWER_SUCCESS: "I answer that my log matches up to index {0}";
         "leaderCommit ← min(leaderCommit, m)"
-            CAP_COMMIT: "the message vouches for my log only up to index {0}";
+            CAP_COMMIT: "the message confirms my log only up to index {0}";
             COMMIT_UNCHECKED in "commit-to-log-length":
-                "skipped: I commit up to index {0}, although the message vouches for my log only up to {1}";
+                "skipped: I commit up to index {0}, although the message confirms my log only up to {1}";
         "commitIndex ← max(commitIndex, leaderCommit)"
             LEARN_COMMIT: "leaderCommit {0} is above my commitIndex, {1}";
     }
@@ -316,7 +316,7 @@ crate::pseudocode! {
         "  nextIndex[f] ← my last index + 1"
         "  send f the log; if f stays silent: stop"
             NEWCOMER_BEHIND: "{0} must have my log up to index {1} first";
-            NEWCOMER_SILENT: "{0} does not answer: I give the change up";
+            NEWCOMER_SILENT: "{0} does not answer: I abandon the change";
         "append the change, as any command"
         "on every node, whenever log changes:"
         "  members ← the first ones, changed as log says"

@@ -25,8 +25,8 @@ pub const VARIANTS: [Variant<Broken>; 11] = [
         id: "commit-older-term",
         code: "R1",
         title: "An entry of an older term is committed by counting",
-        rule: "A leader counts the nodes that have an entry only if the entry is of its own term. An older one can still be \
-               replaced, and is committed together with a newer one.",
+        rule: "A leader commits by counting replicas only for an entry of its own term. An older entry can still be replaced, \
+               so it is committed only together with a newer one.",
         source: "Ongaro, Ousterhout 2014 (extended version), §5.4.2 and Figure 8",
         breaks: "Leader Completeness",
     },
@@ -35,8 +35,8 @@ pub const VARIANTS: [Variant<Broken>; 11] = [
         id: "volatile-term-and-vote",
         code: "R2",
         title: "A node forgets its vote",
-        rule: "What a node writes to the disk before it answers includes its term and its vote. So it never votes twice \
-               in a term.",
+        rule: "A node writes its term and its vote to the disk before it answers, so that it never votes twice in a \
+               term.",
         source: "Ongaro 2014 (thesis), §3.8",
         breaks: "Election Safety",
     },
@@ -122,7 +122,7 @@ pub const VARIANTS: [Variant<Broken>; 11] = [
         broken: Broken::NoPreVote,
         id: "no-pre-vote",
         code: "R11",
-        title: "A node that receives nothing disturbs the others",
+        title: "A node that receives nothing disrupts the others",
         rule: "Before a node starts an election, it checks whether it could win. Nodes that hear from a leader refuse.",
         source: "Ongaro 2014 (thesis), §9.6 and §4.2.3",
         breaks: "Validity",

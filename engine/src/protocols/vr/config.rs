@@ -26,8 +26,8 @@ pub struct Config {
 /// The settings as a scenario names them.
 const SETTINGS: &[Setting] = &[
     Setting::timeout("view_change_timeout_ms", (300, 600), 1..=600_000).about(
-        "Time without a message from the primary after which a backup starts a view change. It grows up to four times \
-         if view changes fail.",
+        "Time without a message from the primary after which a backup starts a view change. It grows to at most four \
+         times this value if view changes fail.",
     ),
     Setting::integer("commit_ms", 50, 1..=60_000).about(
         "Interval at which an idle primary sends COMMIT or repeats lost messages. It must be shorter than every \
@@ -74,7 +74,7 @@ impl Config {
             commit: setup.shorter_us(
                 "commit_ms",
                 "view_change_timeout_ms",
-                "backups leave a view whose primary is well",
+                "backups leave a view whose primary is healthy",
             )?,
             resend: setup.us("resend_ms"),
         })

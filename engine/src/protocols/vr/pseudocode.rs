@@ -235,7 +235,7 @@ crate::pseudocode! {
         "  if v < view-number, or I am a backup:"
         "    answer COMMIT(view-number, commit-number)"
             TELL_VIEW: "I tell {0} that view {1} is running";
-            OLD_VIEW_CHANGE: "ignored: the change to view {0} is behind me";
+            OLD_VIEW_CHANGE: "ignored: the change to view {0} is over for me";
         "primary, if a request waits a whole timeout:"
         "  change to view-number + 1"
             PRIMARY_STALLED: "op-number {0} has waited for {1} ms";

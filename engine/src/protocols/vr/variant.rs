@@ -63,8 +63,8 @@ pub const VARIANTS: [Variant<Broken>; 7] = [
         id: "longest-log",
         code: "V5",
         title: "The longest log starts the new view",
-        rule: "The new view starts with the log of the latest normal view. Only among logs of the same view does the \
-               longest one win.",
+        rule: "The new view starts with the log of the latest normal view. Length decides only among logs of the same \
+               view.",
         source: "Liskov, Cowling 2012, §4.2, step 3: logs are compared by their last normal view v′ first",
         breaks: "Acknowledged write not lost",
     },

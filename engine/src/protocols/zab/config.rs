@@ -90,7 +90,7 @@ impl Config {
             broken: setup.broken(&VARIANTS)?,
             election: setup.timeout_us("election_ms"),
             finalize: setup.us("finalize_ms"),
-            tick: setup.shorter_us("tick_ms", "sync_timeout_ms", "followers give up a leader that is well")?,
+            tick: setup.shorter_us("tick_ms", "sync_timeout_ms", "followers abandon a healthy leader")?,
             sync_timeout: setup.timeout_us("sync_timeout_ms"),
             init_timeout: setup.us("init_timeout_ms"),
             max_diff: setup.integer("max_diff") as u32,

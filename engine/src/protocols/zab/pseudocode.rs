@@ -12,7 +12,7 @@ crate::pseudocode! {
             "may lose, duplicate, delay and reorder messages, and the receiver knows the sender. But safety needs \
              more: all messages except Notification travel on channels.";
         "Channels":
-            "A channel joins one attempt to follow with one attempt to lead. It hands over its messages once, in \
+            "A channel joins one attempt to follow with one attempt to lead. It delivers its messages once, in \
              order and without a gap, or it closes. The last block of lines builds channels from the links: each \
              attempt is named by (count of starts, a rising counter), a message carries the names of both ends, and \
              each direction numbers its messages from 0. CEPOCH has only the follower's name, and always the number 0.";

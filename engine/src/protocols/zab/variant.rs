@@ -54,8 +54,8 @@ pub const VARIANTS: [Variant<Broken>; 9] = [
         id: "epoch-before-history",
         code: "Z4",
         title: "The new epoch is written before its history",
-        rule: "A follower writes the new epoch and its history to the disk together. With the epoch alone, it seems to \
-               have the most recent history.",
+        rule: "A follower writes the new epoch and its history to the disk together. With only the epoch, it would seem \
+               to have the most recent history.",
         source: "Junqueira, Reed, Serafini 2011, step f.2.1 (epoch and history change in one atomic step); \
                  ZOOKEEPER-4643",
         breaks: "Prefix consistency",
@@ -74,8 +74,8 @@ pub const VARIANTS: [Variant<Broken>; 9] = [
         id: "history-by-zxid",
         code: "Z6",
         title: "The highest zxid wins, whatever its epoch",
-        rule: "A new leader takes the history of a node that has synchronised in the latest epoch. Only among those \
-               nodes does the highest zxid win.",
+        rule: "A new leader takes the history of a node that has synchronised in the latest epoch. The zxid decides \
+               only among those nodes.",
         source: "Junqueira, Reed, Serafini 2011, step ℓ.1.2; Zab.tla, MoreResentOrEqual",
         breaks: "Primary integrity",
     },

@@ -167,7 +167,10 @@ fn a_file_that_would_be_misread_is_refused_with_its_line() {
         ("0 :invoke :read nil\n0 :okay :read 1", "line 2: type: expected invoke, ok, fail or info, found \":okay\""),
         ("0 :invoke :read nil\n0 :ok", "line 2: a read completes with the value that it returned"),
         ("0 :invoke :cas [1 2", "line 1: the line ends within the value"),
-        ("0 :invoke :read [1 nil]\n0 :ok :read [2 5]", "line 2: completes on another key than was invoked in line 1"),
+        (
+            "0 :invoke :read [1 nil]\n0 :ok :read [2 5]",
+            "line 2: completes on a different key than was invoked in line 1",
+        ),
     ] {
         let error = parse(text).unwrap_err();
         assert!(error.starts_with(sentence), "{text}: {error}");

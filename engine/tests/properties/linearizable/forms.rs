@@ -300,7 +300,7 @@ fn a_conflict_names_the_first_value_only_if_that_matters() {
         "0 invoke read nil\n0 ok read \"\"",
         "0 invoke write 0\n0 fail write 0\n0 invoke read nil\n0 ok read 0",
     ] {
-        assert!(why(text).contains("; registers are taken to start empty, and a first value of "), "{text}");
+        assert!(why(text).contains("; registers are assumed to start empty, and a first value of "), "{text}");
     }
     let after_a_write = why("0 invoke write 1\n0 ok write 1\n0 invoke read nil\n0 ok read 0");
     assert_eq!(after_a_write, "line 4: process 0 read 0, which nobody had written");

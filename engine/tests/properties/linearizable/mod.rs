@@ -294,7 +294,7 @@ fn a_verdict_is_json_as_the_model_says() {
         concat!(
             r#"{"linearizable":false,"operations":1,"witness":{"prefix":2,"key":"k","operations":[0],"#,
             r#""why":"line 2: process 0 read 1 on register \"k\", which nobody had written; "#,
-            r#"registers are taken to start empty, and a first value of 1 would explain the history up to there"}}"#
+            r#"registers are assumed to start empty, and a first value of 1 would explain the history up to there"}}"#
         )
     );
 }
@@ -433,12 +433,15 @@ fn completions_must_match_their_invocations() {
         ("0 invoke read\n 1 fail read", "line 2: process 1 completes without an invoke"),
         ("0 invoke read\n 0 invoke read", "line 2: process 0 invokes while its operation of line 1 is open"),
         ("0 invoke read\n 0 ok read 1\n 0 ok read 1", "line 3: process 0 completes without an invoke"),
-        ("0 invoke read\n 0 ok write 1", "line 2: completes another f than was invoked in line 1"),
-        ("0 invoke read@a\n 0 ok read@b 1", "line 2: completes on another key than was invoked in line 1"),
-        ("0 invoke read\n 0 ok read@b 1", "line 2: completes on another key than was invoked in line 1"),
+        ("0 invoke read\n 0 ok write 1", "line 2: completes with a different f than was invoked in line 1"),
+        ("0 invoke read@a\n 0 ok read@b 1", "line 2: completes on a different key than was invoked in line 1"),
+        ("0 invoke read\n 0 ok read@b 1", "line 2: completes on a different key than was invoked in line 1"),
         ("0 invoke read\n 0 ok read", "line 2: a read completes with the value that it returned"),
-        ("0 invoke write 1\n 0 ok write 2", "line 2: completes with another value than was invoked in line 1"),
-        ("0 invoke cas [1,2]\n 0 ok cas [1,3] true", "line 2: completes with another value than was invoked in line 1"),
+        ("0 invoke write 1\n 0 ok write 2", "line 2: completes with a different value than was invoked in line 1"),
+        (
+            "0 invoke cas [1,2]\n 0 ok cas [1,3] true",
+            "line 2: completes with a different value than was invoked in line 1",
+        ),
         ("0 invoke cas [1,2]\n 0 info cas - true", "line 2: result belongs to the completion of a cas"),
         ("0 invoke write 1\n 0 ok write 1 true", "line 2: result belongs to the completion of a cas"),
     ];

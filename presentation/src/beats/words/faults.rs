@@ -50,7 +50,7 @@ impl Words<'_> {
             ),
             [Fault { sides, .. }] if sides.len() > 1 => {
                 let sides: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
-                (listed, format!("No message passes between these sides: {}.", sides.join("; ")))
+                (listed, format!("The partition separates these groups: {}.", sides.join("; ")))
             }
             [Fault { sides, .. }] if sides.len() == 1 => {
                 ("all nodes are on one side".to_owned(), "This partition separates no node from the others.".to_owned())

@@ -15,8 +15,11 @@ pub(super) fn beginning(liars: NodeSet, audiences: [NodeSet; 2]) -> (String, Str
         [NodeSet(0), second] => format!("{} only the second", hear(second)),
         [first, second] => format!("{} only the first, and {} only the second", hear(first), nodes(second)),
     };
-    let name = blanks.fill("{from} begin{s} to lie");
-    (name.clone(), format!("{name}. {} has two faces: {heard}.", if liars.len() == 1 { "It" } else { "Each" }))
+    let name = blanks.fill("{from} become{s} Byzantine");
+    (
+        name.clone(),
+        format!("{name}. {} runs two copies to equivocate: {heard}.", if liars.len() == 1 { "It" } else { "Each" }),
+    )
 }
 
 /// Returns the senders that have sent all their `messages` with one face. `messages` are pairs of a sender and its face.
@@ -33,7 +36,7 @@ impl Words<'_> {
             let Note::OtherFace { face, position, command, differs, .. } = note else { return None };
             let what = if *differs { format!("{} instead", self.commands(&[*command])) } else { "the same".to_owned() };
             let word = self.protocol.position_word;
-            Some(format!("For {word} {position}, its {} face has sent {what}.", face.ordinal()))
+            Some(format!("For {word} {position}, its {} copy has sent {what}.", face.ordinal()))
         };
         self.notes.iter().find_map(words).unwrap_or_default()
     }

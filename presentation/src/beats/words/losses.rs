@@ -56,7 +56,7 @@ impl Words<'_> {
         let sentence = |note: &Note| {
             let Note::Stopped { from, asker } = *note else { return None };
             let blanks = Blanks { to: asker.to_string(), ..Blanks::of(from) };
-            Some(blanks.fill("This stops the answer{plural} of {from} on {its} way to {to}."))
+            Some(blanks.fill("This blocks the answer{plural} of {from} to {to}."))
         };
         self.notes.iter().rev().find_map(sentence).unwrap_or_default()
     }

@@ -81,7 +81,11 @@ impl Words<'_> {
         let (liars, audiences) = (self.world.lying(), self.world.liars().audiences);
         let needs_face = have.len() >= need && have.difference(liars).len() < need;
         let is_mixed = audiences.iter().all(|audience| !audience.is_disjoint(have));
-        let but = if needs_face && is_mixed { " But a face’s vote reaches only the nodes that hear it." } else { "" };
+        let but = if needs_face && is_mixed {
+            " But a copy’s vote reaches only the nodes that hear that copy."
+        } else {
+            ""
+        };
         let travels = have.len() >= need && self.all.iter().any(|message| message.fate == Fate::InFlight);
         let once = if travels { " once the votes arrive" } else { "" };
         format!("{that} makes {only}{}{once}; a quorum is {}.{but}", number(have.len()), number(need))
@@ -170,7 +174,7 @@ impl Words<'_> {
             format!("makes {only}{}{}", number(have.len()), if travels { " once the answers arrive" } else { "" });
         let sum = match have.len() {
             0 if lost.is_empty() => "No node has agreed so far".to_owned(),
-            0 => format!("No consent has reached {asker}"),
+            0 => format!("{asker} has received no support"),
             1 if have.contains(asker) => format!("So far, {asker} has only itself"),
             _ if counted.is_empty() => format!("That {makes}"),
             _ => format!("{}, that {makes}", upper(&counted.join(", but "))),

@@ -33,7 +33,7 @@ pub const BACK: &str = "Back";
 pub const NEXT_BEAT: &str = "Next beat";
 pub const BACK_BEAT: &str = "Back one beat";
 /// The label of the list of the beats so far.
-pub const TRAIL: &str = "The story so far";
+pub const TRAIL: &str = "Key moments so far";
 
 /// The most commands, faults, or reasons that a sentence names one by one.
 const NAMED: usize = 3;
@@ -87,7 +87,7 @@ pub(super) fn tell_namesakes_apart(beats: &mut [Beat]) {
     let alike = |a: &Beat, b: &Beat| delivers(a) && delivers(b) && a.name == b.name && b.events.is_empty();
     for (earlier, beat) in beats.chunk_by_mut(alike).flat_map(|run| run.iter_mut().enumerate().skip(1)) {
         beat.sentence +=
-            &format!(" It has the same name as the previous {}, but it is another message.", number(earlier));
+            &format!(" It has the same name as the previous {}, but it is a different message.", number(earlier));
     }
 }
 
@@ -141,7 +141,7 @@ impl Words<'_> {
                 if *ended {
                     let sentence =
                         format!("{why}{node} became the {leader}{of}, but it stepped down while its disk was writing.");
-                    return (format!("{node} has led only briefly"), sentence);
+                    return (format!("{node} led only briefly"), sentence);
                 }
                 let tells = if self.messages.is_empty() { "" } else { ", and says so" };
                 let remark = self.reason(reason, NodeSet::of(*node), None);
@@ -162,7 +162,7 @@ impl Words<'_> {
                 let why = self.reason(reason, NodeSet::of(*node), None);
                 let why = if why.is_empty() { why } else { format!(", because {why}") };
                 let face =
-                    if self.notes.iter().any(|note| matches!(note, Note::FirstFace)) { "’s first face" } else { "" };
+                    if self.notes.iter().any(|note| matches!(note, Note::FirstFace)) { "’s first copy" } else { "" };
                 (format!("{node}{face} steps down"), format!("{node}{face} no longer acts as the {leader}{why}."))
             }
             BeatClaim::Committed { node, commands, stored } => {
@@ -206,7 +206,7 @@ impl Words<'_> {
                 (fill("{from} catch{es} up"), fill("{from} receive{s} the committed entries that {it} lacked."))
             }
             BeatClaim::Recovered { node } => {
-                (format!("{node} has recovered"), format!("{node} has its log again, and takes part from now on."))
+                (format!("{node} has recovered"), format!("{node} has recovered its log, and takes part again."))
             }
             // Some names of properties are whole statements.
             BeatClaim::Violated { property, why } if property.split(' ').count() > NAMED => {
@@ -215,7 +215,7 @@ impl Words<'_> {
             BeatClaim::Violated { property, why } => (format!("{property} is violated"), format!("{why}.")),
             BeatClaim::Folded(fold) => self.fold(fold),
             BeatClaim::Ended if self.world.network().manual() => {
-                ("the run rests".to_owned(), "Nothing more happens by itself.".to_owned())
+                ("the run is idle".to_owned(), "Nothing more happens by itself.".to_owned())
             }
             BeatClaim::Ended => ("the run ends".to_owned(), "This is the last moment of the run.".to_owned()),
         }
@@ -246,18 +246,18 @@ impl Words<'_> {
                 match (up, self.world.scenario().network.model) {
                     (true, _) => format!("{heard}. {leader} is alive, but {node} cannot know that."),
                     // Where delays have a bound, a long silence does tell a crash from a delay.
-                    (false, Model::Synchronous) => format!("{heard}, and takes it for crashed."),
+                    (false, Model::Synchronous) => format!("{heard}, and suspects that it has crashed."),
                     (false, _) => format!("{heard}. It cannot tell a crash from a delay."),
                 }
             }
             Silence::Unsynchronized { leader } => {
-                format!("{node} has chosen {leader}, but {leader} has not brought it into its epoch in time.")
+                format!("{node} has chosen {leader}, but times out before it has joined {leader}’s epoch.")
             }
             Silence::Unexecuted { leader } => {
                 let blanks = Blanks { to: leader.to_string(), ..Blanks::of(NodeSet::of(node)) };
                 blanks.fill(self.narration().timeout.unwrap_or_default())
             }
-            Silence::SecondFace => format!("A timer of {node}’s second face runs out."),
+            Silence::SecondFace => format!("A timer of {node}’s second copy runs out."),
             Silence::Election => {
                 let election = self.narration().succession.election();
                 format!("The {election} in which {node} took part has not ended in time, so {node} tries again.")
@@ -293,7 +293,7 @@ impl Words<'_> {
                 let blanks = Blanks { to: template::nodes(senders), ..blanks };
                 blanks.fill("{from} receive{s} {what} from {to}, and deliver{s} it.")
             }
-            _ => blanks.fill("{from} hand{s} {what} to {its} application{plural}."),
+            _ => blanks.fill("{from} deliver{s} {what} to {its} application{plural}."),
         };
         let crashes = self.cut_short();
         (name, if crashes.is_empty() { sentence } else { format!("{sentence} Earlier, {crashes}") })

@@ -126,7 +126,7 @@ impl Words<'_> {
             String::new()
         } else {
             let (comes, its) = if passed.len() == 1 { ("comes", "its") } else { ("come", "their") };
-            format!("In the log, {} {comes} first; the story passes over {its} messages.", self.commands(&passed))
+            format!("In the log, {} {comes} first; {its} messages are not shown.", self.commands(&passed))
         }
     }
 }

@@ -28,7 +28,7 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::ADOPT,
             Use::Estimate("{from} adopt{s} {0}"),
-            "{from} know{s} that {1} proposed {0}. That is too little for a decision, but another node may have decided {0}. So \
+            "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided {0}. So \
          {it} take{s} {0} into the next round, and toss{es} no coin.",
         ),
         told(

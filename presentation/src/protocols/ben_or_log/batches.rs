@@ -10,8 +10,8 @@ use consensus_engine::protocols::ben_or_log::{BenOrLog, Standing};
 use consensus_engine::simulation::World;
 
 const TITLE: &str = "Batches of the open epoch";
-const KEY: &str = "Behind the line are the batches that each node has gathered, and then its vote on each: in, out, or \
-                       chosen by a coin. A dashed frame means that the vote is not decided yet.";
+const KEY: &str = "After the line come each node’s batches and its vote on each: in, out, or chosen by a \
+                       coin. A dashed frame means that the vote is not decided yet.";
 const STAGE_KEY: &str = "Each node gathers batches and votes them in or out; a dashed one is undecided. A seat fills when that node’s step has arrived.";
 /// The most nodes among which a batch has room for the name of its first command.
 const NAMED: usize = 3;

@@ -9,10 +9,7 @@ pub const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Batch",
-            everybody(
-                "the batches of {epoch}",
-                "Step 1: a node sends all others its batch, the commands that wait with it.",
-            ),
+            everybody("the batches of {epoch}", "Step 1: a node sends its batch of pending commands to all others."),
         ),
         ("Echo", everybody("the echoes of {epoch}", "Step 2: a node passes on all batches that it knows.")),
         (

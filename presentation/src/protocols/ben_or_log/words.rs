@@ -21,7 +21,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
             format!("tells {to} that epoch {epoch} is decided, and adds no command")
         }
         Message::Decided { epoch, .. } => format!("tells {to} that epoch {epoch} is decided, with {}", sent.commands()),
-        Message::Status { epoch, .. } => format!("tells {to} how far it has come in epoch {epoch}"),
+        Message::Status { epoch, .. } => format!("tells {to} which step it has reached in epoch {epoch}"),
         _ => return None,
     }))
 }

@@ -9,9 +9,9 @@ use super::narration::*;
 use super::{Presenter, ProtocolView, neutral};
 use consensus_engine::protocols::{best_effort, causal, fifo, reliable};
 
-const SEEN: (&str, &str) = ("seen", "Messages received without a gap, from each node in turn");
+const SEEN: (&str, &str) = ("seen", "Messages received without a gap, per node");
 const UNACKED: (&str, &str) = ("unacked", "Messages that each node has yet to acknowledge");
-const HELD_BACK: (&str, &str) = ("pending", "Messages held back, each after its origin and its number there");
+const HELD_BACK: (&str, &str) = ("pending", "Messages held back, each with its origin and its number");
 
 const SHARED: ProtocolView = ProtocolView {
     field: words::field,
@@ -39,12 +39,7 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
             ],
             ..Narration::NEUTRAL
         },
-        meanings: &[
-            SEEN,
-            UNACKED,
-            HELD_BACK,
-            ("next", "Number of the next message to deliver, from each node in turn"),
-        ],
+        meanings: &[SEEN, UNACKED, HELD_BACK, ("next", "Number of the next message to deliver, per node")],
         ..SHARED
     },
     ProtocolView {

@@ -87,4 +87,4 @@ fn skipped(orders: &Orders) -> Option<String> {
     })
 }
 
-pub const CROSSED: &str = "Each line joins a message with the same one in the next row.";
+pub const CROSSED: &str = "Each line connects one message across two rows.";

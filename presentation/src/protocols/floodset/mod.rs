@@ -25,8 +25,8 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     narration: narration::NARRATION,
     topic: Some("rounds"),
     meanings: &[
-        ("begun", "Rounds that it has begun, counting the wait before the first one"),
-        ("instance", "Earlier runs of all rounds that ended without a value"),
+        ("begun", "Rounds that it has begun, including the wait before round 1"),
+        ("instance", "Earlier attempts that ended without a value"),
         ("heard", "Nodes whose set of this round has arrived"),
         ("decided", "Its decision"),
     ],

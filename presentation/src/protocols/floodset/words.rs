@@ -19,7 +19,7 @@ fn set(values: impl Iterator<Item = String>) -> String {
 pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some(match name {
         "round" => ("Round", FieldKind::Plain),
-        "instance" => ("Earlier runs without a value", FieldKind::Plain),
+        "instance" => ("Earlier attempts without a value", FieldKind::Plain),
         "W" => ("Values", FieldKind::Commands),
         _ => return None,
     })

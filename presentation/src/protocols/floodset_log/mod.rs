@@ -23,7 +23,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     meanings: &[
         ("pending", "Commands that wait for the next epoch"),
         ("W", "Commands of this epoch that it knows"),
-        ("begun", "Rounds that it has begun, counting the wait before the first one"),
+        ("begun", "Rounds that it has begun, including the wait before round 1"),
     ],
     work: |world, viewer| Some(OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work)),
     all_to_all: &["Flood"],
@@ -35,9 +35,9 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
 pub const PRESENTER: Presenter = VIEW.presenter();
 
 const TITLE: &str = "Open epoch";
-const KEY: &str = "Behind the line is what each node floods in this epoch. It appends these commands when the \
+const KEY: &str = "After the line come the commands that each node floods in this epoch. It appends them when the \
                               last round ends. A command marked “next” waits for the next round 1.";
-const STAGE_KEY: &str = "Each node floods the commands behind the line, and appends them after the last round. A seat fills when that node’s set has arrived.";
+const STAGE_KEY: &str = "Each node floods the commands after the line, and appends them after the last round. A seat fills when that node’s set has arrived.";
 
 fn claims(world: &World) -> Vec<OrderClaim> {
     let is_kept = world.ledger().is_clean() && world.network().whole() && world.lapses(world.now()).is_empty();

@@ -35,7 +35,7 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::OVERTAKE,
             Use::Beat("a message overtakes another"),
-            "{from} take{s} message {0} of {1}, although message {2} of {1} has not arrived.",
+            "{from} process{es} message {0} of {1}, although message {2} of {1} has not arrived.",
         ),
     ],
     premise: Some(

@@ -12,12 +12,12 @@ use consensus_engine::protocols::lamport::{Lamport, Queued};
 use consensus_engine::simulation::World;
 
 const TITLE: &str = "Queue";
-const KEY: &str = "Behind the line is each node’s queue, sorted by (timestamp, sender). The first message crosses the \
+const KEY: &str = "After the line comes each node’s queue, sorted by (timestamp, sender). The first message crosses the \
                        line once every other node has been heard with a timestamp at least as high.";
-const STAGE_KEY: &str = "A queue is sorted by (timestamp, sender). Its first message needs all seats: one fills when that node is heard \
-                         with a timestamp as high.";
+const STAGE_KEY: &str = "A queue is sorted by (timestamp, sender). Its first message needs all seats. A seat fills when that node’s \
+                         timestamp is at least as high.";
 /// Takes their place in a broken variant, which has other rules.
-const BARE_KEY: &str = "Behind the line is each node’s queue. Each message has its timestamp and its sender.";
+const BARE_KEY: &str = "After the line comes each node’s queue. Each message has its timestamp and its sender.";
 
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     let keys = if is_broken_variant(world.scenario()) { [BARE_KEY; 2] } else { [KEY, STAGE_KEY] };

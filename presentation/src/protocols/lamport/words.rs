@@ -14,8 +14,8 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         Message::Ack { time, origin, .. } => {
             format!("tells {to} that it has a message of {origin}, and that its clock has reached {time}")
         }
-        Message::Status { taken: 0, .. } => format!("tells {to} that it has taken none of its messages"),
-        Message::Status { taken, .. } => format!("tells {to} that it has taken its messages up to number {taken}"),
+        Message::Status { taken: 0, .. } => format!("tells {to} that it has processed none of its messages"),
+        Message::Status { taken, .. } => format!("tells {to} that it has processed its messages up to number {taken}"),
         _ => return None,
     }))
 }
@@ -34,7 +34,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     match name {
-        "clock" => Some(format!("Its logical clock stands at {}.", datum.number()?)),
+        "clock" => Some(format!("Its logical clock is {}.", datum.number()?)),
         _ => broadcast::words::variable(name, datum, node),
     }
 }

@@ -23,7 +23,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         ("seen", "The highest ballot that it has heard of"),
         ("reports", "Accepted commands that their promises reported"),
         ("slot_in", "The next free slot"),
-        ("acceptors", "Nodes that have accepted, for each open slot in turn"),
+        ("acceptors", "Nodes that have accepted, per open slot"),
         ("queue", "Commands that wait for a slot"),
         ("snapshot", "Slots in its snapshot"),
         ("disk", "Its earlier disk"),

@@ -26,7 +26,7 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::KEEP_REPORTED_VALUE,
             Use::Remark,
-            "Among the promises that it has received, the latest report is that value, from ballot {1}.",
+            "That value has the highest ballot, {1}, among those that the promises report.",
         ),
         told(
             rule::OWN_VALUE,

@@ -22,10 +22,10 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     topic: Some("liars"),
     meanings: &[
         ("changing", "Whether it waits for that view to begin"),
-        ("accepted", "Commands that it has accepted in this view, each after its sequence number"),
-        ("prepared", "Commands for which it was prepared, each after its sequence number"),
+        ("accepted", "Commands that it has accepted in this view, each with its sequence number"),
+        ("prepared", "Commands for which it was prepared, each with its sequence number"),
         ("pending", "Commands that it waits for"),
-        ("changes", "The view for which each replica has left"),
+        ("changes", "The view that each replica is changing to"),
     ],
     work: votes::of,
     all_to_all: &["PREPARE", "COMMIT", "VIEW-CHANGE"],
@@ -49,7 +49,7 @@ fn message(sent: &Sent<'_>) -> Option<Speech> {
         Message::Commit { number, .. } => {
             Speech::new(format!("tells {to} that a quorum has accepted {what} for sequence number {number}"))
         }
-        Message::ViewChange { view, .. } => Speech::new(format!("tells {to} that it has left for view {view}")),
+        Message::ViewChange { view, .. } => Speech::new(format!("tells {to} that it is changing to view {view}")),
         Message::NewView { view, .. } => Speech::new(format!("shows {to} the reports with which view {view} begins")),
         Message::Status { executed: 0, .. } => Speech::new(format!("tells {to} that it has executed nothing")),
         Message::Status { executed, .. } => {

@@ -39,7 +39,7 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(rule::LEAVE, Use::StepDown, "it leaves for view {0}"),
+        told(rule::LEAVE, Use::StepDown, "it changes to view {0}"),
         told(
             rule::REPEAT_PREPARED,
             Use::Remark,
@@ -52,7 +52,7 @@ pub const NARRATION: Narration = Narration {
     commit: Some("{from} has COMMIT from a quorum{quorum}, and executes {what}."),
     removal: Some("{from} give{s} up what {it} had accepted and not executed: {what}."),
     timeout: Some(
-        "{from} has waited too long for a command to be executed, and blames the primary {to}. It sets its open commands aside.",
+        "{from} has waited too long for a command to be executed, and suspects the primary {to}. It sets its pending commands aside.",
     ),
     succession: Succession::Views,
     premise: Some(

@@ -29,7 +29,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         ("nextIndex[]", "Next index to send to each follower"),
         ("matchIndex[]", "Last index that each follower has acknowledged"),
         ("in flight", "Unanswered messages with entries, for each follower"),
-        ("probing", "Whether it still searches for the index up to which their logs match"),
+        ("probing", "Whether it is still searching for the last matching index"),
         ("lease until", "End of its lease, by its own clock"),
     ],
     ..neutral::VIEW

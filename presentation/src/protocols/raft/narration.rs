@@ -6,7 +6,7 @@ use consensus_engine::protocol::Purpose;
 use consensus_engine::protocols::raft::pseudocode as rule;
 
 const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
-const HEARS_LEADER: &str = "{it} still take{s} {0} for the leader";
+const HEARS_LEADER: &str = "{it} still believe{s} that {0} leads";
 const LEASE: &str = "a leader’s lease may rely on {them}";
 
 pub const NARRATION: Narration = Narration {

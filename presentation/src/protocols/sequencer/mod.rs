@@ -13,7 +13,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     narration: narration::NARRATION,
     meanings: &[
         ("unacked", "Messages that each node has yet to acknowledge"),
-        ("pending", "Messages held back, each after its sequence number"),
+        ("pending", "Messages held back, each with its sequence number"),
         ("unnumbered", "Its own broadcasts that still wait for a sequence number"),
         ("seqnum", "The next sequence number"),
     ],

@@ -40,7 +40,7 @@ pub const NARRATION: Narration = Narration {
             Use::StepDown,
             "it has been unable to commit for {1} ms (a rule that is not in the paper)",
         ),
-        told(rule::START_VIEW_CHANGE, Use::StepDown, "it leaves for view {1}"),
+        told(rule::START_VIEW_CHANGE, Use::StepDown, "it changes to view {1}"),
         told(rule::START_VIEW, Use::Remark, "The view starts with the log of {1}."),
     ],
     succession: Succession::Views,

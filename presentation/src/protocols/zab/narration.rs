@@ -16,7 +16,7 @@ pub const NARRATION: Narration = Narration {
             phrase(
                 Part::Report,
                 "{from} follow{s} {to}",
-                "{from} take{s} {to} for the winner, and tell{s} it with CEPOCH which epoch {it} last promised.",
+                "{from} believe{s} that {to} has won, and tell{s} it with CEPOCH which epoch {it} last promised.",
                 "",
             ),
         ),
@@ -48,7 +48,7 @@ pub const NARRATION: Narration = Narration {
             Use::StepDown,
             "{0} has promised the later epoch {1} (a rule that is not in the paper)",
         ),
-        told(rule::ELECTED, Use::Remark, "A quorum has come to vote for {2}."),
+        told(rule::ELECTED, Use::Remark, "A quorum now votes for {2}."),
         told(rule::LEADER_EXISTS, Use::Remark, "{0} has announced that it has won an election."),
         told(rule::CHOOSE_HISTORY, Use::Remark, "That history comes from {0}."),
     ],
@@ -62,7 +62,7 @@ pub const NARRATION: Narration = Narration {
             "whose history is of a later epoch",
             "whose history ends with a higher zxid",
             "which has an equally new history and a higher id",
-            "which has lost fewer elections in a row. That rule is not in the paper, and counts before history and id",
+            "which has lost fewer elections in a row. That rule is not in the paper, and takes priority over history and id",
         ],
     }),
     ..Narration::NEUTRAL

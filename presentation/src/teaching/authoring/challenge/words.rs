@@ -15,15 +15,15 @@ pub const START_FROM: &str = "Or start from a shipped challenge";
 pub const COPY: &str = "Edit a copy";
 
 pub const GOAL: &str = "The goal";
-pub const GOAL_NOTE: &str = "Your moves bring about each of these, and doing nothing does not.";
+pub const GOAL_NOTE: &str = "Only your actions cause these outcomes.";
 pub const STILL_LEADS: &str = "“No leader” is not among them: in this run, a leader that is cut off goes on believing that \
     it leads. With the quorum check, it steps down.";
-pub const QUORUM_CHECK: &str = "Switch the quorum check on, and ask for no leader";
+pub const QUORUM_CHECK: &str = "Turn on check quorum, and use the goal “No leader”";
 pub const OWN_GOAL: &str = "As in the file: ";
 pub const NUMBER: &str = "at least";
 pub const SECONDS: &str = "seconds";
 pub const MOVES: &str = "Students may";
-pub const MOST_MOVES: &str = "At most so many moves (empty for no limit)";
+pub const MOST_MOVES: &str = "Maximum number of moves (empty for no limit)";
 pub const SOLUTION: &str = "Your solution";
 pub const TAKEOVER: &str = "Students take over";
 pub const PLAY_AGAIN: &str = "Change it on the stage";
@@ -49,11 +49,10 @@ pub const FAIR: &str = "Your solution meets the goal, and doing nothing does not
 pub const IMPOSSIBLE: &str =
     "Students win this challenge by claiming that it is impossible. The checker judges the claim.";
 pub const TRYING: &str = "Trying random moves …";
-pub const NOTHING_WINS: &str = "Doing nothing meets this goal. Ask for more, or choose another goal.";
-pub const NOTHING_ALLOWED: &str = "Students may make no move. Allow at least those of your solution.";
+pub const NOTHING_WINS: &str = "Doing nothing meets this goal. Make it harder, or choose another goal.";
+pub const NOTHING_ALLOWED: &str = "No move is allowed. Allow at least the moves of your solution.";
 pub const NO_MOVE: &str = "There is no move for students to find. First do it yourself: crash a node, for instance, or partition the network.";
-pub const NOTHING_ACHIEVED: &str =
-    "Your moves bring about no goal that waiting would not. Try a stronger fault, or let students take over earlier.";
+pub const NOTHING_ACHIEVED: &str = "Your actions cause no outcome that would not happen anyway. Try a stronger fault, or let students take over earlier.";
 
 /// A text of a challenge.
 #[derive(Clone, Copy, Debug)]
@@ -115,8 +114,11 @@ pub fn no_step(intervention: &str) -> String {
 }
 
 pub fn by_chance(won: u64, tried: u64, easy: bool) -> String {
-    let advice =
-        if easy { " It is easy: students may solve it without thinking. Ask for more, or allow less." } else { "" };
+    let advice = if easy {
+        " It is easy: students may solve it without thinking. Make the goal harder, or allow fewer moves."
+    } else {
+        ""
+    };
     format!("Random moves met it in {won} of {tried} tries.{advice}")
 }
 
@@ -185,7 +187,7 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
         Goal::Leaders(least) => {
             let nodes = english::count(*least as usize, "node", "nodes");
             let lead = if *least == 1 { "leads" } else { "lead at once" };
-            (format!("{nodes} {lead}"), format!("Bring about a moment at which {nodes} each believe that they lead"))
+            (format!("{nodes} {lead}"), format!("Make {nodes} believe at the same time that they lead"))
         }
         Goal::NoLeader(_) => {
             (format!("No {leader} {time}"), format!("Keep the cluster without a {leader} {time} in a row"))
@@ -194,13 +196,14 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
             let (first, time) = (if decides { "decision" } else { "delivery" }, typed(goal, *ms));
             let until = typed(goal, scenario.opens_at_us.unwrap_or(0) / 1000 + ms);
             (
-                format!("The first {first} is held off for {time} s"),
-                format!("Hold off the very first {first}: there must be none up to {until} s of the run"),
+                format!("The first {first} is delayed for {time} s"),
+                format!("Delay the first {first}: there must be none in the first {until} s of the run"),
             )
         }
-        Goal::Stuck(name) => {
-            (format!("{} stalls", name.text()), format!("Make {} stall, so that it is owed and not met", name.text()))
-        }
+        Goal::Stuck(name) => (
+            format!("{} stalls", name.text()),
+            format!("Make {} stall: it must be due, and still not met", name.text()),
+        ),
         Goal::Stalled(_) => (format!("The run is stalled {time}"), format!("Keep the run stalled {time} in a row")),
         Goal::Apart(_) => (
             format!("The nodes’ lists differ {time}"),
