@@ -18,8 +18,12 @@ pub const PACKED_COURSE: &str = "lessons/course.json";
 
 thread_local! {
     static CONTEXT: Context = Route::parse(&text()).1;
-    static COURSE: Option<String> = parameter("lessons")
-        .or_else(|| document().query_selector("script[data-course]").ok().flatten().map(|_| PACKED_COURSE.to_owned()));
+    static COURSE: Option<String> = parameter("lessons").or_else(|| packed_course()?.get_attribute("data-file"));
+}
+
+/// Returns the element with the collection, in Base64, if the page is the HTML file of a course or part of a SCORM package.
+pub fn packed_course() -> Option<web_sys::Element> {
+    crate::dom::find("head > script:is([data-file='lessons/course.json'], [data-file='lessons/collection.json'])")
 }
 
 fn text() -> String {

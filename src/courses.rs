@@ -2,12 +2,14 @@
 
 mod fetching;
 mod kept;
+pub mod store;
 
 pub use fetching::fetch;
 pub use kept::{Opened, keep_course, keep_file, keep_sheet, kept_course, kept_file, kept_sheet};
 
+use crate::route::{Destination, Route};
 use crate::workbench::catalogue::{CATALOGUE, Listed};
-use crate::{address, files};
+use crate::{address, files, learner, storage};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::{DeckEntry, DeckFile, Slide};
 use consensus_engine::learning::lesson::Exercise;
@@ -28,6 +30,9 @@ use std::rc::Rc;
 /// The collection that comes with the playground.
 pub const SHIPPED: &str = "lessons/collection.json";
 
+/// The folder of the ready plans.
+const PLANS: &str = "courses/";
+
 /// What an address puts before the number of a deck, or the id of an exercise, that the course holds.
 pub const IN_COURSE: &str = "course:";
 
@@ -35,6 +40,12 @@ pub const IN_COURSE: &str = "course:";
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Course {
     pub title: String,
+    /// The language of the lecturer's own texts, if it declares one.
+    pub language: Option<String>,
+    /// The ids of the items that it takes from the playground. These are in English.
+    shipped: Vec<String>,
+    /// Why the host's file could not be loaded, if this is the copy from an earlier visit.
+    pub fault: Option<String>,
     /// The title of each group, and its lessons.
     pub lessons: Vec<(String, Vec<Rc<Lesson>>)>,
     /// The title of each group, and its challenges.
@@ -74,6 +85,32 @@ impl Course {
     pub fn all_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
         self.listed_challenges().chain(&self.offered)
     }
+
+    /// Returns the language of the lesson or the challenge with this id, if it is the lecturer's own.
+    pub fn language_of(&self, id: &str) -> Option<String> {
+        let is_listed = self.all_lessons().any(|own| own.id == id) || self.listed_challenges().any(|own| own.id == id);
+        self.language.clone().filter(|_| is_listed && !self.shipped.iter().any(|name| name == id))
+    }
+
+    /// Returns the route of its only item, where the learner has left it, or `None` if it has several.
+    pub fn only_task(&self) -> Option<Route> {
+        let decks = || self.scenarios.iter().chain(&self.decks);
+        let others = self.practice.len() + self.exercises.len() + decks().count();
+        if self.all_lessons().count() + self.listed_challenges().count() + others != 1 {
+            return None;
+        }
+        let lesson = |own: &Rc<Lesson>| Destination::Lesson(own.id.clone(), learner::record().stop(own).unwrap_or(0));
+        let destination = (self.all_lessons().next().map(lesson))
+            .or(self.listed_challenges().next().map(|own| Destination::Challenge(own.id.clone())))
+            .or(self.exercises.first().map(|own| Destination::Workbench(own.key.clone())))
+            .or(decks().next().map(|own| Destination::Deck(own.source.clone(), 0)));
+        destination.map(Route::from).or(self.practice.first().map(sheet_route))
+    }
+}
+
+/// Returns the route of a practice set, with the answers that were last given in this browser.
+pub fn sheet_route(set: &Rc<PracticeSet>) -> Route {
+    Route { run: Some(kept_sheet(set).link()), ..Destination::Set(set.id.clone()).into() }
 }
 
 impl ListedExercise {
@@ -102,6 +139,11 @@ pub fn is_own() -> bool {
     address::course().is_some() || kept_course().is_some()
 }
 
+/// Returns the language of the lesson or the challenge with this id, if the course of the site declares one for it.
+pub fn language(id: &str) -> Option<String> {
+    ON_SITE.with_borrow(|site| site.language_of(id))
+}
+
 /// Returns whether an address can name this lesson: one from the visitor's disk is unknown to another page.
 pub fn site_has_lesson(lesson: &Lesson) -> bool {
     ON_SITE.with_borrow(|site| site.all_lessons().any(|own| own.id == lesson.id && own.title == lesson.title))
@@ -117,9 +159,15 @@ pub fn site_address() -> String {
     address::course().unwrap_or_else(|| SHIPPED.to_owned())
 }
 
+/// Returns the address of the ready plan with this name.
+pub fn plan(name: &str) -> String {
+    format!("{PLANS}{}.json", escape(name))
+}
+
 fn folder_of(address: &str) -> Folder<'_> {
     match address {
         "" | SHIPPED | address::PACKED_COURSE => Folder::Shipped,
+        _ if address.starts_with(PLANS) && address::parameter("lessons").as_deref() != Some(address) => Folder::Shipped,
         _ => Folder::Own(&address[..address.rfind('/').map_or(0, |slash| slash + 1)]),
     }
 }
@@ -129,10 +177,30 @@ pub async fn load() -> Result<Course, String> {
     if let Some(opened) = kept_course() {
         return read(&opened.text, "").await;
     }
-    let course = load_from(&site_address()).await?;
+    let course = match address::parameter("lessons") {
+        Some(address) => load_hosted(address).await?,
+        None => load_from(&site_address()).await?,
+    };
     ON_SITE.set(course.clone());
     yew::platform::spawn_local(store_workbench(course.exercises.clone()));
     Ok(course)
+}
+
+/// Loads a lecturer's collection from the host, and keeps a copy. That copy stands in if a later version cannot be loaded.
+async fn load_hosted(address: String) -> Result<Course, String> {
+    let name = store::name("course");
+    match load_from(&address).await {
+        Ok(course) => {
+            yew::platform::spawn_local(async move {
+                whole_file(&address).await.iter().for_each(|text| storage::write(&name, text));
+            });
+            Ok(course)
+        }
+        Err(fault) => match read(&storage::read(&name).unwrap_or_default(), "").await {
+            Ok(copy) => Ok(Course { fault: Some(fault), ..copy }),
+            Err(_) => Err(fault),
+        },
+    }
 }
 
 /// Loads the collection at `address`. An error is one sentence.
@@ -142,9 +210,18 @@ pub async fn load_from(address: &str) -> Result<Course, String> {
 
 /// Returns the text of the collection at `address`, with the lecturer's own files in it. An error is one sentence.
 pub async fn whole_file(address: &str) -> Result<String, String> {
+    Ok(gathered(address, Shipped::Keep).await?.to_string())
+}
+
+/// Returns the collection at `address`, with the shipped files in it, too. An error is one sentence.
+pub async fn file_with_shipped(address: &str) -> Result<Value, String> {
+    gathered(address, Shipped::Replace).await
+}
+
+async fn gathered(address: &str, shipped: Shipped) -> Result<Value, String> {
     let mut file = json::parse(fetch(address).await?.as_bytes())?;
-    gather(&mut file, folder_of(address), Shipped::Keep).await?;
-    Ok(file.to_string())
+    gather(&mut file, folder_of(address), shipped).await?;
+    Ok(file)
 }
 
 /// Reads a file from the visitor's disk for handing it out, with the site's files that it names. An error is one sentence.
@@ -159,7 +236,7 @@ pub async fn read(text: &str, source: &str) -> Result<Course, String> {
     let mut file = json::parse(text.as_bytes())?;
     let scenarios = read_deck(text, source).await?.map(|deck| if source.is_empty() { numbered(deck, 0) } else { deck });
     file[Part::Scenario.field()] = Value::Null;
-    gather(&mut file, folder_of(source), Shipped::Replace).await?;
+    let shipped = gather(&mut file, folder_of(source), Shipped::Replace).await?;
     let mut decks = Vec::new();
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
         decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| numbered(deck, number)));
@@ -167,6 +244,9 @@ pub async fn read(text: &str, source: &str) -> Result<Course, String> {
     let set = |item| PracticeSet::read(item).map(Rc::new);
     let mut course = Course {
         title,
+        language: file["language"].as_str().map(str::to_owned),
+        shipped,
+        fault: None,
         lessons: groups(&file, Part::Lesson, Lesson::from_json)?,
         challenges: groups(&file, Part::Challenge, Challenge::from_json)?,
         offered: Vec::new(),
@@ -247,9 +327,21 @@ pub async fn load_deck(address: &str) -> Result<Rc<Deck>, String> {
         let found = scenarios.into_iter().chain(decks).find(|deck| deck.source == address);
         return found.ok_or_else(|| outline::words::NO_DECK.to_owned());
     }
-    let deck = read_deck(&fetch(address).await?, address).await;
-    let deck = deck.and_then(|deck| deck.ok_or(deck::words::NO_SCENARIOS.to_owned()));
-    deck.map_err(|sentence| format!("{address}: {sentence}"))
+    let text = fetch(address).await?;
+    whole_deck(&text, address).await.map_err(|sentence| format!("{address}: {sentence}"))
+}
+
+/// Reads the scenarios of a collection as a deck. Without scenarios, its decks follow each other as one.
+async fn whole_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
+    if let Some(deck) = read_deck(text, address).await? {
+        return Ok(deck);
+    }
+    let Course { title, decks, .. } = read(text, address).await?;
+    let slides: Vec<Slide> = decks.iter().flat_map(|deck| deck.slides.iter().cloned()).collect();
+    if slides.is_empty() {
+        return Err(deck::words::NO_SCENARIOS.to_owned());
+    }
+    Ok(Rc::new(Deck { title, slides, source: address.to_owned() }))
 }
 
 /// Reads the deck of a collection, and loads the files that it names. `source` is the address of the collection, and empty

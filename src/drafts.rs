@@ -78,6 +78,7 @@ pub fn handed_out(key: Key) -> Option<Draft> {
 }
 
 pub fn hand_out(key: Key, draft: &Draft) {
+    storage::ask_to_persist();
     store(&given_name(key), &Draft::new(draft.kind, draft.file.clone()));
 }
 
@@ -86,7 +87,14 @@ pub fn lasts(key: Key) -> bool {
     storage::lasts(INDEX) && storage::lasts(&draft_name(key))
 }
 
+/// Returns the number of the draft with the same file, or else adds this one.
+pub fn keep_draft(draft: Draft) -> Key {
+    let same = all().into_iter().find(|(_, own)| own.file == draft.file).map(|(key, _)| key);
+    same.inspect(|key| keep(*key)).unwrap_or_else(|| add(draft))
+}
+
 pub fn add(draft: Draft) -> Key {
+    storage::ask_to_persist();
     let key = index().last + 1;
     store(&draft_name(key), &draft);
     keep(key);

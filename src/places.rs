@@ -1,5 +1,6 @@
 //! The five places of the page, and the features that each of them holds. The header, the tabs and the search read this.
 
+use crate::courses;
 use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
 use crate::state::{Screen, State};
 use consensus_presentation::compare::Kind;
@@ -17,24 +18,24 @@ pub mod words {
     pub const NOT_OPENED: &str = "This address cannot be opened.";
     pub const TO_PLAYGROUND: &str = "Open the playground";
 
-    pub const TEACH: &str = "Teach with the playground";
-    pub const TEACH_NOTE: &str =
-        "Your students need a link and a browser. There are no accounts, and nothing is uploaded.";
+    pub const OPEN: &str = "Open a file";
+    pub const TEACH: &str = "Teach with a ready plan";
+    pub const TEACH_NOTE: &str = "Each plan has timed slides, questions for the room, a handout to print, and homework.";
+    pub const UNDER_SHARE: &str = "To save a run as a figure, or to embed it in your own notes, choose Share above the run.";
+    pub const PRESENT: &str = "Present the slides";
+    pub const PRINT: &str = "Print the handout";
+    pub const HAND_OUT_HOMEWORK: &str = "Hand out the homework";
+    pub const TIMETABLE: &str = "Timetable";
+    pub const MATERIAL: &str = "Your material";
+    pub const MATERIAL_NOTE: &str =
+        "Make your own homework, lessons, slides and courses. There are no accounts, and nothing is uploaded.";
     pub const MAKE: &str = "Make homework, a lesson or slides from a run";
-    pub const OWN_FILE: &str = "Open your own lesson, challenge or slides";
+    pub const START_FROM: &str = "Or start from a copy";
+    pub const SHIPPED_COURSE: &str = "The shipped course";
+    pub const THIS_COURSE: &str = "This course";
     pub const MARKING: &str = "Mark a class";
-    pub const OPEN_TABLE: &str = "Open your students' links";
-    pub const OWN_HOMEWORK: &str =
-        "The page knows the shipped challenges and your drafts. For other homework, open its file first:";
-    pub const SET_HOMEWORK: &str = "Set homework";
-    pub const HOMEWORK_STEPS: [(&str, &str); 3] = [
-        ("", "Do on the stage what your students are to do. The page turns that into a challenge, which you hand out."),
-        ("", "Each student solves it, and hands in the link that the page then offers."),
-        ("Mark the class", " from a table of names and links, such as the export of your learning platform."),
-    ];
-    pub const MAKE_CHALLENGE: &str = "Make a challenge from a run";
-    pub const OWN_FILES: &str = "If you have a file already";
-    pub const HOW_TO_WRITE: &str = "How to write such a file";
+    pub const MARKING_NOTE: &str =
+        "Open a table with your students’ names and links, such as the export of your learning platform.";
 
     pub const ALL_CHALLENGES: &str = "All challenges";
     pub const ALL_PRACTICE: &str = "All practice";
@@ -44,6 +45,20 @@ pub mod words {
     pub const RUN_ALONE: &str = "This run at this moment, without the lesson:";
 
     pub const CHALLENGES_NOTE: &str = "You are the network: reach a goal with the faults that the challenge allows.";
+
+    pub fn minutes(minutes: u64) -> String {
+        format!("{minutes} minutes")
+    }
+
+    /// Returns the title of the course with the homework of a plan.
+    pub fn homework_of(plan: &str) -> String {
+        format!("Homework: {plan}")
+    }
+
+    /// Says that a lecturer's file has been opened for marking.
+    pub fn open_for_marking(title: &str) -> String {
+        format!("“{title}” is open. Now open the table with your students’ links.")
+    }
 
     pub fn no_scenario(name: &str) -> String {
         format!("No scenario called “{name}” comes with the playground. Choose one under Explore.")
@@ -106,7 +121,6 @@ impl Place {
     /// Returns the place of what the page shows. The search belongs to none.
     pub fn of(state: &State) -> Option<Place> {
         match state.screen.destination() {
-            Destination::Page(Page::Draft(_)) => Some(Place::Teach),
             Destination::Page(_) => feature_of(state).map(|feature| feature.place),
             Destination::Lesson(..) | Destination::Challenge(_) | Destination::Practice(..) | Destination::Set(_) => {
                 Some(Place::Learn)
@@ -119,14 +133,35 @@ impl Place {
     }
 }
 
+/// Returns whether the header offers a place or a tab. A lecturer's course offers only those for which it has contents.
+pub fn is_offered(state: &State, route: &Route) -> bool {
+    let (Some(Ok(course)), Destination::Page(page)) = (&state.course, &route.destination) else {
+        return !courses::is_own() || *route == Route::default();
+    };
+    match page {
+        _ if !courses::is_own() => true,
+        Page::Teach => false,
+        Page::Exercises => !course.exercises.is_empty(),
+        Page::Practice | Page::Test => !course.practice.is_empty(),
+        Page::Challenges(_) => !course.challenges.is_empty(),
+        Page::Remember => !course.lessons.is_empty(),
+        _ => true,
+    }
+}
+
 /// Returns the feature whose own screen the page shows.
 pub fn feature_of(state: &State) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) if matches!(state.layout.pane, Pane::Compare(_)) => {
             features().into_iter().find(|feature| matches!(feature.route.layout.pane, Pane::Compare(_)))
         }
-        (_, destination @ Destination::Page(_)) => {
-            let shown = Route::from(destination);
+        (_, Destination::Page(page)) => {
+            let shown = Route::from(match page {
+                Page::Print(plan) if plan.is_empty() => Page::Lessons,
+                Page::Plan(_) | Page::Print(_) => Page::Teach,
+                Page::Draft(_) => Page::Material,
+                page => page,
+            });
             features().into_iter().find(|feature| shown.shares_entry(&feature.route))
         }
         _ => None,
@@ -145,23 +180,23 @@ pub fn features() -> Vec<Feature> {
     let dialog = |dialog| laid_out(Layout { dialog: Some(dialog), ..Layout::default() });
     vec![
         other(Play, "Algorithm", beside(Details::Algorithm(None)), "The pseudocode beside the run, with the line that is executed.", "code"),
-        other(Play, "History", pane(Pane::History), "The run as a space–time diagram, with Lamport clocks and vector clocks.", "sequence chart logical time happened before concurrent causal past future"),
-        other(Play, "Guarantees", beside(Details::Properties), "What the protocol promises, and whether this run has kept to it.", "properties"),
+        other(Play, "Diagram", pane(Pane::History), "The run as a space–time diagram, with Lamport clocks and vector clocks.", "history sequence chart logical time happened before concurrent causal past future"),
+        other(Play, "Guarantees", beside(Details::Properties), "What the protocol guarantees, and whether that holds in this run.", "properties"),
         other(Play, "Events", beside(Details::Events), "All events of the run, with a search.", "trace"),
         other(Play, "What the clients see", pane(Pane::Clients), "The operations of the clients, and whether they are linearizable.", "reads writes"),
         other(Play, "Network models", dialog(Dialog::Networks), "Choose a synchronous, partially synchronous or asynchronous network.", ""),
-        other(Play, "Make the leader lie", dialog(Dialog::More), "In a log with a leader, give the leader two faces. The button is under More.", "byzantine liar two-faced"),
+        other(Play, "Make the leader equivocate", dialog(Dialog::More), "In a log with a leader, make the leader Byzantine. The button is under More.", "byzantine equivocation liar lie two-faced"),
         other(Play, "Partition the network", dialog(Dialog::Partition), "Divide the nodes into groups that cannot reach each other.", "cut"),
         other(Play, "Settings", dialog(Dialog::Settings), "Delays, losses, clients, and the settings of the protocol.", "options configuration"),
         other(Play, "Colours", dialog(Dialog::More), "Choose the light or the dark colour scheme, under More.", "theme mode colors language licences"),
         other(Play, "Keys", dialog(Dialog::Keys), "The keys of the page and of a clicker.", "keyboard shortcuts"),
         other(Play, "Share", dialog(Dialog::Share), "The link to a run at one moment.", "url address"),
-        if crate::courses::is_own() { tab(Learn, outline::words::COURSE, Page::Lessons.into(), outline::words::FRONT_PAGE, "lessons continue") } else { tab(Learn, "Lessons", Page::Lessons.into(), "A first course on consensus. Your progress is kept.", "tutorial continue") },
+        if courses::is_own() { tab(Learn, outline::words::COURSE, Page::Lessons.into(), outline::words::FRONT_PAGE, "lessons continue") } else { tab(Learn, "Lessons", Page::Lessons.into(), "A core path of about 30 minutes, and lessons that go deeper.", "tutorial continue") },
         tab(Learn, "Practice", Page::Practice.into(), "Exam questions about real runs, by topic.", "drill quiz"),
         tab(Learn, "Test me", Page::Test.into(), "Ten mixed questions that find your weak topics.", "exam quiz score"),
         tab(Learn, "Challenges", Page::Challenges(Filter::default()).into(), words::CHALLENGES_NOTE, "puzzles"),
         tab(Learn, "Glossary", Page::Glossary(String::new()).into(), "The terms of the field, with runs and lessons that show them.", "definitions"),
-        tab(Learn, "Summary", Page::Remember.into(), "What to remember from all lessons, on one page.", "cheat sheet revision print"),
+        tab(Learn, "Summary", Page::Remember.into(), "The core path on one page, or all lessons in full.", "cheat sheet revision print"),
         tab(Explore, "Scenarios", Page::Scenarios(Filter::default()).into(), "Runs that open shortly before the moment that matters.", "examples outages bugs"),
         tab(Explore, "Map", Page::MAP.into(), "Every protocol in every network, side by side.", "overview table"),
         tab(Explore, "Compare", pane(Pane::Compare(Kind::Protocols)), "The same faults under other protocols or networks.", "comparison"),
@@ -170,12 +205,12 @@ pub fn features() -> Vec<Feature> {
         tab(Explore, "Logs", Page::Logs.into(), message_log::words::ABOUT, "debug lab audit my own Raft bug Go Java test fails"),
         other(Build, "Exercises", Page::Exercises.into(), "Write a protocol in JavaScript, and get the run that breaks it.", "programming labs"),
         other(Build, "Workbench", Destination::Workbench(String::new()).into(), "The editor for a protocol of your own.", "write JavaScript code"),
-        tab(Teach, "Overview", Page::Teach.into(), "What the playground offers a lecturer.", "teach teacher course offline single file download"),
-        tab(Teach, outline::words::MY_COURSE, Page::MyCourse.into(), outline::words::ABOUT, "collection week HTML zip offline"),
-        tab(Teach, "Homework", Page::Homework.into(), "Set a challenge or a practice set, with a personal instance for each student.", "assignment handout SCORM Moodle make own challenge editor"),
+        tab(Teach, "Plans", Page::Teach.into(), "Ready lecture plans and a lab, with slides, a handout and homework.", "teach teacher lecturer offline single file download"),
+        tab(Teach, words::MATERIAL, Page::Material.into(), "Make your own homework, lessons, slides and courses.", "my course collection drafts copy edit open HTML zip"),
         tab(Teach, "Marking", Page::Marking.into(), "Mark a class from a table of names and links.", "grade grading marks"),
-        other(Teach, "Slides", Destination::Deck("decks/consensus.json".to_owned(), 0).into(), "A deck of runs for a projector and a clicker.", "lecture presentation"),
-        other(Teach, "Copy a lesson", Page::CopyLesson.into(), "Start from a lesson of the playground, and change its steps and words.", "make edit own"),
+        other(Teach, "Lab plan", Page::Plan("lab".to_owned()).into(), "A ready lab, with slides, a handout and programming exercises.", "practical tutorial session"),
+        other(Teach, "Homework", Page::Material.into(), "Make a challenge or a practice set, and hand it out.", "set assignment handout SCORM Moodle own editor"),
+        other(Teach, "Slides", Destination::Deck("decks/consensus.json".to_owned(), 0).into(), "A deck of runs for a projector and a clicker.", "presentation"),
         other(Teach, "Figures", dialog(Dialog::Figure), "Save a run as SVG, PNG or Mermaid, for a handout.", "export print image diagram"),
         other(Teach, "Embedding", dialog(Dialog::Share), "Put a live run into course notes or slides with two lines of HTML.", "embed iframe element"),
     ]

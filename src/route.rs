@@ -70,10 +70,14 @@ pub enum Page {
     Histories,
     Logs,
     Exercises,
+    /// The list of the ready plans.
     Teach,
-    MyCourse,
-    CopyLesson,
-    Homework,
+    /// The name of a ready plan.
+    Plan(String),
+    /// The handout of the ready plan with this name. Without a name, it is that of the course that the page shows.
+    Print(String),
+    /// The lecturer's drafts.
+    Material,
     Marking,
     /// The number of a lecturer's draft in this browser.
     Draft(String),
@@ -227,11 +231,12 @@ impl Page {
     pub const MAP: Page = Page::Map { crash: true };
 
     /// Returns all pages under their names in the address, and takes their settings out of the query.
-    fn all(query: &mut Query) -> [(&'static str, Page); 18] {
+    fn all(query: &mut Query) -> [(&'static str, Page); 20] {
         let mut text = |name| query.take_text(name).unwrap_or_default();
         let filter = Filter { protocol: text("protocol"), topic: text("topic") };
         // Released addresses switch on the adversary and the liar, which the map always shows.
         let [crash, ..] = ["crash", "adversary", "liar"].map(|name| text(name) == "on");
+        let plan = text("plan");
         [
             ("lessons", Page::Lessons),
             ("practice", Page::Practice),
@@ -245,9 +250,12 @@ impl Page {
             ("logs", Page::Logs),
             ("exercises", Page::Exercises),
             ("teach", Page::Teach),
-            ("course", Page::MyCourse),
-            ("copy-lesson", Page::CopyLesson),
-            ("homework", Page::Homework),
+            ("plan", Page::Plan(plan.clone())),
+            ("print", Page::Print(plan)),
+            ("course", Page::Material),
+            // Released addresses have two more names for it.
+            ("copy-lesson", Page::Material),
+            ("homework", Page::Material),
             ("marking", Page::Marking),
             ("draft", Page::Draft(text("draft"))),
             ("search", Page::Search(text("q"))),
@@ -267,6 +275,7 @@ impl Page {
             }
             Page::Glossary(term) => vec![("term", term)],
             Page::Map { crash: true } => vec![("crash", "on")],
+            Page::Plan(name) | Page::Print(name) => vec![("plan", name)],
             Page::Draft(key) => vec![("draft", key)],
             Page::Search(text) => vec![("q", text)],
             _ => Vec::new(),

@@ -31,9 +31,10 @@ pub async fn save() -> Result<(), String> {
     JsFuture::from(module().await?.save()).await.map(drop).map_err(files::sentence)
 }
 
-/// Offers a course for download, as one file or as a folder. `text` is the students' copy of `course`. Returns the name of the
-/// file. An error is a sentence.
-pub async fn save_course(course: &Draft, text: &str, folder: bool) -> Result<String, String> {
+/// Offers the students' copy of a course for download, as one file or as a folder. Returns the name of the file. An error is
+/// a sentence.
+pub async fn save_course(course: &Draft, folder: bool) -> Result<String, String> {
+    let text = &course.file.to_string();
     let places = names(&course.file).into_iter().flat_map(|name| name.places());
     let shipped = places.filter(|place| place.shipped).map(|place| place.path).collect();
     let saved = module().await?.save_course(course.file_name().trim_end_matches(".json"), text, shipped, folder);

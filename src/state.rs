@@ -16,6 +16,7 @@ use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::marks::Class;
 use consensus_presentation::practice::Kind;
 use consensus_presentation::view::View;
+use serde_json::Value;
 use std::rc::Rc;
 
 // A course is a whole collection, so the page has its own words for these two released types.
@@ -83,26 +84,33 @@ pub enum Screen {
     /// The marks of a class.
     Marks(Rc<Class>),
     /// A lecturer makes a handout from a file.
-    Handout(Rc<Source>, HandoutOptions),
+    Handout(Rc<Material>),
     /// What the route names is on its way, or cannot be opened for this reason.
     Loading(Route, Option<String>),
 }
 
-/// What a lecturer has asked for on the way to a handout.
-#[derive(Clone, Copy, Default, PartialEq)]
-pub struct HandoutOptions {
-    /// What is made as soon as the handout is ready.
-    pub form: Option<Form>,
+/// What a lecturer hands out.
+#[derive(PartialEq)]
+pub struct Material {
+    /// The lecturer's file. A course names its shipped items.
+    pub file: Value,
+    /// The same file with all that it names.
+    pub source: Source,
+    /// The draft that it was made from, and the name under which the lecturer's copy has been saved.
+    pub draft: Option<(Key, String)>,
+    /// Whether students get the hints, unless the lecturer decides otherwise.
     pub hints: bool,
 }
 
 /// A form in which students get a handout.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Form {
-    File,
     Page,
     Package,
+    Folder,
+    Link,
     Embedding,
+    File,
 }
 
 /// A practice question.
@@ -132,7 +140,7 @@ impl Screen {
             Screen::Page(page) => Destination::Page(page.clone()),
             Screen::History(..) => Destination::Page(Page::Histories),
             Screen::Marks(_) => Destination::Page(Page::Marking),
-            Screen::Handout(..) => Destination::Page(Page::Homework),
+            Screen::Handout(..) => Destination::Page(Page::Material),
             Screen::Loading(route, _) => route.destination.clone(),
         }
     }
@@ -267,6 +275,11 @@ impl State {
     pub fn course_title(&self) -> Option<&str> {
         let course = self.course.as_ref()?.as_ref().ok()?;
         crate::courses::is_own().then_some(course.title.as_str())
+    }
+
+    /// Returns the route of the only item of the lecturer's course that the page shows, unless it has several.
+    pub fn only_task(&self) -> Option<Route> {
+        self.course.as_ref()?.as_ref().ok().filter(|_| crate::courses::is_own())?.only_task()
     }
 
     /// Returns the lesson or the challenge that the visitor is working on.

@@ -3,9 +3,24 @@
 use gloo::utils::window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use wasm_bindgen::prelude::*;
 
 thread_local! {
     static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
+}
+
+#[wasm_bindgen]
+extern "C" {
+    // It throws on a page without HTTPS, which has no `navigator.storage`.
+    #[wasm_bindgen(catch, js_namespace = ["navigator", "storage"])]
+    fn persist() -> Result<js_sys::Promise, JsValue>;
+}
+
+/// Asks the browser not to delete the storage by itself. It may refuse, or ask the visitor.
+pub fn ask_to_persist() {
+    if let Ok(answer) = persist() {
+        yew::platform::spawn_local(async { _ = wasm_bindgen_futures::JsFuture::from(answer).await });
+    }
 }
 
 /// Returns what is kept under a name.

@@ -4,7 +4,7 @@ use super::Actions;
 use crate::courses;
 use crate::drafts::{self, Key};
 use crate::route::Page;
-use crate::state::{Form, HandoutOptions, Making, Screen};
+use crate::state::{Form, Making, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::Recording;
 use consensus_presentation::authoring::challenge::{self, words};
@@ -20,11 +20,6 @@ pub(super) fn drafted() -> impl Iterator<Item = Rc<Challenge>> {
 
 fn read(draft: &Draft) -> Option<Challenge> {
     Challenge::from_json(&draft.file.to_string()).ok()
-}
-
-/// Returns what tells the id of a new challenge from others.
-fn tag() -> u16 {
-    (js_sys::Math::random() * f64::from(u16::MAX)) as u16
 }
 
 impl Actions {
@@ -49,19 +44,13 @@ impl Actions {
             .playback
             .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
         let Some((key, mut draft)) = key.and_then(|key| Some((key, drafts::read(key)?))) else {
-            return self.report(challenge::from_run(&run, self.takeover(), tag()).map(|draft| self.open_draft(draft)));
+            return self.report(challenge::from_run(&run, self.takeover(), super::drafts::tag()).map(|draft| self.open_draft(draft)));
         };
         self.report(challenge::set_run(&mut draft, &run, self.takeover()).map(|()| {
             self.edit_draft(key, None, |own| *own = draft);
             self.set_making(Some(Making::default()));
             self.go(Page::Draft(key.to_string()));
         }));
-    }
-
-    /// Makes a draft from a challenge of the site.
-    pub async fn copy_challenge(&self, id: &str) -> Result<(), String> {
-        let text = courses::fetch(&format!("challenges/{id}.json")).await?;
-        challenge::from_shipped(&text, tag()).map(|draft| self.open_draft(draft))
     }
 
     /// Opens the run of a challenge in the playground, at the moment at which students take over.
@@ -74,8 +63,8 @@ impl Actions {
     }
 
     /// Goes on to the handout of a draft.
-    pub async fn hand_out(&self, draft: &Draft, form: Option<Form>) -> Result<(), String> {
-        self.prepare(&draft.text()?, HandoutOptions { form, hints: challenge::gives_hints(draft) }).await
+    pub async fn hand_out(&self, draft: &Draft, _: Option<Form>) -> Result<(), String> {
+        self.hand_out_draft(drafts::keep_draft(draft.clone())).await
     }
 
     /// Notes that students now get the drafts that a file holds.

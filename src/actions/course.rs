@@ -2,16 +2,16 @@
 
 use super::Actions;
 use crate::courses::{self, Opened};
+use crate::drafts::{self, Key};
+use crate::places;
 use crate::route::Page;
-use crate::state::Notice;
-use crate::{drafts, single_file};
-use consensus_engine::input;
+use crate::state::{Notice, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::{bounds, json};
+use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::Assignment;
-use consensus_presentation::outline::{self, Entry, Outline, words};
+use consensus_presentation::outline::{self, Entry, Outline, StudentsCopy, words};
 use std::rc::Rc;
 
 /// Returns the challenges and practice sets that the lecturer has made in this browser, or has put into a course. Those
@@ -31,6 +31,32 @@ pub(super) fn own_assignments() -> Vec<Assignment> {
 }
 
 impl Actions {
+    /// Loads the course of the page. If the page has opened on a course with one task, it goes on to that task.
+    pub async fn enter_course(&self) {
+        let _ = self.course().await;
+        let state = self.state();
+        let has_just_opened = state.visit == 1 && matches!(state.screen, Screen::Page(Page::Lessons));
+        // The front page of a preview or of an opened file has the way out of it.
+        if let Some(task) = state.only_task().filter(|_| has_just_opened && courses::kept_course().is_none()) {
+            self.arrive(task);
+        }
+    }
+
+    /// Shows the draft of a course as students get it. An error is one sentence.
+    pub async fn preview_course(&self, key: Key) -> Result<(), String> {
+        let text = StudentsCopy::begin(&super::drafts::finished(key)?.file)?.text(false)?;
+        self.show_course(Opened { text, draft: Some(key) }).await
+    }
+
+    /// Hands out a ready plan without its slides, as a course of the lecturer's own. An error is one sentence.
+    pub async fn hand_out_homework(&self, address: &str) -> Result<(), String> {
+        // The names of shipped challenges would leave students their solutions.
+        let mut draft = Draft::new(Kind::Course, courses::file_with_shipped(address).await?);
+        draft.set("/decks", serde_json::Value::Null);
+        draft.set("/title", places::words::homework_of(draft.title()).into());
+        self.hand_out_draft(keep_course_draft(&draft.text()?)?).await
+    }
+
     /// Shows the front page of a collection that has no address. An error is one sentence.
     pub async fn show_course(&self, opened: Opened) -> Result<(), String> {
         let course = courses::read(&opened.text, "").await?;
@@ -46,22 +72,22 @@ impl Actions {
         self.update(|state| state.course = None);
     }
 
-    /// Opens a saved course for editing: the lecturer's copy, the HTML file or the zip file. An error is one sentence.
-    pub async fn edit_saved_course(&self, bytes: &[u8]) -> Result<(), String> {
-        if let Some(text) = single_file::course_in(bytes).await? {
-            return self.edit_course(&text);
-        }
-        let text = input::text(bytes).ok().filter(|text| json::resembles(text)).ok_or(words::NO_COURSE)?;
-        input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-        self.edit_course(&text)
-    }
-
     /// Opens the text of a collection for editing. An error is one sentence.
     pub fn edit_course(&self, text: &str) -> Result<(), String> {
-        let draft = outline::reopen(text, &drafts::all())?;
-        let handouts = Outline::read(&draft).entries().filter(|entry| entry.is_handout()).count();
-        self.open_draft(draft);
+        let key = keep_course_draft(text)?;
+        let entries = drafts::read(key).map(|draft| Outline::read(&draft)).unwrap_or_default();
+        let handouts = entries.entries().filter(|entry| entry.is_handout()).count();
+        self.go(Page::Draft(key.to_string()));
         self.notice((handouts > 0).then(|| Notice::Warning(words::without_solutions(handouts))));
         Ok(())
     }
+}
+
+/// Keeps a collection as a draft, and returns its number. The lecturer's copy and the students' copy share one draft.
+fn keep_course_draft(text: &str) -> Result<Key, String> {
+    let all = drafts::all();
+    let opened = outline::reopen(text, &all)?;
+    let Some((key, completed)) = outline::on_desk(&opened, &all) else { return Ok(drafts::add(opened)) };
+    drafts::change(key, |draft, _| *draft = completed);
+    Ok(key)
 }

@@ -1,15 +1,15 @@
 //! What a lecturer does with drafts of any kind.
 
 use super::Actions;
+use crate::download::save;
 use crate::drafts::{self, Key};
 use crate::route::{Page, Route};
 use crate::state::Making;
-use crate::{single_file, storage};
-use consensus_engine::input;
-use consensus_engine::scenario::bounds;
-use consensus_presentation::authoring::internal::{Fields, Header};
-use consensus_presentation::authoring::{Draft, History, Kind};
-use consensus_presentation::outline::{self, Outline};
+use crate::{courses, dom, storage};
+use consensus_presentation::authoring::challenge::{self, Review};
+use consensus_presentation::authoring::steps::lesson;
+use consensus_presentation::authoring::{self, Draft, History, Kind, words};
+use consensus_presentation::outline::{Entry, Offer, Outline};
 
 /// The name under which a tab remembers that the lecturer's tools are open.
 const MAKING: &str = "making";
@@ -17,6 +17,24 @@ const MAKING: &str = "making";
 /// Returns the lecturer's tools as this tab has left them.
 pub fn stored_making() -> Option<Making> {
     (storage::read_in_tab(MAKING).as_deref() == Some("on")).then(Making::default)
+}
+
+/// Returns what tells the id of a new challenge from others.
+pub(super) fn tag() -> u16 {
+    (js_sys::Math::random() * f64::from(u16::MAX)) as u16
+}
+
+/// Returns a draft as it is saved: a course has the present state of its entries. An error is one sentence.
+pub(super) fn finished(key: Key) -> Result<Draft, String> {
+    let draft = drafts::read(key).ok_or(words::NO_DRAFT)?;
+    if draft.kind != Kind::Course {
+        return authoring::saved(&draft).map(|_| draft);
+    }
+    let mut outline = Outline::read(&draft);
+    outline.refresh(&drafts::all());
+    // A name whose file is missing is reported when the files are loaded.
+    let named = |entry: &Entry| entry.item.as_str().map(|name| Offer::new(entry.part, name, name, ""));
+    outline.finish(&draft, &outline.entries().filter_map(named).collect::<Vec<_>>())
 }
 
 impl Actions {
@@ -38,33 +56,40 @@ impl Actions {
 
     /// Keeps a draft, unless its file is kept already, and opens its editor.
     pub fn open_draft(&self, draft: Draft) {
-        let same = drafts::all().into_iter().find(|(_, own)| own.file == draft.file).map(|(key, _)| key);
-        self.go(Page::Draft(same.unwrap_or_else(|| drafts::add(draft)).to_string()));
+        self.go(Page::Draft(drafts::keep_draft(draft).to_string()));
     }
 
-    /// Opens a lecturer's copy or a saved page for editing. The page of one challenge leads to its draft.
-    pub async fn edit_file(&self, bytes: &[u8]) -> Result<(), String> {
-        let Some(text) = single_file::course_in(bytes).await? else {
-            input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-            let text = input::text(bytes)?;
-            match Draft::from_file(&text)? {
-                draft if draft.kind == Kind::Course => self.edit_course(&text)?,
-                draft => self.open_draft(draft),
-            }
-            return Ok(());
-        };
-        let outline = Outline::read(&outline::reopen(&text, &drafts::all())?);
-        // The draft of a handout may have changed since.
-        let handed_out = |id: Option<String>| {
-            let has_id = |key: &Key| drafts::handed_out(*key).is_some_and(|given| Header::read(&given.file).id == id);
-            drafts::all().into_iter().map(|(key, _)| key).find(has_id)
-        };
-        let keys = outline.entries().map(|entry| entry.draft.or_else(|| handed_out(Header::read(&entry.item).id)));
-        match keys.collect::<Vec<_>>()[..] {
-            [Some(key)] => self.go(Page::Draft(key.to_string())),
-            _ => self.edit_course(&text)?,
+    /// Opens the editor with a copy of a challenge, a lesson or a course of the site. An error is one sentence.
+    pub async fn edit_copy(&self, address: &str) -> Result<(), String> {
+        let text = courses::fetch(address).await?;
+        let Draft { kind, file, .. } = Draft::from_file(&text)?;
+        match kind {
+            Kind::Challenge => self.open_draft(challenge::from_shipped(&text, tag())?),
+            Kind::Lesson => self.open_draft(Draft::new(kind, lesson::copy(file, dom::random_seed()))),
+            _ => self.edit_course(&courses::whole_file(address).await?)?,
         }
         Ok(())
+    }
+
+    /// Saves the file of a draft, with its solutions. Returns the name and the text of the file. An error is one sentence.
+    pub fn save_own_copy(&self, key: Key) -> Result<(String, String), String> {
+        let draft = finished(key)?;
+        let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|own| own.kind == Kind::Challenge);
+        let ending = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
+        let (name, text) = (draft.file_name().replace(".json", ending), draft.text()?);
+        save(&name, &text);
+        Ok((name, text))
+    }
+
+    /// Saves the lecturer's copy of a draft, because a browser can lose the draft, and goes on to the students' copy. An error
+    /// is one sentence.
+    pub async fn hand_out_draft(&self, key: Key) -> Result<(), String> {
+        let draft = finished(key)?;
+        if draft.kind == Kind::Challenge {
+            Review::begin(&draft)?;
+        }
+        let (name, text) = self.save_own_copy(key)?;
+        self.prepare(&text, Some((key, name)), challenge::gives_hints(&draft)).await
     }
 
     /// Opens or closes the lecturer's tools above the playground's run.

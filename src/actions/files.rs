@@ -2,22 +2,55 @@
 
 use super::Actions;
 use super::course::own_assignments;
-use super::homework::markable;
+use super::homework::{markable, open_for_marking};
 use crate::courses::{self, Opened};
-use crate::learner;
-use crate::route::Page;
+use crate::drafts::{self, Key};
+use crate::route::{Destination, Page};
 use crate::state::Screen;
+use crate::workbench::task::Task;
+use crate::{learner, places, single_file};
 use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::class::Table;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::{Scenario, bounds, json, link, program};
+use consensus_presentation::authoring::internal::{Fields, Header};
+use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::labels;
 use consensus_presentation::marks::{self, Class};
+use consensus_presentation::outline::{self, Outline};
 use consensus_presentation::record::{self, Record};
 use std::rc::Rc;
+
+/// Returns the JSON in a file. That of a saved page or folder is its course, or its item if it was made from one item.
+async fn json_in(bytes: &[u8]) -> Result<Option<String>, String> {
+    let is_page = bytes.get(..14).is_some_and(|start| start.eq_ignore_ascii_case(b"<!doctype html"));
+    if !is_page && !bytes.starts_with(b"PK") {
+        return Ok(input::text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
+    }
+    let Some(text) = single_file::course_in(bytes).await? else {
+        // A zip file can also be a spreadsheet, which the reader of tables explains.
+        return if is_page { Err(outline::words::NO_COURSE.to_owned()) } else { Ok(None) };
+    };
+    let all = drafts::all();
+    let (file, course) = (json::parse(text.as_bytes())?, outline::reopen(&text, &all)?);
+    let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
+    Ok(Some(match items[..] {
+        [item] if item["title"] == file["title"] && outline::on_desk(&course, &all).is_none() => item.to_string(),
+        _ => text,
+    }))
+}
+
+/// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
+fn draft_of(handout: &str) -> Option<Key> {
+    let all = drafts::all();
+    let outline = Outline::read(&outline::reopen(handout, &all).ok()?);
+    let entry = outline.entries().next()?;
+    let gave = |key: &Key| drafts::handed_out(*key).is_some_and(|given| given.file["id"] == entry.item["id"]);
+    entry.draft.or_else(|| all.into_iter().map(|(key, _)| key).find(gave))
+}
 
 impl Actions {
     /// Does work that waits for files, and shows the reason if it fails.
@@ -32,6 +65,41 @@ impl Actions {
             return self.visit(|| self.open_link(text, Screen::Run));
         }
         self.start(Scenario::from_json(text)?)
+    }
+
+    /// Opens any file for a lecturer: in its editor if it has one, and under *Marking* for marking. An error is one sentence.
+    pub async fn open_file(&self, bytes: &[u8]) -> Result<(), String> {
+        let Some(text) = json_in(bytes).await? else { return self.open_course_file(bytes).await };
+        input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        let (file, screen) = (json::parse(text.as_bytes())?, self.state().screen.clone());
+        let part = Part::of(&file);
+        match part {
+            Some(Part::Scenario) => return self.open_run_file(&text),
+            Some(Part::Exercise) => return Task::store(text.as_bytes()).map(|key| self.go(Destination::Workbench(key))),
+            None if file.get("title").is_none() => return self.open_course_file(bytes).await,
+            _ => {}
+        }
+        if screen.destination() == Destination::Page(Page::Marking)
+            && let source = open_for_marking(&text).await?
+            && !source.assignments.is_empty()
+        {
+            if let Screen::Marks(class) = screen
+                && let Some(table) = &class.file
+            {
+                return self.open_course_file(table).await;
+            }
+            self.notify(places::words::open_for_marking(source.title()));
+        } else if let Some(key) = Header::read(&file).handout.then(|| draft_of(&text)).flatten() {
+            self.go(Page::Draft(key.to_string()));
+        } else if Header::read(&file).handout || part == Some(Part::Practice) {
+            self.prepare(&text, None, false).await?;
+        } else {
+            match Draft::from_file(&text)? {
+                draft if draft.kind == Kind::Course => self.edit_course(&text)?,
+                draft => self.open_draft(draft),
+            }
+        }
+        Ok(())
     }
 
     /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or the table of a class.

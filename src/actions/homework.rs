@@ -4,14 +4,14 @@ use super::Actions;
 use super::challenge::drafted;
 use super::navigation::Opening;
 use crate::address::{self, Entry};
-use crate::state::{Activity, HandoutOptions, Screen};
-use crate::{courses, results, single_file};
-use consensus_engine::input;
+use crate::state::{Activity, Material, Screen};
+use crate::drafts::Key;
+use crate::{courses, results};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::class::CLAIM;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::{bounds, json, link};
-use consensus_presentation::homework::{Assignment, Instances, Sheet, Student, instance, student_of, words};
+use consensus_engine::scenario::{json, link};
+use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of, words};
 use consensus_presentation::learning::course::Attempt;
 use serde_json::json;
 use std::cell::RefCell;
@@ -128,23 +128,17 @@ impl Actions {
         Ok(Box::new(move || actions.open_set(&text).unwrap_or(Err(other))))
     }
 
-    /// Does the same as [`Actions::prepare`] for a file from the disk, which can also be a saved page or folder.
-    pub async fn prepare_file(&self, bytes: &[u8]) -> Result<(), String> {
-        let text = match input::text(bytes) {
-            Ok(text) if json::resembles(&text) => {
-                input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-                text.into_owned()
-            }
-            _ => single_file::course_in(bytes).await?.ok_or(words::NO_HOMEWORK)?,
-        };
-        self.prepare(&text, HandoutOptions::default()).await
-    }
-
-    /// Shows what a lecturer can make from a file. An error is one sentence.
-    pub async fn prepare(&self, text: &str, options: HandoutOptions) -> Result<(), String> {
-        let source = courses::source(text).await?;
-        source.assignments.iter().rev().cloned().for_each(note_opened);
-        self.visit_screen(Screen::Handout(Rc::new(source), options));
+    /// Shows the forms in which a file can be handed out. An error is one sentence.
+    pub(super) async fn prepare(&self, text: &str, draft: Option<(Key, String)>, hints: bool) -> Result<(), String> {
+        let (file, source) = (json::parse(text.as_bytes())?, open_for_marking(text).await?);
+        self.visit_screen(Screen::Handout(Rc::new(Material { file, source, draft, hints })));
         Ok(())
     }
+}
+
+/// Reads a lecturer's file, and offers its challenges and practice sets for marking. An error is one sentence.
+pub(super) async fn open_for_marking(text: &str) -> Result<Source, String> {
+    let source = courses::source(text).await?;
+    source.assignments.iter().rev().cloned().for_each(note_opened);
+    Ok(source)
 }

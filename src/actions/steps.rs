@@ -82,11 +82,4 @@ impl Actions {
         }
         Ok(())
     }
-
-    /// Opens the editor with a copy of a lesson that comes with the playground. An error is one sentence.
-    pub async fn copy_lesson(&self, id: &str) -> Result<(), String> {
-        let original = Draft::from_file(&courses::fetch(&format!("lessons/{id}.json")).await?)?;
-        self.open_draft(Draft::new(Kind::Lesson, lesson::copy(original.file, dom::random_seed())));
-        Ok(())
-    }
 }

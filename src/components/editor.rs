@@ -1,11 +1,10 @@
 //! The editor of a draft, with what all kinds of draft share.
 
-use super::file::save;
-use super::link::Link;
 use crate::actions::Actions;
 use crate::drafts::{self, Key};
 use crate::route::Page;
-use consensus_presentation::authoring::{self, Draft, Kind, words};
+use consensus_presentation::authoring::{Draft, Kind, words};
+use consensus_presentation::outline;
 use yew::prelude::*;
 
 /// Returns the editor of the draft that an address names.
@@ -28,20 +27,19 @@ fn frame(actions: &Actions, key: Key, draft: &Draft) -> Html {
     let on = |click| actions.on_with(key, click);
     let undo = on(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
     let redo = on(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
-    let save = on(|actions, key| {
-        let Some(draft) = drafts::read(key) else { return };
-        actions.report(authoring::saved(&draft).map(|text| save(&draft.file_name(), &text)));
-    });
+    let save = on(|actions, key| actions.report(actions.save_own_copy(key).map(drop)));
+    let hand_out = on(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
     let remove = on(|actions, key| {
         drafts::remove(key);
-        actions.go(Page::Teach);
+        actions.go(Page::Material);
     });
     let history = drafts::history(key);
     html! {
         <>
-            <p class="where"><b>{ words::kind(draft.kind) }</b><Link class="link" to={Page::Teach}>{ words::DRAFTS }</Link></p>
+            <p class="where"><b>{ words::kind(draft.kind) }</b></p>
             <h1>{ draft.title() }</h1>
             <p class="draft-tools">
+                <button type="button" class="button" id="hand-out" onclick={hand_out}>{ outline::words::HAND_OUT }</button>
                 <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()} onclick={undo}>{ words::UNDO }</button>
                 <button type="button" class="tool" id="redo-draft" aria-disabled={(!history.can_redo()).to_string()} onclick={redo}>{ words::REDO }</button>
                 <button type="button" class="tool" id="save-draft" title={words::SAVE_NOTE} onclick={save}>{ words::SAVE }</button>

@@ -1,17 +1,22 @@
 //! Opens and saves the visitor's files.
 
-use crate::actions::use_actions;
+use crate::actions::{Actions, use_actions};
+use crate::places;
 use consensus_engine::input;
+use consensus_engine::learning::class;
 use consensus_presentation::labels;
-use gloo::utils::document;
-use js_sys::{Array, Uint8Array};
-use wasm_bindgen::{JsCast, JsValue};
+use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, File, HtmlElement, HtmlInputElement, Url};
+use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The largest file that is opened. A saved page holds the whole playground.
-pub(super) const MOST_BYTES: usize = 32 << 20;
+pub use crate::download::{save, save_blob};
+
+/// Returns the lecturer's button, which takes every kind of file.
+pub fn open_button(actions: &Actions, class: &'static str) -> Html {
+    let open = actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.open_file(&bytes).await));
+    html! { <OpenBytes label={places::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt" most={class::bounds::BYTES} {open} /> }
+}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenFileProps {
@@ -19,7 +24,6 @@ pub struct OpenFileProps {
     /// The kinds of files that the browser offers.
     pub accept: &'static str,
     /// A file of more bytes is refused before it is read.
-    #[prop_or(MOST_BYTES)]
     pub most: usize,
     /// Receives the text of the file, whatever its encoding was.
     pub open: Callback<String>,
@@ -109,24 +113,4 @@ async fn read(files: &[File], most: usize) -> Files {
         all.push((file.name(), Uint8Array::new(&buffer).to_vec()));
     }
     Ok(all)
-}
-
-/// Offers a file for download.
-pub fn save(name: &str, content: &str) {
-    let content = Array::of1(&JsValue::from_str(content));
-    if let Ok(blob) = Blob::new_with_str_sequence(&content) {
-        save_blob(name, &blob);
-    }
-}
-
-/// Offers the bytes of `blob` for download.
-pub fn save_blob(name: &str, blob: &Blob) {
-    let Ok(url) = Url::create_object_url_with_blob(blob) else { return };
-    let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlElement>().ok());
-    if let Some(link) = link {
-        let _ = link.set_attribute("href", &url);
-        let _ = link.set_attribute("download", name);
-        link.click();
-    }
-    let _ = Url::revoke_object_url(&url);
 }

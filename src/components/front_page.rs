@@ -44,15 +44,18 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
         |part, items: Vec<Html>| (!items.is_empty()).then(|| section(part, "", html! { <ul>{ for items }</ul> }));
     html! {
         <>
-            <h1 class="course-title">{ &course.title }</h1>
+            <h1 class="course-title" lang={course.language.clone()}>{ &course.title }</h1>
+            if let Some(cause) = &course.fault {
+                <p class="dead-end" role="alert">{ words::stored_copy(cause) }</p>
+            }
             <div class="onward">{ lessons::onward(actions, course) }<span class="soft">{ progress }</span></div>
             <div class="map front-page">
+                { list(Part::Deck, course.decks.iter().map(deck).collect()) }
                 { for lessons.map(|((title, _), list)| section(Part::Lesson, title, list)) }
                 { for course.scenarios.iter().map(scenarios) }
                 { for challenges.map(|(title, list)| section(Part::Challenge, title, list)) }
                 { list(Part::Practice, course.practice.iter().map(|set| practice(actions, set)).collect()) }
                 { list(Part::Exercise, course.exercises.iter().map(exercise).collect()) }
-                { list(Part::Deck, course.decks.iter().map(deck).collect()) }
             </div>
         </>
     }
@@ -120,6 +123,6 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
 fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
     let sheet = courses::kept_sheet(set);
     let [answered, all] = tally(sheet.answers.iter().map(Option::is_some));
-    let route = Route { run: Some(sheet.link()), ..Destination::Set(set.id.clone()).into() };
+    let route = courses::sheet_route(set);
     item("?", &set.title, &words::questions(answered, all), answered == all, actions.on_with(route, Actions::go))
 }

@@ -1,15 +1,18 @@
-//! What a lecturer makes from a file: the handout, the link of a practice set, and the SCORM package.
+//! The screen on which a lecturer hands out any material, in the form that suits the class.
 
 use super::file::{OpenBytes, save};
+use super::link::Link;
 use super::share;
 use crate::actions::{Actions, use_actions};
-use crate::route::Route;
-use crate::state::{Form, HandoutOptions};
-use crate::{dom, files};
+use crate::route::{Page, Route};
+use crate::state::{Form, Material};
+use crate::{courses, dom, files, single_file};
 use consensus_engine::learning::class;
-use consensus_presentation::authoring::{self, Draft};
-use consensus_presentation::homework::{Assignment, ClassList, Handout, Sheet, Source, words};
-use consensus_presentation::{marks, outline};
+use consensus_engine::scenario::json;
+use consensus_presentation::authoring::{self, Draft, Kind};
+use consensus_presentation::homework::{Assignment, ClassList, Handout, Sheet, words};
+use consensus_presentation::marks;
+use consensus_presentation::outline::{self, StudentsCopy, course_of};
 use js_sys::Promise;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,69 +23,50 @@ use yew::prelude::*;
 /// The time for finding instances between two frames, ms.
 const SLICE_MS: f64 = 50.0;
 
-/// Returns the screen for a file.
-pub fn screen(actions: &Actions, source: &Rc<Source>, options: HandoutOptions) -> Html {
-    let mark = super::lessons::opener(actions, words::MARK);
+/// Each form with its name and its use.
+const FORMS: [(Form, &str, &str); 6] = [
+    (Form::Page, "One HTML file", "Students open it from their disk, also offline, and hand in a link."),
+    (Form::Package, "SCORM package", "For Moodle or another learning platform, which records the results."),
+    (Form::Folder, "Folder (zip)", "For your own web server."),
+    (Form::Link, "Link", "Each student gets different questions."),
+    (Form::Embedding, "Embedded in a page", "HTML for your course page."),
+    (Form::File, "Handout file (JSON)", "Students open it in the playground, under Learn."),
+];
+
+/// Returns the screen.
+pub fn screen(material: &Rc<Material>) -> Html {
     html! {
-        <section class="practice homework" aria-label={words::HOMEWORK}>
-            <p class="where"><b>{ source.title() }</b></p>
-            <div>{ for [html! { <Preparation key={Rc::as_ptr(source) as usize} source={source.clone()} {options} {mark} /> }] }</div>
+        <section class="lessons hand-out">
+            <p class="where">
+                <b>{ material.source.title() }</b>
+                if let Some((key, _)) = material.draft {
+                    <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>{ authoring::words::BACK_TO_EDITOR }</Link>
+                }
+            </p>
+            <div>{ for [html! { <Preparation key={Rc::as_ptr(material) as usize} material={material.clone()} /> }] }</div>
         </section>
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct PreparationProps {
-    source: Rc<Source>,
-    options: HandoutOptions,
-    mark: Html,
+    material: Rc<Material>,
 }
 
 #[component]
-fn Preparation(PreparationProps { source, options, mark }: &PreparationProps) -> Html {
-    let actions = use_actions();
-    let handout = use_mut_ref(|| Handout::begin(source));
-    let (update, hints, list) = (use_force_update(), use_state(|| options.hints), use_state(|| None::<ClassList>));
-    let keep_hints = dom::bind(&hints, dom::checked);
-    let set_class = {
-        let (handout, list) = (handout.clone(), list.clone());
-        Callback::from(move |chosen: ClassList| {
-            handout.borrow_mut().iter_mut().for_each(|handout| handout.set_class(chosen.students()));
-            list.set(Some(chosen));
-        })
-    };
-    let finding = html! { <Finding handout={handout.clone()} found={move |()| update.force_update()} /> };
-    let saved = use_state(|| None::<String>);
-    let make = {
-        let (source, saved) = (source.clone(), saved.setter());
-        let (actions, handout, hints) = (actions.clone(), handout.clone(), *hints);
-        let name = source.id().unwrap_or("collection").to_owned();
-        Callback::from(move |form: Form| {
-            let Ok(text) = handout.borrow().as_ref().map(|handout| handout.text(hints)).map_err(drop) else { return };
-            let (name, source, saved) = (name.clone(), source.clone(), saved.clone());
-            actions.spawn(async move |actions| {
-                let name = save_as(form, &name, &text).await?;
-                actions.note_handouts(&source);
-                saved.set(name);
-                Ok(())
-            });
-        })
-    };
-    let ready = handout.borrow().as_ref().map(Handout::progress).is_ok_and(|(found, all)| found >= all);
-    let wanted = use_mut_ref(|| options.form);
-    use_effect_with(ready, {
-        let make = make.clone();
-        move |ready| wanted.borrow_mut().take_if(|_| *ready).into_iter().for_each(|form| make.emit(form))
-    });
-    let saver = |form: Form| make.reform(move |_: MouseEvent| form);
-    let handout = handout.borrow();
-    let handout = match &*handout {
-        Ok(handout) => handout,
+fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
+    let (actions, source, update) = (use_actions(), &material.source, use_force_update());
+    let work = use_mut_ref(|| StudentsCopy::begin(&material.file));
+    let (hints, form) = (use_state(|| material.hints), use_state(|| Form::Page));
+    let (list, status) = (use_state(|| None::<ClassList>), use_state(String::new));
+    let copy = work.borrow();
+    let copy = match &*copy {
+        Ok(copy) => copy,
         Err(sentence) => {
             return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ sentence }</p></> };
         }
     };
-    if let (found, all) = handout.progress()
+    if let (found, all) = copy.progress()
         && found < all
     {
         return html! {
@@ -92,68 +76,96 @@ fn Preparation(PreparationProps { source, options, mark }: &PreparationProps) ->
                     <progress aria-label={words::FINDING} value={found.to_string()} max={all.to_string()} />
                     <span class="soft">{ words::found(found, all) }</span>
                 </p>
-                { finding }
+                <Finding copy={work.clone()} found={move |()| update.force_update()} />
             </>
         };
     }
-    let first = source.assignments.first();
+    let set_class = {
+        let (work, list) = (work.clone(), list.clone());
+        Callback::from(move |chosen: ClassList| {
+            work.borrow_mut().iter_mut().for_each(|copy| copy.set_class(&chosen.students()));
+            list.set(Some(chosen));
+        })
+    };
+    let (chosen, text) = (*form, copy.text(*hints));
+    let hand_out = {
+        let (actions, material, text, status) = (actions.clone(), material.clone(), text.clone(), status.setter());
+        let hints = *hints;
+        move |_| {
+            let (material, text, status) = (material.clone(), text.clone(), status.clone());
+            status.set(outline::words::PACKING.to_owned());
+            actions.spawn(async move |actions| {
+                let saved = async { save_as(chosen, &material, &text?, hints).await }.await;
+                status.set(saved.as_deref().map(words::saved_for_students).unwrap_or_default());
+                saved.map(|_| actions.note_handouts(&material.source))
+            });
+        }
+    };
+    // A collection has no id. A link holds one practice set, and an element shows one file.
+    let set = match (source.id(), source.assignments.first()) {
+        (Some(_), Some(Assignment::Practice(set))) => Some(set),
+        _ => None,
+    };
+    let fits = |(form, ..): &(Form, &str, &str)| match form {
+        Form::Link => set.is_some(),
+        Form::Embedding => source.id().is_some(),
+        _ => true,
+    };
+    let choice = |(own, name, about): (Form, &'static str, &'static str)| {
+        let (actions, material, form) = (actions.clone(), material.clone(), form.setter());
+        let onchange = move |_| {
+            form.set(own);
+            if own == Form::Embedding {
+                actions.note_handouts(&material.source);
+            }
+        };
+        html! { <label><input type="radio" name="form" checked={own == chosen} {onchange} /><b>{ name }</b><span class="soft">{ about }</span></label> }
+    };
+    let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
     html! {
         <>
             <h1>{ words::READY }</h1>
-            <p id="saved" role="status"><b>{ saved.as_deref().map(words::saved_for_students) }</b></p>
-            if let Some(Assignment::Practice(set)) = first {
-                { share::link_field(words::SET_NOTE, &Route::of_link(&Sheet::new(set.clone(), None).link())) }
-            } else if let Some(text) = source.own_copy() {
-                <p class="lead">{ words::PREPARE_NOTE }{ " " }{ own_copy(text) }</p>
-            } else if first.is_some() {
+            if let Some((_, name)) = &material.draft {
+                <p class="lead">{ outline::words::own_copy_saved(name) }</p>
+            } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
-            { for handout.notices().into_iter().map(|notice| html! { <p class="remark">{ notice }</p> }) }
-            if handout.has_instances() {
+            <fieldset class="forms"><legend>{ outline::words::FORM }</legend>{ for FORMS.into_iter().filter(fits).map(choice) }</fieldset>
+            if has_challenge {
+                <label><input type="checkbox" id="keep-hints" checked={*hints} onchange={dom::bind(&hints, dom::checked)} />{ " " }{ words::KEEP_HINTS }</label>
+            }
+            if copy.has_instances() {
                 { class_list(&actions, list.as_ref(), set_class) }
             }
-            <p class="marking">
-                if let Some(Assignment::Challenge(_)) = first {
-                    <button type="button" class="button" id="save-handout" onclick={saver(Form::File)}>{ words::SAVE_HANDOUT }</button>
-                    <label><input type="checkbox" id="keep-hints" checked={*hints} onchange={keep_hints} />{ " " }{ words::KEEP_HINTS }</label>
+            <div id="handout">
+                if let (Form::Link, Some(set)) = (chosen, set) {
+                    { share::link_field(words::SET_NOTE, &Route::of_link(&Sheet::new(set.clone(), None).link())) }
+                } else if chosen == Form::Embedding {
+                    { share::file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
+                } else {
+                    <p class="onward">
+                        <button type="button" class="button" onclick={hand_out}>{ outline::words::SAVE_FOR_STUDENTS }</button>
+                        <b id="saved" role="status">{ &*status }</b>
+                    </p>
                 }
-                <button type="button" class="link" id="save-page" onclick={saver(Form::Page)}>{ outline::words::SAVE_PAGE }</button>
-                <button type="button" class="link" id="save-package" onclick={saver(Form::Package)}>{ words::SAVE_PACKAGE }</button>
-                if first.is_some() {
-                    { mark.clone() }
-                }
-            </p>
-            // An element shows one file, and no collection.
-            if source.id().is_some() {
-                <details id="embed-handout" open={options.form == Some(Form::Embedding)}>
-                    <summary onclick={saver(Form::Embedding)}>{ words::EMBED }</summary>
-                    { share::file_embedding(words::EMBED_NOTE, &handout.text(*hints)) }
-                </details>
-            }
+            </div>
+            { for copy.notices().into_iter().map(|notice| html! { <p class="remark">{ notice }</p> }) }
         </>
     }
 }
 
-/// Returns the button that saves the lecturer's file, with its solutions.
-fn own_copy(text: String) -> Html {
-    let onclick = move |_| {
-        save(&Draft::from_file(&text).map_or("with-solutions.json".to_owned(), |draft| draft.file_name()), &text);
-    };
-    html! { <button type="button" class="link" id="save-own-copy" {onclick}>{ authoring::words::SAVE }</button> }
-}
-
 #[derive(PartialEq, Properties)]
 struct FindingProps {
-    handout: Rc<RefCell<Result<Handout, String>>>,
+    copy: Rc<RefCell<Result<StudentsCopy, String>>>,
     /// Is told whenever more instances have been found.
     found: Callback<()>,
 }
 
 /// Finds the missing instances between frames.
 #[component]
-fn Finding(FindingProps { handout, found }: &FindingProps) -> Html {
-    let (handout, found) = (handout.clone(), found.clone());
-    let advance = move || handout.borrow_mut().as_mut().is_ok_and(Handout::advance);
+fn Finding(FindingProps { copy, found }: &FindingProps) -> Html {
+    let (copy, found) = (copy.clone(), found.clone());
+    let advance = move || copy.borrow_mut().as_mut().is_ok_and(StudentsCopy::advance);
     dom::use_slices(SLICE_MS, advance, move || found.emit(()));
     html! {}
 }
@@ -190,23 +202,25 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set: Callback<ClassLi
     }
 }
 
-/// Saves a handout, and returns the name of its file. An error is one sentence.
-async fn save_as(form: Form, id: &str, handout: &str) -> Result<Option<String>, String> {
-    Ok(Some(match form {
-        Form::File => {
-            let name = format!("{id}-handout.json");
-            save(&name, handout);
-            name
-        }
-        Form::Page => super::course::save_page(handout).await?,
-        Form::Package => {
-            let name = format!("{id}-scorm.zip");
-            save_package(&name, handout).await.map_err(files::sentence)?;
-            name
-        }
-        // It stands on the page.
-        Form::Embedding => return Ok(None),
-    }))
+/// Saves the students' copy `text`, and returns the name of its file. An error is one sentence.
+async fn save_as(form: Form, material: &Material, text: &str, hints: bool) -> Result<String, String> {
+    let id = material.source.id();
+    let course = Draft::new(Kind::Course, if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? });
+    if matches!(form, Form::Page | Form::Folder) {
+        return single_file::save_course(&course, form == Form::Folder).await;
+    }
+    // The other forms do not contain the shipped files, so they get handouts of those that a course names.
+    let mut whole = Handout::begin(&courses::source(text).await?)?;
+    while whole.advance() {}
+    let (text, stem) = (whole.text(hints), course.file_name());
+    let stem = id.unwrap_or(stem.trim_end_matches(".json"));
+    let name = format!("{stem}-{}", if form == Form::Package { "scorm.zip" } else { "handout.json" });
+    if form == Form::Package {
+        save_package(&name, &text).await.map_err(files::sentence)?;
+    } else {
+        save(&name, &text);
+    }
+    Ok(name)
 }
 
 #[wasm_bindgen]

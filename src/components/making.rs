@@ -18,11 +18,9 @@ pub fn bar(actions: &Actions, state: &State) -> Html {
         Screen::Activity(Activity::Challenge(attempt)) => (Kind::Challenge, attempt.challenge.id.clone()),
         Screen::Identify(challenge) => (Kind::Challenge, challenge.id.clone()),
         Screen::Slide(place) => (Kind::Slides, place.deck.title.clone()),
-        Screen::Handout(source, _) => (Kind::Challenge, source.id().unwrap_or_default().to_owned()),
         _ => return html! {},
     };
-    let note = if matches!(state.screen, Screen::Handout(..)) { words::MARKED_HERE } else { words::AS_STUDENT };
-    html! { <WayBack {kind} {name} {note} /> }
+    html! { <WayBack {kind} {name} /> }
 }
 
 fn tools(actions: &Actions, state: &State) -> Html {
@@ -30,7 +28,7 @@ fn tools(actions: &Actions, state: &State) -> Html {
         <section class="making" aria-label={words::BAR}>
             { challenge_tools(actions, state) }
             { super::steps::buttons(actions) }
-            <Link class="link" to={Page::Teach}>{ words::DRAFTS }</Link>
+            <Link class="link" to={Page::Material}>{ crate::places::words::MATERIAL }</Link>
             <button type="button" class="icon" aria-label={words::CLOSE_BAR} onclick={actions.on(|actions| actions.set_making(None))}>{ "×" }</button>
         </section>
     }
@@ -64,12 +62,11 @@ struct WayBackProps {
     kind: Kind,
     /// The title of a deck, or the id of another file.
     name: String,
-    note: &'static str,
 }
 
 /// The link to the editor, if what the page shows is a draft.
 #[component]
-fn WayBack(WayBackProps { kind, name, note }: &WayBackProps) -> Html {
+fn WayBack(WayBackProps { kind, name }: &WayBackProps) -> Html {
     let name_of = |Header { id, title, .. }| if *kind == Kind::Slides { Some(title) } else { id };
     let own = drafts::all()
         .into_iter()
@@ -77,7 +74,7 @@ fn WayBack(WayBackProps { kind, name, note }: &WayBackProps) -> Html {
     html! {
         if let Some((key, _)) = own {
             <p class="making way-back">
-                <span>{ *note }</span>
+                <span>{ words::AS_STUDENT }</span>
                 <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>{ words::BACK_TO_EDITOR }</Link>
             </p>
         }

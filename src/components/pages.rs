@@ -2,7 +2,7 @@
 
 use super::link::Link;
 use super::{clients, deck, editor, handout, headline, homework, lessons, map, marks, message_log, practice, remember};
-use super::{course, front_page, scenarios, search, teach, terms, test, workbench};
+use super::{file, front_page, scenarios, search, teach, terms, test, workbench};
 use crate::actions::Actions;
 use crate::courses::{self, Course};
 use crate::places::{Place, words};
@@ -35,11 +35,11 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
         Screen::Practice(drill) => practice::screen(actions, drill),
         Screen::Identify(challenge) => homework::identify(actions, challenge),
         Screen::Sheet(sheet) => homework::sheet(actions, sheet),
-        Screen::Handout(source, options) => handout::screen(actions, source, *options),
+        Screen::Handout(material) => handout::screen(material),
         Screen::Marks(class) => html! {
             <section class="lessons">
                 <div>{ for [html! { <marks::Marks key={Rc::as_ptr(class) as usize} class={class.clone()} /> }] }</div>
-                <p class="foot">{ lessons::opener(actions, words::OPEN_TABLE) }</p>
+                <p class="foot">{ file::open_button(actions, "button second") }</p>
             </section>
         },
         Screen::Page(page) => self::page(actions, state, page),
@@ -71,10 +71,8 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
         Page::Scenarios(filter) => html! { <scenarios::Scenarios filter={filter.clone()} /> },
         Page::Map { crash } => map::page(actions, *crash),
         Page::Exercises => workbench::exercises::page(actions),
-        Page::Teach => teach::overview(actions),
-        Page::MyCourse => course::page(actions),
-        Page::Homework => teach::homework(actions, loaded.as_deref()),
-        Page::CopyLesson => with_course(&|course| super::steps::copies(actions, course), html! {}),
+        Page::Teach | Page::Plan(_) | Page::Print(_) => html! { <teach::Plans page={page.clone()} /> },
+        Page::Material => teach::material(actions, loaded.as_deref()),
         Page::Draft(key) => editor::editor(actions, key),
         Page::Marking => teach::marking(actions),
         Page::Search(query) => html! { <search::Search query={query.clone()} course={loaded} /> },
@@ -87,10 +85,10 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
 /// Loads the lessons and challenges when a page needs them. The preview of a course ends on the pages of *Teach*.
 #[hook]
 pub fn use_course(actions: &Actions, state: &State) {
-    use Page::{Challenges, CopyLesson, Glossary, Homework, Lessons, Remember, Search, Test};
+    use Page::{Challenges, Glossary, Lessons, Material, Remember, Search, Test};
     let needed = matches!(
         &state.screen,
-        Screen::Page(Lessons | CopyLesson | Challenges(_) | Remember | Test | Homework | Glossary(_) | Search(_))
+        Screen::Page(Lessons | Challenges(_) | Remember | Test | Material | Glossary(_) | Search(_))
     );
     // The top of each page has the title of a lecturer's course.
     let needed = needed || courses::is_own() && !crate::address::embedded();
@@ -101,7 +99,7 @@ pub fn use_course(actions: &Actions, state: &State) {
         if previews && teaches {
             actions.close_course();
         } else if *needed {
-            yew::platform::spawn_local(async move { _ = actions.course().await });
+            yew::platform::spawn_local(async move { actions.enter_course().await });
         }
     });
 }

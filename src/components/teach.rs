@@ -1,92 +1,61 @@
-//! The pages for a lecturer: the overview, setting homework, and marking.
+//! The tabs of *Teach*: the ready plans, the lecturer's own material, and marking.
 
-use super::download::Download;
-use super::drafts;
-use super::file::OpenBytes;
-use super::lessons::{opener, opener_as};
-use super::link::{self, Link, card};
+mod plans;
+
+pub use plans::Plans;
+
+use super::file::open_button;
 use crate::actions::Actions;
-use crate::courses::Course;
-use crate::places::{Place, features, words};
-use crate::route::{Page, Route};
-use consensus_engine::learning::Challenge;
-use consensus_presentation::authoring::{Kind, challenge};
-use consensus_presentation::{homework, learning, marks};
-use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlSelectElement};
+use crate::courses::{self, Course};
+use crate::places::words;
+use crate::{address, dom};
+use consensus_presentation::authoring;
+use consensus_presentation::collection::Part;
+use consensus_presentation::{marks, outline};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Returns the overview.
-pub fn overview(actions: &Actions) -> Html {
-    let own =
-        features().into_iter().filter(|feature| feature.place == Place::Teach && feature.route != Page::Teach.into());
+/// Returns the page with the lecturer's drafts, and the ways to begin one.
+pub fn material(actions: &Actions, course: Option<&Course>) -> Html {
+    let new_course = actions.on(|actions| actions.open_draft(outline::new_course()));
     html! {
-        <section class="lessons">
-            <h1>{ words::TEACH }</h1>
-            <p class="lead">{ words::TEACH_NOTE }</p>
+        <section class="lessons drafts">
+            <h1>{ words::MATERIAL }</h1>
+            <p class="lead">{ words::MATERIAL_NOTE }</p>
             <p class="onward">
                 <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_making)}>{ words::MAKE }</button>
-                { drafts::opener(actions) }
+                <button type="button" class="button second" onclick={new_course}>{ outline::words::START }</button>
             </p>
-            { drafts::list(actions, |_| true) }
-            <ul class="ways">{ for own.map(|feature| card(feature.route, feature.title, feature.about)) }</ul>
-            <p class="foot">{ opener(actions, words::OWN_FILE) }</p>
-            if !crate::address::on_disk() {
-                <Download />
-            }
+            { copies(actions, course.filter(|_| !courses::is_own())) }
+            { super::drafts::list(actions) }
         </section>
     }
 }
 
-/// Returns the page on setting homework.
-pub fn homework(actions: &Actions, course: Option<&Course>) -> Html {
-    let open =
-        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.prepare_file(&bytes).await));
-    let links: [Option<Route>; 3] = [None, None, Some(Page::Marking.into())];
-    let step = |((label, rest), to): ((&'static str, &'static str), Option<Route>)| {
-        html! { <li>if let Some(to) = to { <Link {to}>{ label }</Link> }{ rest }</li> }
-    };
-    html! {
-        <section class="lessons">
-            <h1>{ words::SET_HOMEWORK }</h1>
-            <ol class="how">{ for words::HOMEWORK_STEPS.into_iter().zip(links).map(step) }</ol>
-            <p class="onward">
-                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_making)}>{ words::MAKE_CHALLENGE }</button>
-                { for course.map(|course| shipped(actions, course)) }
-            </p>
-            { drafts::list(actions, |kind| kind == Kind::Challenge) }
-            <h2>{ words::OWN_FILES }</h2>
-            <p class="lead">{ homework::words::CHOOSE_NOTE }</p>
-            <p class="aids">
-                <OpenBytes label={homework::words::CHOOSE} accept=".json,.html,.zip" most={super::file::MOST_BYTES} {open} />
-                { link::manual("homework.html", "set homework", "link", html! { words::HOW_TO_WRITE }) }
-            </p>
-        </section>
-    }
-}
-
-/// Returns the menu that makes a draft from a shipped challenge.
-fn shipped(actions: &Actions, course: &Course) -> Html {
+/// Returns the menu that makes a draft from a file of the site. The value of an option is the address of that file.
+fn copies(actions: &Actions, shipped: Option<&Course>) -> Html {
     let onsubmit = actions.handler(|actions, event: SubmitEvent| {
         event.prevent_default();
-        let menu = event.target_unchecked_into::<Element>().query_selector("select").ok().flatten();
-        let id = menu.map(|menu| menu.unchecked_into::<HtmlSelectElement>().value()).unwrap_or_default();
-        actions.spawn(async move |actions| actions.copy_challenge(&id).await);
+        let address = dom::find::<HtmlSelectElement>("#original").map(|menu| menu.value()).unwrap_or_default();
+        actions.spawn(async move |actions| actions.edit_copy(&address).await);
     });
-    let option = |challenge: &Rc<Challenge>| {
-        html! { <option value={challenge.id.clone()} selected=false>{ format!("{} ({})", challenge.title, challenge.scenario.protocol.title) }</option> }
-    };
-    let group = |(title, challenges): &(String, Vec<Rc<Challenge>>)| {
-        html! { <optgroup label={title.clone()}>{ for challenges.iter().filter(|challenge| !challenge.handout).map(option) }</optgroup> }
-    };
+    let option = |value: String, text: &str| html! { <option {value} selected=false>{ text }</option> };
+    let lessons = shipped.into_iter().flat_map(Course::all_lessons);
+    let challenges = shipped.into_iter().flat_map(Course::listed_challenges).filter(|own| !own.handout).map(|own| {
+        option(format!("challenges/{}.json", own.id), &format!("{} ({})", own.title, own.scenario.protocol.title))
+    });
     html! {
         <form class="takeover" {onsubmit}>
-            <select aria-label={challenge::words::START_FROM} required=true>
-                <option value="" selected=true>{ challenge::words::START_FROM }</option>
-                { for course.challenges.iter().map(group) }
+            <select id="original" aria-label={words::START_FROM} required=true>
+                <option value="" selected=true>{ words::START_FROM }</option>
+                { for address::course().map(|address| option(address, words::THIS_COURSE)) }
+                { option(courses::SHIPPED.to_owned(), words::SHIPPED_COURSE) }
+                <optgroup label={outline::words::heading(Part::Lesson)}>
+                    { for lessons.map(|own| option(format!("lessons/{}.json", own.id), &own.title)) }
+                </optgroup>
+                <optgroup label={outline::words::heading(Part::Challenge)}>{ for challenges }</optgroup>
             </select>
-            <button type="submit" class="tool">{ challenge::words::COPY }</button>
+            <button type="submit" class="tool">{ authoring::challenge::words::COPY }</button>
         </form>
     }
 }
@@ -96,10 +65,9 @@ pub fn marking(actions: &Actions) -> Html {
     html! {
         <section class="lessons">
             <h1>{ words::MARKING }</h1>
-            <p class="lead">{ learning::words::CLASS_FILE }</p>
-            <p class="onward">{ opener_as(actions, words::OPEN_TABLE, "button") }</p>
+            <p class="lead">{ words::MARKING_NOTE }</p>
+            <p class="onward">{ open_button(actions, "button") }</p>
             <p>{ marks::words::MOODLE }</p>
-            <p class="foot">{ words::OWN_HOMEWORK }<Link to={Page::Homework}>{ words::SET_HOMEWORK }</Link></p>
         </section>
     }
 }

@@ -3,7 +3,7 @@
 use crate::files;
 use consensus_engine::input;
 use consensus_engine::scenario::bounds;
-use consensus_presentation::collection::{self, Files, Place, Shipped};
+use consensus_presentation::collection::{self, Files, Name, Place, Shipped};
 use consensus_presentation::homework::words::not_on_the_site;
 use js_sys::{Promise, Uint8Array};
 use serde_json::Value;
@@ -67,10 +67,13 @@ impl Fetched {
     }
 }
 
-/// Replaces the names in a collection by the contents of their files. An error is one sentence.
-pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<(), String> {
-    let fetched = Fetched::for_names(file, folder).await?;
-    collection::gather(file, shipped, &|place| Ok(fetched.files.get(place))).map_err(|why| fetched.explain(why))
+/// Replaces the names in a collection by the contents of their files, and returns the names of the shipped files. An error is
+/// one sentence.
+pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, String> {
+    let (fetched, names) = (Fetched::for_names(file, folder).await?, collection::names(file));
+    collection::gather(file, shipped, &|place| Ok(fetched.files.get(place))).map_err(|why| fetched.explain(why))?;
+    let is_shipped = |name: &Name| name.places().iter().any(|place| place.shipped && fetched.files.get(place).is_some());
+    Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
 }
 
 /// Returns a path as an address spells it.

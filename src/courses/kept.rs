@@ -1,5 +1,6 @@
 //! What the browser keeps for a reload and for the back button: opened files, and the answers to practice sets.
 
+use super::store;
 use crate::drafts::Key;
 use crate::{address, storage};
 use consensus_engine::learning::Document;
@@ -51,6 +52,7 @@ fn stored_course() -> Option<Rc<Opened>> {
 pub fn keep_course(course: Option<Opened>) {
     storage::write_in_tab(&course_name(), &serde_json::to_string(&course).unwrap_or_default());
     COURSE.set(course.map(Rc::new));
+    store::change_course();
 }
 
 pub fn kept_course() -> Option<Rc<Opened>> {
@@ -64,13 +66,13 @@ fn sheet_name(set: &PracticeSet) -> String {
 /// Keeps a student's answers, so that the front page of the course leads back to them.
 pub fn keep_sheet(sheet: &Sheet) {
     if super::is_own() && !address::embedded() {
-        storage::write(&sheet_name(&sheet.set), &sheet.link());
+        store::write(&sheet_name(&sheet.set), &sheet.link());
     }
 }
 
 /// Returns the answers that were last given to a set in this browser, or an empty sheet.
 pub fn kept_sheet(set: &Rc<PracticeSet>) -> Sheet {
-    let kept = storage::read(&sheet_name(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
+    let kept = store::read(&sheet_name(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
     let named = address::student();
     let mut sheet = Sheet::new(set.clone(), None);
     if let Some(kept) = kept.filter(|kept| kept.belongs_to(set) && (named.is_none() || named == kept.student)) {

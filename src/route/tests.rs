@@ -34,9 +34,10 @@ fn every_route_is_read_as_it_was_printed() {
         Page::Logs,
         Page::Exercises,
         Page::Teach,
-        Page::MyCourse,
-        Page::CopyLesson,
-        Page::Homework,
+        Page::Plan(odd()),
+        Page::Print(odd()),
+        Page::Print(String::new()),
+        Page::Material,
         Page::Marking,
         Page::Search(odd()),
         // A link that is looked for is not opened.
@@ -128,4 +129,11 @@ fn an_escaped_link_is_found_and_a_damaged_one_is_kept() {
     let expected = Route { destination: Destination::Challenge("own".to_owned()), run: Some(run()), layout };
     assert_eq!(Route::parse(&address).0, expected);
     assert_eq!(Route::parse("#nonsense").0.run.as_deref(), Some("#nonsense"));
+}
+
+#[test]
+fn the_released_pages_of_teach_lead_to_the_material() {
+    for name in ["course", "copy-lesson", "homework"] {
+        assert_eq!(Route::parse(&format!("?page={name}")).0, Page::Material.into());
+    }
 }

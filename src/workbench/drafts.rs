@@ -1,5 +1,6 @@
 //! What the browser keeps for each exercise: the draft, the versions that something replaced, the last failing run, the pass.
 
+use crate::courses::store;
 use crate::storage;
 use js_sys::{Date, JSON};
 use serde::de::DeserializeOwned;
@@ -44,7 +45,7 @@ pub struct Pass {
 
 /// Reads with the browser's parser: a draft may hold half a character, which would make `serde_json` refuse all of it.
 fn read<T: DeserializeOwned + Default>(name: &str) -> T {
-    let json = storage::read(name).and_then(|text| JSON::parse(&text).ok());
+    let json = store::read(name).and_then(|text| JSON::parse(&text).ok());
     json.and_then(|json| serde_wasm_bindgen::from_value(json).ok()).unwrap_or_default()
 }
 
@@ -66,7 +67,7 @@ impl Work {
     }
 
     fn store(&self, key: &str) {
-        storage::write(&name(key), &serde_json::to_string(self).expect("plain data"));
+        store::write(&name(key), &serde_json::to_string(self).expect("plain data"));
     }
 
     /// Keeps a draft that is about to be replaced. No earlier version is ever dropped.
@@ -78,7 +79,7 @@ impl Work {
 
 /// Returns whether the work on an exercise will survive a reload.
 pub fn lasts(key: &str) -> bool {
-    storage::lasts(&name(key))
+    storage::lasts(&store::name(&name(key)))
 }
 
 /// Notes that the visitor has run their draft.
@@ -86,7 +87,7 @@ pub fn note_run(key: &str, code: &str) {
     Work::update(key, |work| work.ran = Some(code.to_owned()));
     let others = read::<Vec<String>>(OWN).into_iter().filter(|other| other != code);
     let own: Vec<String> = [code.to_owned()].into_iter().chain(others).take(OWN_KEPT).collect();
-    storage::write(OWN, &serde_json::Value::from(own).to_string());
+    store::write(OWN, &serde_json::Value::from(own).to_string());
 }
 
 /// Returns whether the visitor has run this very code as a draft. Code that was only copied into a draft does not count.

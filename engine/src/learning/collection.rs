@@ -10,10 +10,10 @@ use crate::scenario::json::Path;
 use serde_json::Value;
 
 const FIELDS: &[&str] =
-    &["$schema", "version", "title", "groups", "challenges", deck::FIELD, "practice", "exercises", "decks"];
+    &["$schema", "version", "title", "language", "groups", "challenges", deck::FIELD, "practice", "exercises", "decks"];
 
 /// The fields that list something. A collection has at least one of them.
-const LISTS: &[&str] = FIELDS.split_at(3).1;
+const LISTS: &[&str] = FIELDS.split_at(4).1;
 
 /// A collection of lessons and challenges.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,6 +63,7 @@ impl Collection {
         let json = value(text)?;
         let object = versioned(&json, &Path::Root("the collection"))?;
         object.check(FIELDS, || format!("unknown field; a collection has {}", list(FIELDS)))?;
+        object.given("language", "a language tag such as \"de\" or \"pt-BR\"", language)?;
         DeckFile::read(&object)?;
         Supplements::read(&object)?;
         if LISTS.iter().all(|field| object.get(field).is_none()) {
@@ -89,6 +90,15 @@ impl Supplements {
             decks: optional_elements(collection, "decks", "an array", item(own_deck))?,
         })
     }
+}
+
+/// Reads a language tag of BCP 47: two or three letters, and perhaps further parts behind hyphens.
+fn language(json: &Value) -> Option<&str> {
+    let tag = json.as_str()?;
+    let mut parts = tag.split('-');
+    let is_language = |part: &str| (2..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphabetic());
+    let is_subtag = |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    (parts.next().is_some_and(is_language) && parts.all(is_subtag)).then_some(tag)
 }
 
 /// Checks the fields by which an exercise is listed.

@@ -1,18 +1,13 @@
-//! The editor of a course: choose its items, put them in order, and save it.
+//! The editor of a course: choose its items, and put them in order.
 
 mod contents;
 mod offers;
-mod saving;
 mod set;
-mod start;
 
-pub use saving::save_page;
-pub use start::page;
-
-use super::draft_field::text_field;
+use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
 use crate::drafts::{self, Key};
-use consensus_presentation::authoring::Draft;
+use consensus_presentation::authoring::{self, Draft};
 use consensus_presentation::learning::words::LOADING;
 use consensus_presentation::outline::{Offer, Outline, words};
 use std::rc::Rc;
@@ -65,18 +60,31 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
     });
     let Some(offers) = offers::use_offers(&actions) else { return html! { <p class="soft">{ LOADING }</p> } };
     let edited = Edited { actions: actions.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
+    let language = draft.file["language"].as_str().unwrap_or_default().to_owned();
+    let set_language = Callback::from({
+        let actions = actions.clone();
+        move |text: String| {
+            let tag = Some(text.trim()).filter(|tag| !tag.is_empty());
+            actions.edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
+        }
+    });
+    let preview = actions.on_with(key, |actions, key| actions.spawn(async move |own| own.preview_course(key).await));
     html! {
         <>
             { text_field(&actions, key, words::TITLE, "/title", 100) }
+            { typed_field(words::LANGUAGE, language, 35, set_language) }
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>
                     <h2>{ words::CHOOSE }</h2>
                     <offers::Offers edited={edited.clone()} />
                 </section>
-                <div>
-                    <section aria-label={words::ORDER}><h2>{ words::ORDER }</h2>{ contents::list(&edited) }</section>
-                    <section aria-label={words::SAVE}><h2>{ words::SAVE }</h2><saving::Saving {edited} /></section>
-                </div>
+                <section aria-label={words::ORDER}>
+                    <h2>{ words::ORDER }</h2>
+                    { contents::list(&edited) }
+                    <p class="onward">
+                        <button type="button" class="button second" onclick={preview}>{ authoring::challenge::words::TRY }</button>
+                    </p>
+                </section>
             </div>
         </>
     }

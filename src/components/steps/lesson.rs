@@ -3,14 +3,11 @@
 use super::list::List;
 use crate::actions::{Actions, use_actions};
 use crate::components::draft_field::{Choice, field, fields};
-use crate::courses::Course;
 use crate::drafts::Key;
-use consensus_engine::learning::Lesson;
 use consensus_presentation::authoring::Kind;
 use consensus_presentation::authoring::internal::{Fields, LessonFile, StepFile};
 use consensus_presentation::authoring::steps::{lesson, texts, words};
 use serde_json::{Value, json};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the editor.
@@ -108,21 +105,5 @@ pub fn StepForm(StepFormProps { draft, file, place }: &StepFormProps) -> Html {
                 </details>
             }
         </div>
-    }
-}
-
-/// Returns the page with the lessons that a lecturer can copy.
-pub fn copies(actions: &Actions, course: &Course) -> Html {
-    let card = |lesson: &Rc<Lesson>| {
-        let onclick = actions
-            .on_with(lesson.id.clone(), |actions, id| actions.spawn(async move |own| own.copy_lesson(&id).await));
-        html! { <li><button type="button" class="card" {onclick}><b>{ &lesson.title }</b><span>{ &lesson.summary }</span></button></li> }
-    };
-    html! {
-        <>
-            <h1>{ words::COPY_LESSON }</h1>
-            <p class="lead">{ words::COPY_NOTE }</p>
-            <ul class="ways lesson-copies">{ for course.all_lessons().map(card) }</ul>
-        </>
     }
 }

@@ -6,5 +6,5 @@ mod list;
 mod slides;
 
 pub use adding::{added, ask, buttons};
-pub use lesson::{copies, editor as lesson_editor};
+pub use lesson::editor as lesson_editor;
 pub use slides::editor as slides_editor;

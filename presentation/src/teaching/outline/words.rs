@@ -46,7 +46,7 @@ pub const NO_SOLUTION: &str =
     "This challenge is from a students’ copy, and has no solution. To edit it, open your own copy of the course.";
 pub const FILE_MISSING: &str = "The browser cannot read this file by itself. Add the file, or remove the entry.";
 pub const NO_ITEM: &str = "the file is not a lesson, a scenario, a challenge, a practice set, an exercise or a course";
-pub const NO_COURSE: &str = "This file holds no course. Open one that was saved under “My course”.";
+pub const NO_COURSE: &str = "This file holds no course. Open your own copy (JSON), or the HTML or zip file that you handed out.";
 
 pub const NEW_SET: &str = "Practice questions";
 pub const SET_TITLE: &str = "Title of the practice set";
@@ -68,6 +68,29 @@ pub const CANCEL: &str = "Cancel";
 pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
 pub const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
 pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
+
+#[doc(hidden)]
+pub use internal::*;
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
+    pub const HAND_OUT: &str = "Hand out";
+    pub const FORM: &str = "How do students get it?";
+    pub const SAVE_FOR_STUDENTS: &str = "Save for your students";
+    pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
+
+    /// Says that handing out has saved the lecturer's copy.
+    pub fn own_copy_saved(name: &str) -> String {
+        format!("Your own copy was saved as {name}. Keep it: a browser can delete your drafts.")
+    }
+
+    /// Says that a hosted course could not be loaded.
+    pub fn stored_copy(cause: &str) -> String {
+        format!("This is the course as it was at your last visit. Tell your teacher that it no longer loads: {cause}")
+    }
+}
 
 /// Returns the heading of all items of a kind.
 pub fn heading(part: Part) -> &'static str {

@@ -1,0 +1,104 @@
+//! The ready plans in `www/courses/`: their list, and the page of one plan.
+
+use crate::actions::{Actions, use_actions};
+use crate::components::download::Download;
+use crate::components::link::{Link, card};
+use crate::courses::{self, Course};
+use crate::places::words;
+use crate::route::{Destination, Page};
+use consensus_engine::scenario::json;
+use consensus_presentation::deck::internal::Deck;
+use consensus_presentation::learning::words::LOADING;
+use consensus_presentation::{authoring, homework, outline};
+use serde_json::Value;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct PlansProps {
+    /// The list, a plan, or the handout of a plan.
+    pub page: Page,
+}
+
+/// Loads what the page needs, and shows it.
+#[component]
+pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
+    let actions = use_actions();
+    let loaded = use_state(|| None::<(Page, Html)>);
+    let show = loaded.setter();
+    use_effect_with(page.clone(), |page| {
+        let page = page.clone();
+        yew::platform::spawn_local(async move {
+            let content = content(&actions, &page).await;
+            let refusal = |sentence| html! { <section class="lessons"><h1 role="alert">{ sentence }</h1></section> };
+            show.set(Some((page, content.unwrap_or_else(refusal))));
+        });
+    });
+    match &*loaded {
+        Some((own, content)) if own == page => content.clone(),
+        _ => html! { <h1>{ LOADING }</h1> },
+    }
+}
+
+async fn content(actions: &Actions, page: &Page) -> Result<Html, String> {
+    let (Page::Plan(name) | Page::Print(name)) = page else {
+        return Ok(list(&json::parse(courses::fetch(&courses::plan("index")).await?.as_bytes())?));
+    };
+    let course = Rc::new(courses::load_from(&courses::plan(name)).await?);
+    Ok(plan(actions, name, &course))
+}
+
+fn list(index: &Value) -> Html {
+    let plan = |plan: &Value| {
+        let text = |field: &str| plan[field].as_str().unwrap_or_default();
+        let about = format!("{} · {}", words::minutes(plan["minutes"].as_u64().unwrap_or_default()), text("about"));
+        card(Page::Plan(text("file").trim_end_matches(".json").to_owned()).into(), text("title"), &about)
+    };
+    html! {
+        <section class="lessons">
+            <h1>{ words::TEACH }</h1>
+            <p class="lead">{ words::TEACH_NOTE }</p>
+            <ul class="ways plans">{ for index.as_array().into_iter().flatten().map(plan) }</ul>
+            <p class="foot soft">{ words::UNDER_SHARE }</p>
+            if !crate::address::on_disk() {
+                <Download />
+            }
+        </section>
+    }
+}
+
+fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
+    let address = courses::plan(name);
+    let hand_out = actions.on_with(address.clone(), |actions, address| {
+        actions.spawn(async move |actions| actions.hand_out_homework(&address).await)
+    });
+    let copy = actions
+        .on_with(address.clone(), |actions, address| actions.spawn(async move |own| own.edit_copy(&address).await));
+    let mut slides = 0;
+    let part = |deck: &Rc<Deck>| {
+        let to = Destination::Deck(address.clone(), slides);
+        slides += deck.slides.len();
+        html! { <li><Link {to}>{ &deck.title }</Link>{ " " }<span class="soft">{ outline::words::slides(deck.slides.len()) }</span></li> }
+    };
+    let parts: Html = course.decks.iter().map(part).collect();
+    let task = |title: &str, about: &str| html! { <li>{ title }{ " " }<span class="soft">{ about }</span></li> };
+    html! {
+        <section class="lessons plan">
+            <h1>{ &course.title }</h1>
+            <p class="onward">
+                <Link class="button" to={Destination::Deck(address.clone(), 0)}>{ words::PRESENT }</Link>
+                <Link class="button second" to={Page::Print(name.to_owned())}>{ words::PRINT }</Link>
+                <button type="button" class="button second" onclick={hand_out}>{ words::HAND_OUT_HOMEWORK }</button>
+                <button type="button" class="link" onclick={copy}>{ authoring::challenge::words::COPY }</button>
+            </p>
+            <h2>{ words::TIMETABLE }</h2>
+            <ol>{ parts }</ol>
+            <h2>{ homework::words::HOMEWORK }</h2>
+            <ul>
+                { for course.listed_challenges().map(|own| task(&own.title, own.scenario.protocol.title)) }
+                { for course.practice.iter().map(|set| task(&set.title, &outline::words::questions(0, set.questions.len()))) }
+                { for course.exercises.iter().map(|own| task(&own.title, &own.summary)) }
+            </ul>
+        </section>
+    }
+}
