@@ -121,15 +121,23 @@ pub fn reveal(selector: String, at_top: bool) {
     let _ = window().request_animation_frame(scroll.unchecked_ref());
 }
 
+/// The greatest number of frames for which [`point_at`] waits for its element.
+const POINTING_FRAMES: u32 = 120;
+
 /// Gives the focus to an element of a screen that is about to open, which also brings it into view.
 pub fn point_at(selector: String) {
     yew::platform::spawn_local(async move {
-        // The screen is rendered in the first frame, and what it shows of the run in the second.
-        for _ in 0..3 {
+        for waited in 1..=POINTING_FRAMES {
             let frame = js_sys::Promise::new(&mut |drawn, _| _ = window().request_animation_frame(&drawn));
             let _ = wasm_bindgen_futures::JsFuture::from(frame).await;
+            // The screen is rendered in the first frame, and what it shows of the run in the second. A busy machine needs more.
+            if waited >= 3 {
+                focus(find(&selector));
+                if find::<HtmlElement>(&format!("{selector}:focus")).is_some() {
+                    break;
+                }
+            }
         }
-        focus(find(&selector));
     });
 }
 

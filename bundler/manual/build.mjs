@@ -1,12 +1,14 @@
 // Makes the manual of the site from `docs/`.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { parse, serialize } from "parse5";
 import { MANUAL } from "../../www/scripts/loader/names.mjs";
 import { bundle } from "../bundles.mjs";
 import { find } from "../dom.mjs";
 import { relink } from "./links.mjs";
-import { chapters, findMdbook } from "./mdbook.mjs";
+import { chapters, findMdbook, ROOT } from "./mdbook.mjs";
 import { complete } from "./page.mjs";
-import { sections } from "./sections.mjs";
+import { contributorPages, sections } from "./sections.mjs";
 
 /** The search reads the entries of the glossary from the program. */
 const NOT_SEARCHED = ["glossary.html"];
@@ -29,10 +31,11 @@ export async function manual() {
     [`${MANUAL}manual.js`, await bundle("manual/manual.js", { format: "iife" })],
   ]);
   const searched = [];
+  const forContributors = contributorPages(readFileSync(join(ROOT, "docs/SUMMARY.md"), "utf8"));
   for (const [name, html] of chapters(mdbook)) {
     const page = parse(html);
     const text = find(page, "main");
-    if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, name));
+    if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, name, forContributors.includes(name)));
     for (const [path, copy] of relink(text)) files.set(MANUAL + path, copy);
     complete(page, name);
     files.set(MANUAL + name, serialize(page));

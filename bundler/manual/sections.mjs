@@ -11,15 +11,28 @@ import { attribute, elements, textOf } from "../dom.mjs";
  * @property {string} heading
  * @property {string} address Relative to the site.
  * @property {string} text One line for each paragraph, item, row of a table and line of code.
+ * @property {true} [contributors] Set on the pages for contributors, which the search ranks last.
  */
+
+/**
+ * Returns the names of the pages for contributors: Contributing, and those under the heading "Extend".
+ * @param {string} summary The text of `docs/SUMMARY.md`.
+ */
+export function contributorPages(summary) {
+  const part = summary.split(/^# /m).find((part) => /^Extend\b/.test(part));
+  if (!part) throw new Error("docs/SUMMARY.md has no heading “Extend”, by which the search knows the pages for contributors.");
+  const pages = (/** @type {string} */ text) => [...text.matchAll(/([^/(]+)\.md\)/g)].map(([, name]) => `${name}.html`);
+  return [...pages(part), ...pages(summary).filter((name) => /^contributing\./i.test(name))];
+}
 
 /**
  * Returns the sections of a page.
  * @param {Element} text
  * @param {string} name The name of its file.
+ * @param {boolean} [forContributors]
  * @returns {Section[]}
  */
-export function sections(text, name) {
+export function sections(text, name, forContributors) {
   /** @type {{heading: Element, blocks: Node[]}[]} */
   const parts = [];
   for (const node of text.childNodes) {
@@ -31,6 +44,7 @@ export function sections(text, name) {
     heading: oneLine(textOf(heading)),
     address: `${MANUAL}${name}#${attribute(heading, "id")}`,
     text: blocks.map(plain).join("\n").split("\n").map(oneLine).filter(Boolean).join("\n"),
+    ...(forContributors && { contributors: true }),
   }));
 }
 

@@ -82,6 +82,25 @@ impl Choices {
         Ok(options)
     }
 
+    /// Returns the name of the figure's files, without an ending: the run, the kind of figure and its moments.
+    fn file_name(&self, actions: &Actions) -> String {
+        let name = actions.playback.query(|player| {
+            let (scenario, [from, to]) = (player.session().scenario(), &self.ends);
+            let (kind, from) = if self.kind == Kind::Rows { ("rows", "") } else { ("diagram", from.trim()) };
+            let unit = if self.events { "events" } else { "ms" };
+            let moments = if from.is_empty() && to.trim().is_empty() {
+                format!("{} ms", player.shown() / 1000)
+            } else {
+                format!("{from} {to} {unit}")
+            };
+            format!("{} {} {kind} {moments}", scenario.protocol.id, scenario.title).to_lowercase()
+        });
+        let mut words: Vec<&str> = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        // Many titles begin with the name of their protocol.
+        words.dedup();
+        words.join("-")
+    }
+
     /// Makes the figure, and returns what `write` makes of it. An error is one sentence.
     fn make<T>(&self, actions: &Actions, write: fn(&Figure<'_>) -> Result<T, String>) -> Result<T, String> {
         let moment = |text: &str| match text.trim().parse::<u32>() {
@@ -131,7 +150,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         let (svg, preview) = ((*figure).clone(), preview.clone());
         let disabled = svg.is_err();
         let onclick = move |_| {
-            let name = actions.playback.read(|session, _| session.scenario().protocol.id);
+            let name = choices.file_name(&actions);
             let saved = match format {
                 0 => svg.as_ref().map(|(svg, _)| file::save(&format!("{name}.svg"), svg)).map_err(String::clone),
                 1 => super::png::save(&format!("{name}.png"), &preview).ok_or_else(|| words::NO_PNG.to_owned()),

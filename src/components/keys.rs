@@ -4,7 +4,7 @@ use super::dialog::Dialog;
 use crate::actions::Actions;
 use crate::dom;
 use crate::route::{Page, Pane};
-use crate::state::Overlay;
+use crate::state::{Overlay, Screen};
 use consensus_engine::scenario::Verb;
 use consensus_presentation::labels::dialog as words;
 use consensus_presentation::player::Player;
@@ -46,6 +46,10 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     if event.key() == "/" && !embed {
         event.prevent_default();
         return actions.go(Page::Search(String::new()));
+    }
+    // Letters that follow "/" quickly arrive before the field has the focus.
+    if matches!(state.screen, Screen::Page(Page::Search(_))) && event.key().trim().chars().count() == 1 {
+        return dom::focus(dom::find(".search input"));
     }
     if let Some(progress) = state.lesson()
         && state.layout.pane == Pane::Stage

@@ -16,6 +16,7 @@ use consensus_presentation::search::{Hit, Index, Marked, Target, words};
 use consensus_presentation::setup;
 use gloo::timers::callback::Timeout;
 use serde_json::Value;
+use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -24,6 +25,11 @@ use yew::prelude::*;
 const SECTIONS: &str = "manual/sections.json";
 /// The pause in typing after which the query goes into the address, ms. Browsers limit how often that may change.
 const REST_MS: u32 = 300;
+
+thread_local! {
+    /// The sections, once they have arrived. If the back button loaded them again, the hits would move under the pointer.
+    static MANUAL: RefCell<Option<Rc<Value>>> = const { RefCell::new(None) };
+}
 
 #[derive(PartialEq, Properties)]
 pub struct SearchProps {
@@ -35,13 +41,17 @@ pub struct SearchProps {
 #[component]
 pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
     let (actions, page, field) = (use_actions(), use_node_ref(), use_node_ref());
-    let manual = use_state(|| None::<Result<Rc<Value>, ()>>);
+    let manual = use_state(|| MANUAL.with_borrow(Clone::clone).map(Ok::<_, ()>));
     let loaded = manual.setter();
     use_effect_with((), move |()| {
-        yew::platform::spawn_local(async move {
-            let sections = courses::fetch(SECTIONS).await.ok().and_then(|text| serde_json::from_str(&text).ok());
-            loaded.set(Some(sections.map(Rc::new).ok_or(())));
-        });
+        if MANUAL.with_borrow(Option::is_none) {
+            yew::platform::spawn_local(async move {
+                let text = courses::fetch(SECTIONS).await.ok();
+                let sections = text.and_then(|text| serde_json::from_str(&text).ok()).map(Rc::new);
+                MANUAL.set(sections.clone());
+                loaded.set(Some(sections.ok_or(())));
+            });
+        }
     });
     use_effect_with((field.clone(), actions.state().visit), |(field, _)| {
         if dom::may_take_focus() {

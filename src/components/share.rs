@@ -94,7 +94,7 @@ fn embeddings(link: &str) -> Html {
     // Notes cannot reach into a folder of this computer, but the file can lie beside them.
     let source = if page.starts_with("file:") { file } else { &page };
     let frame = format!(
-        r#"<iframe src="{source}?view=embed{}" width="100%" height="640"></iframe>"#,
+        r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
         link.replacen('?', "&", 1)
     );
     html! {

@@ -53,10 +53,20 @@ impl Actions {
             if actions.state().visit == visit {
                 match loaded {
                     Ok((task, refusal)) => actions.open_task(task, carried, running, refusal),
-                    Err(cause) => actions.refuse(not_loaded(&cause)),
+                    Err(cause) => actions.fail_to_load(not_loaded(&cause)),
                 }
             }
         });
+    }
+
+    /// Says why the workbench is missing, in its place. A deck stays open, so that the clicker goes on to the next slide.
+    fn fail_to_load(&self, sentence: String) {
+        match (&self.state().screen, self.shown_route()) {
+            (Screen::Workbench(_), Ok(route)) if !address::embedded() => {
+                self.set_screen(Screen::Loading(route, Some(sentence)));
+            }
+            _ => self.refuse(sentence),
+        }
     }
 
     /// Loads the editor and a task. In place of a task that cannot be loaded, it returns free work and the reason.

@@ -87,7 +87,7 @@ impl Index {
             Item::new(Kind::Lesson, Target::Lesson { id: lesson.id.clone(), page }, &lesson.title, text)
         };
         let terms: Vec<&str> = lesson.remember.iter().map(|takeaway| takeaway.term.as_str()).collect();
-        self.add(item(0, &lesson.summary).keywords(&format!("{} {}", lesson.id, terms.join(" "))));
+        self.add(item(0, &lesson.summary).also_called(&terms).keywords(&format!("{} {}", lesson.id, terms.join(" "))));
         for (page, step) in lesson.steps.iter().enumerate() {
             let exercise = match &step.exercise {
                 Exercise::Question(question) => question.ask.clone(),
@@ -118,16 +118,16 @@ impl Index {
         self.add(Item::new(Kind::Exercise, Target::Address(address.to_owned()), title, description).keywords(keywords));
     }
 
-    /// Adds the manual: an array of sections, each with `page`, `heading`, `address` and `text`.
+    /// Adds the manual: an array of sections, each with `page`, `heading`, `address` and `text`. A section with
+    /// `"contributors": true` ranks last.
     pub fn add_manual(&mut self, sections: &Value) {
         for section in sections.as_array().into_iter().flatten() {
             let field = |name: &str| section[name].as_str().unwrap_or_default();
             let (page, heading, address) = (field("page"), field("heading"), field("address"));
             if !address.is_empty() {
                 let (title, context) = if heading.is_empty() || heading == page { (page, "") } else { (heading, page) };
-                self.add(
-                    Item::new(Kind::Manual, Target::Address(address.to_owned()), title, field("text")).within(context),
-                );
+                let item = Item::new(Kind::Manual, Target::Address(address.to_owned()), title, field("text"));
+                self.add(Item { for_contributors: section["contributors"] == true, ..item.within(context) });
             }
         }
     }

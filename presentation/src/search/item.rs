@@ -77,12 +77,15 @@ pub(super) struct Item {
     /// Its other names, each as its stems in one word.
     pub aliases: Vec<String>,
     pub keywords: String,
+    /// Whether it is on a page of the manual for people who change the playground.
+    pub for_contributors: bool,
 }
 
 impl Item {
     pub fn new(kind: Kind, target: Target, title: &str, text: &str) -> Item {
-        let (name, stems, aliases, context, keywords) = Default::default();
-        Item { kind, target, title: title.to_owned(), context, text: text.to_owned(), name, stems, aliases, keywords }
+        let (name, stems, aliases, context, keywords, for_contributors) = Default::default();
+        let text = text.to_owned();
+        Item { kind, target, title: title.to_owned(), context, text, name, stems, aliases, keywords, for_contributors }
             .named(title)
     }
 
@@ -101,6 +104,17 @@ impl Item {
 
     pub fn keywords(self, keywords: &str) -> Item {
         Item { keywords: keywords.to_owned(), ..self }
+    }
+
+    /// Returns the tier of a hit, which counts before its score. Lessons, runs and whatever has the query in its name or its
+    /// keywords come first. The manual and other mentions in a text follow, and the pages for contributors come last.
+    pub fn tier(&self, is_about_query: bool) -> u32 {
+        match self.kind {
+            _ if self.for_contributors => 2,
+            Kind::Lesson | Kind::Scenario => 0,
+            Kind::Manual | Kind::Line => 1,
+            _ => u32::from(!is_about_query),
+        }
     }
 
     /// Returns whether one of the two is enough among the hits of a query.

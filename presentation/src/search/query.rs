@@ -1,12 +1,12 @@
 //! The answer to a query: matching its words, ranking the items, and marking the excerpts.
 
 use super::item::{Item, Kind, Target};
-use super::{Index, Word, tokens, words};
+use super::{IN_KEYWORDS, Index, OFTEN_IN_TEXT, Word, tokens, words};
 use consensus_engine::internal::Arrange;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// The greatest number of hits of one kind.
+/// The greatest number of hits of one kind. The pages for contributors count as a kind of their own.
 const HITS_PER_KIND: usize = 6;
 /// The number of words that are read of a query.
 const MOST_WORDS: usize = 8;
@@ -15,6 +15,10 @@ const MOST_WORDS: usize = 8;
 const EQUAL: u32 = 10;
 const BEGINS: u32 = 8;
 const TYPO: u32 = 7;
+/// Replaces [`BEGINS`] if the query's word is complete, because a name or a keyword has it: "term" in "termination".
+const CONTAINS: u32 = 4;
+/// A complete word of at most this many bytes does not match longer words: "lab" is unrelated to "label".
+const SHORT: usize = 3;
 /// A word that fewer items have may be a typo, if it has at least [`TYPO_LETTERS`] letters.
 const RARE: usize = 3;
 const TYPO_LETTERS: usize = 4;
@@ -112,27 +116,34 @@ impl Index {
         let asked = tokens::stems(query);
         let name = asked.concat();
         let rank = |(number, found): (usize, &Match)| {
-            let Item { kind, stems, aliases, .. } = &self.items[number];
+            let item @ Item { kind, stems, aliases, .. } = &self.items[number];
             let whole = stems.concat();
             let named =
                 if is_matched(&whole) { stems.len() } else { stems.iter().filter(|own| is_matched(own)).count() };
-            let score = found.scores.iter().sum::<u32>() / most as u32
+            let weight = found.scores.iter().sum::<u32>() / most as u32;
+            let score = weight
                 + kind.bonus()
                 + WHOLE_NAME * named as u32 / stems.len().max(1) as u32
                 + if whole == name || aliases.contains(&name) { IS_NAME } else { 0 };
             // "Set homework" means the page "Homework", even if that lacks the word "set".
             let is_named = !stems.is_empty() && stems.iter().all(|stem| asked.contains(stem));
-            (found.words() == most || is_named).then_some((Reverse(score), number))
+            let tier = item.tier(weight > OFTEN_IN_TEXT);
+            (found.words() == most || is_named).then_some((tier, Reverse(score), number))
         };
         let candidates = matches.iter().enumerate().filter(|(_, found)| 2 * found.words() >= most);
         let mut ranked: Vec<_> = candidates.filter_map(rank).collect();
         ranked.arrange();
         let mut best: Vec<(&Item, usize)> = Vec::new();
-        for (_, number) in ranked {
-            let item = &self.items[number];
-            let of_kind = || best.iter().filter(|(other, _)| other.kind == item.kind);
-            if of_kind().count() < HITS_PER_KIND && !of_kind().any(|(other, _)| item.repeats(other)) {
-                best.push((item, matches[number].excerpt.map_or(0, |(_, at)| at)));
+        for (.., number) in ranked {
+            let (item, found) = (&self.items[number], &matches[number]);
+            let is_alike = |other: &Item| (other.kind, other.for_contributors) == (item.kind, item.for_contributors);
+            let alike = || best.iter().filter(|(other, _)| is_alike(other));
+            let before = alike().count();
+            if before < HITS_PER_KIND && !alike().any(|(other, _)| item.repeats(other)) {
+                // The best lesson on a topic is at least the second hit, however many terms and runs have the topic's name.
+                let teaches = item.kind == Kind::Lesson && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
+                let place = if teaches && before == 0 { best.len().min(1) } else { best.len() };
+                best.insert(place, (item, found.excerpt.map_or(0, |(_, at)| at)));
             }
         }
         let hit = |(item, at): (&Item, usize)| Hit {
@@ -164,11 +175,14 @@ impl Index {
 
     fn beginning_with(&self, form: &str) -> Vec<(usize, u32)> {
         let stem = tokens::stem(form);
+        let is_topic = |word: &Word| word.occurrences.iter().any(|occurrence| occurrence.weight >= IN_KEYWORDS);
+        let is_complete = self.vocabulary.get(&stem).is_some_and(is_topic);
+        let longer = if is_complete { (form.len() > SHORT).then_some(CONTAINS) } else { Some(BEGINS) };
         let quality = |own: &String, word: &Word| {
             if *own == stem {
                 Some(EQUAL)
             } else {
-                (own.starts_with(form) || word.longest.starts_with(form)).then_some(BEGINS)
+                longer.filter(|_| own.starts_with(form) || word.longest.starts_with(form))
             }
         };
         let words = self.vocabulary.iter().enumerate();

@@ -7,6 +7,9 @@ const PAGE = "index.html";
 /** A larger page is not unpacked. */
 const MOST_BYTES = 64 << 20;
 
+/** Marks the files as readable files of Unix. Info-ZIP's `unzip` reads the names of other systems in a code page of DOS. */
+const UNIX = /** @type {const} */ ({ os: 3, attrs: 0o100644 << 16 });
+
 /**
  * Returns the zip file of a folder.
  * @param {string} name
@@ -15,7 +18,7 @@ const MOST_BYTES = 64 << 20;
 export function zipFolder(name, page) {
   // The function uses nothing outside itself, so its text is a script.
   const files = { [`${name}/${PAGE}`]: strToU8(page), [`${name}/${WORKER}`]: strToU8(`(${keepPage})(self);\n`) };
-  return /** @type {Uint8Array<ArrayBuffer>} */ (zipSync(files, { level: 1 }));
+  return /** @type {Uint8Array<ArrayBuffer>} */ (zipSync(files, { level: 1, ...UNIX }));
 }
 
 /**

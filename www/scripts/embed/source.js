@@ -31,13 +31,11 @@ const SCRIPT =
  */
 export async function read(element) {
   await parsed();
-  const inline = (element.querySelector("script")?.textContent ?? ownText(element)).trim();
   const named = SOURCES.filter((name) => element.hasAttribute(name));
   const all = element.querySelector("script") ? [...named, "a script inside"] : named;
   if (all.length > 1) throw new Error(words.severalSources(all));
-  const [name] = named;
-  const value = element.getAttribute(name)?.trim() ?? "";
-  if (name && !value) throw new Error(words.empty(name));
+  const [name, value] = named.length > 0 ? [named[0], element.getAttribute(named[0])?.trim() ?? ""] : inside(element);
+  if (named.length > 0 && !value) throw new Error(words.empty(name));
 
   const address = pageAddress(element);
   const linked = name === "link" && URL.canParse(value, address) ? new URL(value, address) : null;
@@ -54,7 +52,7 @@ export async function read(element) {
   if (name === "link" && !inAddress) source.link = value;
   else if (name === "scenario") source.scenario = value;
   else if (name === "src") source.file = await download(value);
-  else if (all.length > named.length || (!name && inline)) source.file = inline;
+  else if (name === "file" && (all.length > 0 || value)) source.file = value;
   return { address, sandbox: element.hasAttribute("sandbox"), inAddress, source, file: name === "src" ? value : undefined };
 }
 
@@ -62,6 +60,25 @@ export async function read(element) {
 async function parsed() {
   if (document.readyState !== "loading") return;
   await new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
+}
+
+/**
+ * Returns the kind of source that is written inside an element, and its text. A program that writes its argument there as JSON,
+ * such as the helper of a notebook, may have been given a string: the name of a scenario, a link, or the text of a file.
+ * @param {Element} element
+ * @returns {["scenario" | "link" | "file", string]}
+ */
+function inside(element) {
+  const text = (element.querySelector("script")?.textContent ?? ownText(element)).trim();
+  let string;
+  try {
+    string = JSON.parse(text).trim();
+  } catch {
+    // It is no string. The playground reads it, and names any mistake.
+    return ["file", text];
+  }
+  if (string.startsWith("{")) return ["file", string];
+  return [/[#?]/.test(string) ? "link" : "scenario", string];
 }
 
 /**

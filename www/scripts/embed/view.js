@@ -1,4 +1,5 @@
 // What an element displays: a sentence, a figure or the frame.
+import { centreSlide, heightOnSlide } from "./slide.js";
 import * as words from "./words.js";
 
 /** The height of an element whose frame has not been measured yet, px. */
@@ -97,14 +98,18 @@ export class View {
   }
 
   /**
-   * Gives the element the height that the frame needs. Where the host allows less, the frame is scaled down.
+   * Gives the element the height that the frame needs. Where the host or a slide allows less, the frame is scaled down.
    * @param {number} [needed]
    */
   layOut(needed = this.#needed) {
     this.#needed = needed;
     const fixed = parseFloat(this.#host.getAttribute("height") ?? "");
     const height = this.#box.className === "error" ? "auto" : `${fixed > 0 ? fixed : needed}px`;
+    const before = this.#host.offsetHeight;
     this.#size.replaceSync(`:host { height: ${height}; }`);
+    const fitting = heightOnSlide(this.#host);
+    if (!(fixed > 0) && fitting < this.#host.offsetHeight) this.#size.replaceSync(`:host { height: ${fitting}px; }`);
+    if (this.#host.offsetHeight !== before) centreSlide(this.#host);
     const room = this.#host.clientHeight || needed;
     const transform = room < needed ? `scale(${room / needed})` : "";
     if (this.#frame) Object.assign(this.#frame.style, { height: `${Math.max(room, needed)}px`, transform });

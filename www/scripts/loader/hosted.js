@@ -2,6 +2,7 @@
 import { provide } from "../files.js";
 import { Outdated, address, fetchChecked } from "./deployment.js";
 import { FIRST_PART, PROGRAM, REST } from "./names.mjs";
+import { notLoaded } from "./not-loaded.js";
 import { noteUsed } from "./offline.js";
 
 const own = new URL(import.meta.url);
@@ -26,15 +27,15 @@ export const source = {
       noteUsed(address(name, site));
       return response;
     } catch (error) {
-      throw error instanceof Outdated ? error : notLoaded(name, error);
+      throw error instanceof Outdated ? error : await notLoaded(name, site, error);
     }
   },
 
   async load(name) {
     const failed = failures.get(name) ?? 0;
-    const bundle = await import(address(name, site) + (failed ? `&attempt=${failed}` : "")).catch((error) => {
+    const bundle = await import(address(name, site) + (failed ? `&attempt=${failed}` : "")).catch(async (error) => {
       failures.set(name, failed + 1);
-      throw notLoaded(name, error);
+      throw await notLoaded(name, site, error);
     });
     // The page that has asked for this script may be of an earlier build, too.
     if (bundle.playgroundBuild !== BUILD || (own.searchParams.get("build") ?? BUILD) !== BUILD) throw new Outdated();
@@ -84,13 +85,4 @@ async function compileFrom(url) {
   const response = await fetch(url);
   const streams = response.headers.get("Content-Type") === "application/wasm";
   return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
-}
-
-/**
- * @param {string} name
- * @param {unknown} cause
- */
-function notLoaded(name, cause) {
-  const reason = globalThis.navigator?.onLine === false ? " You are offline, and it is not stored in this browser yet." : "";
-  return new Error(`${name} could not be loaded.${reason}`, { cause });
 }

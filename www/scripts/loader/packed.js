@@ -6,6 +6,7 @@ import { bundles } from "packed:bundles";
 import { provide } from "../files.js";
 import { withoutCourse } from "./course.mjs";
 import { PROGRAM, SINGLE_FILE } from "./names.mjs";
+import { notLoaded } from "./not-loaded.js";
 
 /** @typedef {Map<string, {base64: string, gzip: boolean}>} Files */
 
@@ -26,7 +27,7 @@ export const source = provide({
     if (location.protocol === "file:") {
       throw new Error(`${name} could not be loaded: a page that is opened from a disk cannot read other files.`);
     }
-    return fetch(name).catch((cause) => Promise.reject(new Error(`${name} could not be loaded.`, { cause })));
+    return fetch(name).catch(async (cause) => Promise.reject(await notLoaded(name, location.href, cause)));
   },
 
   load: (name) => bundles[name]?.() ?? Promise.reject(new Error(`${name} is not part of this file.`)),
