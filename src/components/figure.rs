@@ -95,7 +95,8 @@ impl Choices {
             };
             format!("{} {} {kind} {moments}", scenario.protocol.id, scenario.title).to_lowercase()
         });
-        let mut words: Vec<&str> = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        let mut words: Vec<&str> =
+            name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
         // Many titles begin with the name of their protocol.
         words.dedup();
         words.join("-")

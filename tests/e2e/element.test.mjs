@@ -56,7 +56,7 @@ test("what Share offers shows the same run, and the host plays, seeks and listen
     it.removeAttribute("link");
     it.setAttribute("scenario", "paxos-duel");
   });
-  assert.equal((await call(run, "load")).title, "The duel");
+  assert.equal((await call(run, "load")).title, "Livelock: duelling proposers");
   await page.context().close();
 });
 
@@ -108,11 +108,30 @@ test("the manual's scenario opens inside an element, and a scenario file opens a
   const manual = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8");
   const page = await show(script() + manual.match(/<consensus-playground at=.*?<\/consensus-playground>/s)[0]);
   assert.equal((await call(elements(page), "load")).title, "Tea or coffee");
-  const text = `\ufeff${scenarioFile("paxos-duel").replace("The duel", "Düell").replaceAll("\n", "\r\n")}`;
+  const text = `\ufeff${scenarioFile("paxos-duel").replace("Livelock: duelling proposers", "Düell").replaceAll("\n", "\r\n")}`;
   await page.route("**/duel.json", (route) => route.fulfill({ body: Buffer.from(text, "utf16le"), contentType: "application/json" }));
   await page.evaluate((html) => (document.body.innerHTML = html), element('src="duel.json"'));
   await says((await frameOf(elements(page))).locator("h1"), /^Düell$/);
   assert.equal(await elements(page).locator("iframe").getAttribute("title"), "Düell");
+  await page.context().close();
+});
+
+test("a notebook's helper may write a name, a link or the text of a file as JSON", async () => {
+  const values = ["paxos-duel", headless("link", "paxos-duel"), scenarioFile("paxos-duel"), "?lesson=paxos", "duel"];
+  const written = (value) => element("", `<script type="application/json">${JSON.stringify(value)}</script>`);
+  const page = await show(script() + values.map(written).join(""));
+  const [name, link, text, lesson, unknown] = await elements(page).all();
+  for (const run of [name, link, text]) assert.equal((await call(run, "load")).title, JSON.parse(values[2]).title);
+  assert.equal((await call(lesson, "load")).kind, "lesson");
+  await says(unknown.getByRole("alert"), /^No scenario called "duel"/);
+  await page.context().close();
+});
+
+test("Share says which HTML survives Moodle's editor", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  await button(page, "Share").click();
+  assert.match(await page.getByLabel("Moodle’s editor removes").inputValue(), /<consensus-playground/);
+  assert.match(await page.getByLabel("For Moodle").inputValue(), /^<iframe [^<]* title="[^"]+"><\/iframe>$/);
   await page.context().close();
 });
 
@@ -126,7 +145,7 @@ test("a plain frame obeys its parent, and no other window", async () => {
   };
   const send = (from, message) => from.evaluate((message) => top.frames[0].postMessage(message, "*"), message);
   const { status } = await report({ playground: "ready" });
-  assert.equal(status.title, "The duel");
+  assert.equal(status.title, "Livelock: duelling proposers");
   await send(page.frames()[2], { playground: "seek", event: 3 });
   await send(page, { playground: "step", count: 2, id: "a" });
   assert.equal((await report({ id: "a" })).result.event, status.event + 2);

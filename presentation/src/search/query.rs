@@ -141,7 +141,8 @@ impl Index {
             let before = alike().count();
             if before < HITS_PER_KIND && !alike().any(|(other, _)| item.repeats(other)) {
                 // The best lesson on a topic is at least the second hit, however many terms and runs have the topic's name.
-                let teaches = item.kind == Kind::Lesson && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
+                let teaches =
+                    item.kind == Kind::Lesson && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
                 let place = if teaches && before == 0 { best.len().min(1) } else { best.len() };
                 best.insert(place, (item, found.excerpt.map_or(0, |(_, at)| at)));
             }

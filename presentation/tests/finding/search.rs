@@ -2,7 +2,7 @@
 
 use super::{challenges, lessons};
 use consensus_presentation::search::{Hit, Index, Kind, Marked, Target};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// Returns the shipped content, with a few places and with the sections of the files in `docs` as the manual.
 fn index() -> Index {
@@ -13,15 +13,25 @@ fn index() -> Index {
     index.add_place("Map", "Every protocol in every network.", "overview", "?page=map");
     index.add_exercise("Write an acceptor", "Program one role of Paxos.", "javascript", "?workbench=acceptor");
     let mut sections = Vec::new();
-    for page in ["marking", "teaching", "model-checking", "scenario-format", "partial-connectivity"] {
-        let text = std::fs::read_to_string(format!("{}/../docs/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
-        for (number, (heading, text)) in text.split("\n#").filter_map(|it| it.split_once('\n')).enumerate() {
-            let (heading, address) = (heading.trim_matches(['#', ' ']), format!("manual/{page}.html#{number}"));
-            sections.push(json!({"page": page, "heading": heading, "address": address, "text": text}));
+    let read =
+        |page: &str| std::fs::read_to_string(format!("{}/../docs/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    for part in read("SUMMARY").split("\n# ") {
+        let pages = part.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)"));
+        for page in pages.filter(|page| *page != "glossary") {
+            for (number, (heading, text)) in read(page).split("\n#").filter_map(|it| it.split_once('\n')).enumerate() {
+                let mut section = section(heading.trim_matches(['#', ' ']), text, part.starts_with("Extend"));
+                section["address"] = format!("manual/{page}.html#{number}").into();
+                sections.push(section);
+            }
         }
     }
     index.add_manual(&sections.into());
     index
+}
+
+fn section(heading: &str, text: &str, contributors: bool) -> Value {
+    let address = format!("manual/{heading}");
+    json!({"page": "A page", "heading": heading, "address": address, "text": text, "contributors": contributors})
 }
 
 fn name(hit: &Hit) -> String {
@@ -71,10 +81,10 @@ fn the_first_hit_is_what_a_person_expects() {
         ("Δ", "Term Δ (delta)"),
         ("bivalent", "Term Valence"),
         ("failure detector", "Term Timeout"),
-        ("cloudflare", "Scenario Cloudflare, 2020"),
-        ("figure 8", "Scenario Three different logs"),
+        ("cloudflare", "Scenario Cloudflare, 2020: link failure"),
+        ("figure 8", "Scenario The commit rule: Raft’s Figure 8"),
         ("snapshot_every", "Setting Snapshot every"),
-        ("last seat", "Lesson The last seat"),
+        ("why consensus", "Lesson Why consensus?"),
         ("write an acceptor", "Exercise Write an acceptor"),
     ];
     let first = |query: &str| index.search(query).iter().take(3).map(name).collect::<Vec<_>>();
@@ -83,11 +93,65 @@ fn the_first_hit_is_what_a_person_expects() {
 }
 
 #[test]
+fn a_topic_of_the_lecture_shows_its_lesson_first_or_right_after_its_term() {
+    let index = index();
+    let table = [
+        ("total order broadcast", "two-orders-one-order"),
+        ("FIFO", "the-answer-came-first"),
+        ("causal", "the-answer-came-first"),
+        ("split brain", "two-leaders"),
+        ("FLP", "never-wrong-never-done"),
+        ("quorum", "how-many-may-crash"),
+        ("state machine replication", "same-order-same-state"),
+        ("leader election", "electing-a-leader"),
+        ("linearizability", "stale-reads"),
+        ("byzantine", "a-log-with-a-liar"),
+    ];
+    for (query, lesson) in table {
+        let hits = index.search(query);
+        let hit = &hits[usize::from(hits[0].kind == Kind::Term)];
+        let first: Vec<String> = hits.iter().take(3).map(name).collect();
+        assert_eq!(hit.target, Target::Lesson { id: lesson.to_owned(), page: 0 }, "{query}: {first:?}");
+    }
+}
+
+#[test]
+fn lessons_and_runs_come_before_the_manual_and_pages_for_contributors_come_last() {
+    let mut index = Index::new();
+    lessons().iter().for_each(|lesson| index.add_lesson(lesson));
+    let mut sections = vec![section("Heartbeat", "How to add a heartbeat.", true)];
+    sections.extend((1..10).map(|number| section(&format!("Heartbeat {number}"), "A heartbeat is a message.", false)));
+    index.add_manual(&sections.into());
+    let hits = index.search("heartbeat");
+    let manual = hits.iter().position(|hit| hit.kind == Kind::Manual).unwrap();
+    let teaches = |hit: &Hit| matches!(hit.kind, Kind::Lesson | Kind::Scenario);
+    assert!(hits[..manual].iter().any(teaches));
+    assert_eq!(hits[manual..].iter().filter(|hit| teaches(hit)).map(name).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(name(&hits[manual]), "Manual Heartbeat 1");
+    assert_eq!(name(hits.last().unwrap()), "Manual Heartbeat", "other pages do not crowd it out");
+}
+
+#[test]
+fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
+    let mut index = Index::new();
+    index.add_place("Labels", "The names of the buttons.", "", "?labels");
+    index.add_place("Planets", "They move.", "", "?planets");
+    index.add_place("Courses", "Ready for Tuesday.", "lab lecture plan", "?courses");
+    let found = |query: &str| index.search(query).iter().map(name).collect::<Vec<_>>();
+    assert_eq!(found("lab")[0], "Place Courses");
+    assert!(!found("lab").contains(&"Place Labels".to_owned()));
+    assert_eq!(found("labe")[0], "Place Labels");
+    assert_eq!(found("plan")[0], "Place Courses");
+    assert!(found("plan").contains(&"Place Planets".to_owned()));
+}
+
+#[test]
 fn every_spelling_of_pre_vote_finds_the_term_its_run_its_setting_and_its_lines() {
     let index = index();
     for query in ["prevote", "pre vote", "Pre-Vote", "pre_votes"] {
         let hits = index.search(query);
-        let first: Vec<&Target> = hits.iter().take(3).map(|hit| &hit.target).collect();
+        let first: Vec<&Target> =
+            hits.iter().filter(|hit| hit.kind != Kind::Lesson).take(3).map(|hit| &hit.target).collect();
         let setting = Target::Setting { protocol: Some("raft"), label: "Pre vote".to_owned() };
         assert_eq!(first, [&Target::Term("pre-vote"), &Target::Example("pre-vote"), &setting], "{query}");
         assert_eq!(shown(&hits[0].title), "[Pre-vote]");
