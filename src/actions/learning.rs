@@ -1,5 +1,7 @@
 //! What a learner does in lessons and challenges.
 
+mod versions;
+
 use super::Actions;
 use super::navigation::Opening;
 use crate::courses::{self, Course};
@@ -7,15 +9,15 @@ use crate::route::{Destination, Page, Route};
 use crate::state::{Activity, LessonProgress, Screen, State};
 use crate::{address, dom, learner, results};
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::CLAIM;
 use consensus_engine::learning::grade::{belongs, grade};
+use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::learning::{Challenge, Document, Lesson, rescue};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Condition, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
-use consensus_presentation::homework::student_of;
+use consensus_presentation::homework::{student_of, words::CHANGED};
 use consensus_presentation::learning::course::{Attempt, pages};
 use consensus_presentation::learning::help::{Helped, Offer};
 use consensus_presentation::learning::right_answer::RightAnswer;
@@ -158,6 +160,9 @@ impl Actions {
         let Some(challenge) = self.instance_for(challenge, address::student()) else { return Ok(()) };
         self.take(challenge.open()?, Activity::challenge(challenge.clone()));
         self.obey(&challenge);
+        if versions::is_outdated(&challenge) {
+            self.notify(CHANGED.to_owned());
+        }
         if challenge.scenario.network.scheduler == Scheduler::Manual {
             // The first messages come to where they wait.
             self.playback.play();
@@ -182,6 +187,9 @@ impl Actions {
         };
         let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return Ok(()) };
         self.open_link(link, Screen::Run)?;
+        if versions::is_for_another(&challenge, link) && !grade(&challenge, &recording).met {
+            self.notify(CHANGED.to_owned());
+        }
         if belongs(&challenge, &recording) {
             self.obey(&challenge);
             let mut attempt = Attempt::resume(challenge, &recording, link);
@@ -191,6 +199,11 @@ impl Actions {
             self.work_on(Activity::Challenge(attempt));
         }
         Ok(())
+    }
+
+    /// Returns whether a challenge has changed since the learner solved it.
+    pub fn has_changed(&self, challenge: &Challenge) -> bool {
+        versions::has_changed(challenge)
     }
 
     /// Goes to the run with which the learner has solved a challenge before.
@@ -262,10 +275,12 @@ impl Actions {
         if attempt.met() {
             // What follows needs the space.
             self.details(None);
+            let stamp = Stamp::of(&attempt.challenge);
             attempt.solved = self.link().ok().map(|link| match attempt.challenge.solution {
-                Solution::Impossible { .. } => format!("{link}&{CLAIM}"),
-                Solution::Steps(_) => link,
+                Solution::Impossible { .. } => stamp.claim(&link),
+                Solution::Steps(_) => stamp.solution(&link),
             });
+            versions::note_solved(&attempt.challenge);
             learner::solve_challenge(&attempt.challenge, attempt.solved.as_deref());
         }
         self.attempt(attempt.clone());

@@ -8,6 +8,7 @@ use crate::route::{Filter, Page};
 use crate::{learner, places};
 use consensus_engine::learning::class;
 use consensus_engine::learning::{Challenge, Lesson};
+use consensus_presentation::homework::words::CHANGED_SINCE;
 use consensus_presentation::learning::words::{self, internal as path_words};
 use consensus_presentation::record::internal::{next_lesson, to_retry};
 use consensus_presentation::{record, topics};
@@ -48,7 +49,7 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
     let all = course.all_lessons().count();
     let finished = course.all_lessons().filter(|lesson| done.has_lesson(&lesson.id)).count();
     let in_core = core.iter().filter(|lesson| done.has_lesson(&lesson.id)).count();
-    let met = course.listed_challenges().filter(|challenge| done.has_challenge(&challenge.id)).count();
+    let met = course.listed_challenges().filter(|own| done.has_challenge(&own.id) && !actions.has_changed(own)).count();
     let minutes = core.iter().map(|lesson| usize::from(lesson.minutes)).sum();
     let is_begun = |lesson: &Rc<Lesson>| done.stop(lesson).is_some() || !to_retry(&done, lesson).is_empty();
     let open = in_core == core.len() || finished > in_core || course.all_lessons().skip(core.len()).any(is_begun);
@@ -155,7 +156,8 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
 pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) -> Html {
     let done = learner::record();
     let challenge = |challenge: &Rc<Challenge>| {
-        let met = done.has_challenge(&challenge.id);
+        let was_met = done.has_challenge(&challenge.id);
+        let met = was_met && !actions.has_changed(challenge);
         html! {
             <li key={challenge.id.clone()}>
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
@@ -164,6 +166,8 @@ pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) ->
                     <span>{ &challenge.title }<span class="soft" translate="no">{ challenge.scenario.protocol.title }</span></span>
                     if met {
                         <span class="hidden">{ words::DONE }</span>
+                    } else if was_met {
+                        <b>{ CHANGED_SINCE }</b>
                     }
                 </button>
             </li>

@@ -63,11 +63,13 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
             if let Some(doubt) = doubt {
                 <p id="marks-doubt" role="status">{ doubt }</p>
             }
-            <TableColumns table={table.clone()} {guessed} {choose} />
+            if chosen.is_some() {
+                <TableColumns table={table.clone()} {guessed} {choose} />
+                <div class="notices">{ for notices.map(|notice| note(notice)) }</div>
+            }
             <p id="marks-question" aria-live="polite">
                 { question.as_ref().map(|(_, clause)| format!("{} {}", sentence(clause), words::CHOOSE_COLUMN)) }
             </p>
-            <div class="notices">{ for notices.map(|notice| note(notice)) }</div>
             <div>
                 if let Some(assignment) = assignment.clone() && question.is_none() {
                     <Claim key={format!("{:?}{:?}", *chosen, *choices)} {table} {assignment} file={class.file.clone()} />

@@ -70,7 +70,7 @@ test("names keep their letters, unreadable rows stand apart, and the saved marks
   visit("", async (page) => {
     const link = `https://example.org/?challenge=unseat-a-leader${run}`;
     await upload(page, Buffer.from(`Homework 5\nName,ID,Link\nJosé,1,${link}\n=1+1,2,${link.slice(0, -9)}\n`, "latin1"));
-    await says(page.locator(".lead"), /^1 of 2 have solved it\. 1 answer could not be read/);
+    await says(page.locator(".lead"), /^1 of 2 have solved it\. Decide on 1 answer/);
     await says(page.locator(".marks"), /José, 1\s+yes\s+=1\+1, 2\s+unreadable\s+the link is damaged/);
     await says(page.locator(".notices"), /Line 1 is left out: “Homework 5”/);
     await assertAccessible(page);

@@ -135,6 +135,31 @@ test("a hosted handout asks for the ID at its address, and a reload keeps the in
   await page.context().close();
 });
 
+test("when the goal of a hosted challenge changes, the student and the lecturer are told", async () => {
+  const first = { ...CHALLENGE, personal: false };
+  const changed = { ...first, goal: { all: [first.goal, { at_ms: 4900 }] } };
+  const course = (challenge) => JSON.stringify({ version: 1, title: "Week", challenges: [{ title: "Homework", challenges: [challenge] }] });
+  let body = course(first);
+  const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
+  await page.route("**/week.json*", (route) => route.fulfill({ body }));
+  await page.goto(`${stage.host.url}?lessons=week.json&challenge=${CHALLENGE.id}`);
+  await solve(page);
+  await page.locator("#hand-in").click();
+  const link = await page.locator(".copy input").inputValue();
+  body = course(changed);
+  await page.goto(`${stage.host.url}?lessons=week.json&page=challenges`);
+  await button(page, /Changed: solve it again/).click();
+  await says(page.locator(".notice"), /This task has changed since you solved it/);
+  await page.context().close();
+
+  const lecturer = await open(stage, { address: "?page=marking" });
+  await upload(lecturer, `Ada,${link}\n`);
+  await says(lecturer.locator("#marks-doubt"), new RegExp(`^The links answer “${CHALLENGE.title}”, which this browser does not have`));
+  await lecturer.context().close();
+  const [mark] = JSON.parse(headless("grade", saved("file.json", JSON.stringify(changed)), "--submissions", saved("class.csv", `Ada,${link}\n`), "--json"));
+  assert.deepEqual([mark.status, mark.flags], ["not-met", ["changed"]]);
+});
+
 test("the lecturer is asked where two columns could hold the ID, and can choose each column", async () => {
   const file = JSON.stringify(CHALLENGE);
   const link = headless("grade", saved("file.json", file), "--solution", "--student", "4711").trim();

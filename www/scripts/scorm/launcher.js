@@ -59,6 +59,7 @@ export function launch({ start, tasks }) {
   /** The number of requests so far, and that number at the last loss. */
   let [requests, requestsAtLoss] = [0, 0];
   let lost = false;
+  let closing = false;
 
   /**
    * @param {string} name
@@ -123,6 +124,7 @@ export function launch({ start, tasks }) {
   async function serverAnswers() {
     try {
       const response = await fetch("launcher.js", { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) });
+      await response.text();
       // A session that has expired leads to the login page.
       return response.ok && !response.redirected;
     } catch {
@@ -176,7 +178,12 @@ export function launch({ start, tasks }) {
     set("cmi.core.exit", "suspend");
     requests += 1;
     const request = requests;
-    if (!send()) return noteLoss();
+    if (!send()) {
+      noteLoss();
+      return;
+    }
+    // A page that is closing cannot wait for a check.
+    if (closing) return;
     // Moodle also reports success if its request has failed, so the launcher checks the connection itself.
     const connected = isConnected();
     checks = checks.then(async () => {
@@ -271,6 +278,7 @@ export function launch({ start, tasks }) {
   }
 
   function finish() {
+    closing = true;
     const seconds = Math.round((Date.now() - began) / 1000);
     const parts = [Math.min(seconds / 3600, 9999), (seconds / 60) % 60, seconds % 60];
     setOnce("cmi.core.session_time", parts.map((part) => `${Math.floor(part)}`.padStart(2, "0")).join(":"));

@@ -9,6 +9,7 @@ pub const ADDRESS_NOTE: &str =
 pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
 pub(super) const LISTED_ID: &str = "student ID";
 pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
+pub const CHANGED_SINCE: &str = "Changed: solve it again";
 pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 pub const BEGIN: &str = "Begin";
 pub const CHANGE_ID: &str = "Change the ID";
