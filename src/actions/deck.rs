@@ -28,7 +28,7 @@ impl Actions {
             return self.notice(None);
         }
         match slide {
-            Some(place) => self.turn(place.turned(1, Entry::Beginning).ok_or(words::LAST)),
+            Some(place) => self.turn(self.turned(&place, 1, Entry::Beginning).ok_or(words::LAST)),
             None => {
                 self.notify(self.playback.change(Player::closing_sentence).unwrap_or(labels::NO_STOP_NEAR).to_owned())
             }
@@ -39,7 +39,7 @@ impl Actions {
     pub fn previous_beat(&self) {
         match self.slide() {
             _ if self.playback.change(Player::previous_beat) => self.notice(None),
-            Some(place) => self.turn(place.turned(-1, Entry::End).ok_or(words::FIRST)),
+            Some(place) => self.turn(self.turned(&place, -1, Entry::End).ok_or(words::FIRST)),
             None => self.notify(labels::AT_START.to_owned()),
         }
     }
@@ -49,6 +49,16 @@ impl Actions {
             Screen::Slide(place) => Some(place.clone()),
             _ => None,
         }
+    }
+
+    /// Returns the next slide, or with -1 the previous one. The decks of a course follow each other.
+    pub fn turned(&self, place: &Place, by: isize, entry: Entry) -> Option<Place> {
+        place.turned(by, entry.clone()).or_else(|| {
+            let course = self.state().course.clone()?.ok()?;
+            let own = course.decks.iter().position(|deck| deck.source == place.deck.source)?;
+            let deck = course.decks.get(own.checked_add_signed(by)?)?.clone();
+            Some(Place { slide: if by < 0 { deck.slides.len() - 1 } else { 0 }, deck, entry })
+        })
     }
 
     fn turn(&self, to: Result<Place, &str>) {

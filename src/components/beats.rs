@@ -41,13 +41,14 @@ pub fn trail(actions: &Actions) -> Html {
     })
 }
 
-/// Returns the present beat, for a screen that has no headline.
+/// Returns the present beat, or the caption of a slide at its beginning, for a screen that has no headline.
 pub fn line(actions: &Actions) -> Html {
     actions.playback.query(|player| {
-        html! {
-            if let Some(beat) = player.told().last() {
-                <p class="beat" id="beat"><b>{ beat.title() }</b>{ " " }{ beat.details().to_owned() }</p>
-            }
-        }
+        let (title, text) = match (player.told().last(), player.narration()) {
+            (Some(beat), _) => (beat.title(), beat.details().to_owned()),
+            (None, Some(slide)) if player.shows_caption() => (slide.caption.clone(), slide.text.clone()),
+            _ => return html! {},
+        };
+        html! { <p class="beat" id="beat"><b>{ title }</b>{ " " }{ text }</p> }
     })
 }

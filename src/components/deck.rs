@@ -1,6 +1,7 @@
 //! A deck: the line with its title and the number of the slide, and the button that opens it.
 
 use crate::actions::Actions;
+use crate::route::Pane;
 use consensus_presentation::deck::internal::{Deck, Place};
 use consensus_presentation::deck::{Entry, words};
 use std::rc::Rc;
@@ -13,10 +14,11 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
         let onclick = actions.on_with(to, |actions, to| to.into_iter().for_each(|to| actions.show_slide(to)));
         html! { <button type="button" class="icon" aria-label={label} title={label} {disabled} {onclick}>{ symbol }</button> }
     };
-    // At the beginning of a slide, its caption is the headline.
+    // At the beginning of a slide, its caption is the headline. A comparison keeps its own.
+    let compares = matches!(actions.state().layout.pane, Pane::Compare(_));
     let caption = actions
         .playback
-        .query(|player| if player.shows_caption() { None } else { Some(player.narration()?.caption.clone()) });
+        .query(|player| if player.shows_caption() && !compares { None } else { Some(player.narration()?.caption.clone()) });
     html! {
         <nav class="deck" aria-label={words::LABEL}>
             if let Some(caption) = caption {
@@ -24,9 +26,9 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
             } else {
                 <b>{ &place.deck.title }</b>
             }
-            { turn(words::PREVIOUS, "‹", place.turned(-1, Entry::Beginning)) }
+            { turn(words::PREVIOUS, "‹", actions.turned(place, -1, Entry::Beginning)) }
             <span aria-live="polite">{ words::place(place.slide, place.deck.slides.len()) }</span>
-            { turn(words::NEXT, "›", place.turned(1, Entry::Beginning)) }
+            { turn(words::NEXT, "›", actions.turned(place, 1, Entry::Beginning)) }
             <button type="button" class="icon" aria-label={words::LEAVE} title={words::LEAVE}
                 onclick={actions.on(Actions::leave_deck)}>{ "×" }</button>
         </nav>

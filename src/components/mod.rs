@@ -57,6 +57,7 @@ mod network;
 mod orders;
 pub mod pages;
 mod pan_zoom;
+mod paper;
 pub mod partition;
 mod picture;
 pub mod png;

@@ -1,5 +1,7 @@
 //! A deck on the page: its runs, and the slide that is shown.
 
+mod paper;
+
 /// The labels and sentences of a deck.
 pub mod words {
     pub const LABEL: &str = "Slides";
@@ -44,6 +46,18 @@ pub mod internal {
     use super::Entry;
     use consensus_engine::learning::internal::Slide;
     use std::rc::Rc;
+
+    pub use super::paper::PrintedSlide;
+
+    /// The labels and sentences of a course on paper.
+    pub mod words {
+        pub const PRINT: &str = "Print the handout";
+        pub const HOMEWORK: &str = "Homework";
+        pub const SAMPLE_QUESTIONS: &str = "These are sample questions. The playground gives you your own \
+            questions of the same kinds. Where the choices have boxes, select all that apply.";
+        pub const ANSWERS: &str = "Answers to the questions on the slides";
+        pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
+    }
 
     /// A deck whose files are loaded.
     #[derive(Debug, PartialEq, Eq)]

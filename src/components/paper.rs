@@ -1,0 +1,85 @@
+//! A course on paper: its slides as figures with room for their questions, then its homework.
+
+use super::practice;
+use crate::courses::Course;
+use crate::route::{Pane, Route};
+use consensus_engine::learning::deck::Run;
+use consensus_presentation::deck::internal::{PrintedSlide, words};
+use consensus_presentation::deck::words::LOADING;
+use consensus_presentation::figure::{self, Request};
+use consensus_presentation::practice::{Kind, Question};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct PaperProps {
+    pub course: Option<Rc<Course>>,
+}
+
+/// The screen. The answers have a page of their own, which is printed only while it is open.
+#[component]
+pub fn Paper(PaperProps { course }: &PaperProps) -> Html {
+    let Some(course) = course else { return html! { <h1>{ LOADING }</h1> } };
+    let (mut slides, mut homework, mut answers) = (Vec::new(), Vec::new(), Vec::new());
+    for deck in course.scenarios.iter().chain(&course.decks) {
+        slides.push(heading(&deck.title));
+        for slide in &deck.slides {
+            let PrintedSlide { caption, text, figure, answer } = PrintedSlide::of(slide, view(&slide.run));
+            let class = if answer.is_some() { "slide asks" } else { "slide" };
+            slides.push(entry(class, &caption, &text, Html::from_html_unchecked(figure.into())));
+            answers.extend(answer.filter(|answer| !answer.is_empty()).map(|answer| task(&caption, &answer)));
+        }
+    }
+    homework.extend(course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary)));
+    homework.extend(course.exercises.iter().map(|exercise| task(&exercise.title, &exercise.summary)));
+    homework.extend(course.listed_challenges().map(|challenge| task(&challenge.title, &challenge.mission)));
+    for set in &course.practice {
+        homework.push(task(&set.title, words::SAMPLE_QUESTIONS));
+        // A rare seed has no question.
+        let sample = |(number, id): (u64, &&str)| {
+            let kind = Kind::find(id)?;
+            (number << 8..).find_map(|seed| kind.question(seed))
+        };
+        homework.extend((0..).zip(&set.questions).filter_map(sample).map(question));
+    }
+    let print = |_| _ = gloo::utils::window().print();
+    html! {
+        <div class="paper">
+            <h1>{ &course.title }</h1>
+            <p class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></p>
+            { for slides }
+            if !homework.is_empty() {
+                <section>{ heading(words::HOMEWORK) }{ for homework }</section>
+            }
+            if !answers.is_empty() {
+                <details><summary>{ words::WITH_ANSWERS }</summary>{ heading(words::ANSWERS) }{ for answers }</details>
+            }
+        </div>
+    }
+}
+
+/// Returns the figure that shows what the link of a slide opens.
+fn view(run: &Run) -> Request {
+    let Run::Link(link) = run else { return Request::default() };
+    let layout = Route::of_link(link).layout;
+    let kind = (layout.pane == Pane::History).then_some(figure::Kind::Spacetime);
+    Request { kind, perspective: layout.perspective, ..Request::default() }
+}
+
+fn heading(title: &str) -> Html {
+    html! { <h2>{ title }</h2> }
+}
+
+fn entry(class: &'static str, title: &str, text: &str, picture: Html) -> Html {
+    html! { <article {class}><h3>{ title }</h3><p>{ text }</p><div>{ picture }</div></article> }
+}
+
+fn task(title: &str, text: &str) -> Html {
+    entry("task", title, text, Html::default())
+}
+
+fn question(question: Question) -> Html {
+    let choices = question.choices.iter().map(|choice| html! { <li>{ choice }</li> });
+    let class = if question.several { "question several" } else { "question" };
+    entry(class, &question.ask, &question.given, html! { <>{ practice::table(&question.table) }<ul>{ for choices }</ul></> })
+}
