@@ -17,7 +17,6 @@ const OLDER = [
   "tests/e2e/lighthouse.mjs",
   "tests/e2e/line.mjs",
   "tests/e2e/page.test.mjs",
-  "tests/e2e/screenshots.mjs",
   "tests/e2e/server.mjs",
   "tests/e2e/smoke.test.mjs",
   "tests/e2e/throughput.mjs",

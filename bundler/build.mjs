@@ -53,11 +53,11 @@ for (const name of ["style.css"]) styles.set(name, await bundle(name));
 data.set(LICENCES, Buffer.from(licences([...bundledPackages, ...DERIVED_FROM])));
 
 const digest = createHash("sha256").update(program);
-for (const [name, content] of [...parts, ...data, ...modules, ...entries, ...styles]) digest.update(name).update(content);
+for (const [name, content] of [...parts, ...data, ...book.pictures, ...modules, ...entries, ...styles]) digest.update(name).update(content);
 const id = digest.digest("hex").slice(0, PLACEHOLDER.length);
 
 /** @type {Map<string, Buffer | string>} */
-const site = new Map(data);
+const site = new Map([...data, ...book.pictures]);
 for (const [name, bytes] of [...parts, /** @type {const} */ ([PROGRAM, program])]) site.set(name, stampProgram(bytes, id));
 for (const [name, text] of modules) site.set(name, stampModule(text, id));
 for (const [name, text] of entries) site.set(name, text.replaceAll(PLACEHOLDER, id));
@@ -66,8 +66,8 @@ const packed = new Map([...data].filter(([name]) => !FOR_OTHERS.test(name))).set
 site.set(SINGLE_FILE, await singleFile({ id, modules, styles, data: packed }));
 site.set(FILE_LIST, JSON.stringify({ build: id, files: checksums([...site]) }));
 
-const STORED_LATER = [...site.keys()].filter((name) => book.files.has(name) || FOR_MANUAL.test(name));
-const STORED_AT_ONCE = [...site.keys()].filter((name) => !book.files.has(name) && !FOR_OTHERS.test(name) && !ON_FIRST_USE.test(name));
+const STORED_LATER = [...site.keys()].filter((name) => book.files.has(name) || book.pictures.has(name) || FOR_MANUAL.test(name));
+const STORED_AT_ONCE = [...site.keys()].filter((name) => !STORED_LATER.includes(name) && !FOR_OTHERS.test(name) && !ON_FIRST_USE.test(name));
 const constants = { BUILD: id, CHECKSUMS: checksums([...site]), STORED_AT_ONCE, STORED_LATER };
 site.set(SERVICE_WORKER, await bundle(`scripts/loader/${SERVICE_WORKER}`, { format: "iife" }, constants));
 

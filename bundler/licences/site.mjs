@@ -1,4 +1,10 @@
 // The notices of the site, which the single file and the npm package also carry.
+//
+// The manual adds no notice: it has its own template and styles, and includes none of mdBook's scripts, fonts or icons.
+// Its code is coloured during the build.
+//
+// A package under MIT or Apache-2.0 that has no licence file gets the names of its authors and the standard texts. Any
+// other package without a licence file stops the build.
 import { noticesText } from "./notices.mjs";
 import { crateNotices, npmNotices } from "./packages.mjs";
 import { quickJsNotices } from "./quickjs.mjs";

@@ -1,4 +1,4 @@
-//! The code of `docs/library.md`: runs a scenario with an intervention, and searches all runs of another one.
+//! The code of `docs/javascript.md`: runs a scenario with an intervention, and searches all runs of another one.
 
 fn run() -> Result<(), String> {
     use consensus_engine::scenario::{library, link};

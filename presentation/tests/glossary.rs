@@ -1,9 +1,10 @@
-//! `docs/glossary.md` is generated from the entries.
+//! `docs/glossary.md` is generated from the entries, and the table of practice questions from their kinds.
 
 #[path = "../../engine/tests/common/generated.rs"]
 mod generated;
 
 use consensus_presentation::glossary::{Entry, Section, words};
+use consensus_presentation::teaching::practice::KINDS;
 
 const PAGE: &str = "../docs/glossary.md";
 /// What follows the entries.
@@ -22,4 +23,15 @@ fn the_glossary_page_is_up_to_date() {
         format!("## {}\n\n{}\n", words::section(section), section.entries().map(line).collect::<String>())
     };
     generated::compare_or_update(PAGE, &format!("{introduction}{}{tables}", Section::ALL.map(section).concat()));
+}
+
+#[test]
+fn the_table_of_question_kinds_is_up_to_date() {
+    let (path, header) = ("../docs/file-formats.md", "| kind | topic | what it practises |\n|---|---|---|\n");
+    let page = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let (before, rest) = page.split_once(header).unwrap();
+    let (_, after) = rest.split_once("\n\n").unwrap();
+    let rows: String =
+        KINDS.iter().map(|kind| format!("| `{}` | {} | {} |\n", kind.id, kind.topic, kind.about)).collect();
+    generated::compare_or_update(path, &format!("{before}{header}{rows}\n{after}"));
 }

@@ -1,5 +1,9 @@
 //! Practice questions against an independent check. The check reads only what the page shows, which is the question, its
 //! table and its choices. It uses nothing of the engine.
+//!
+//! CI checks 40 seeds of each kind. With `--ignored` it checks 1,000, and fails if always giving the same answer scores
+//! more than 60%. `practice.txt` pins three questions of each kind, because a change of the generator would change what
+//! existing links open.
 
 #[path = "../../engine/tests/common/generated.rs"]
 mod generated;

@@ -22,7 +22,7 @@ export interface MessageSelection {
   count?: number | "all";
 }
 
-/** A verb of a script, or an action on the message with the number `id`. See docs/scenario-format.md. */
+/** A verb of a script, or an action on the message with the number `id`. See docs/file-formats.md. */
 export type Intervention =
   | { do: "propose"; node: NodeName; value: string; retry?: boolean }
   | { do: "crash" | "pause" | "resume"; node: NodeName }
@@ -40,7 +40,7 @@ export type Intervention =
   | { do: "delay-message"; id: number; by_ms: number }
   | { do: "take-over"; seed: number };
 
-/** The report of a run. docs/scenario-format.md describes its fields. */
+/** The report of a run. docs/file-formats.md describes its fields. */
 export interface Report {
   scenario: string;
   protocol: string;
@@ -167,7 +167,7 @@ export interface CheckAnswer {
   no_run?: string | null;
 }
 
-/** The first line of a trace. See docs/trace.md. */
+/** The first line of a trace. See docs/file-formats.md. */
 export interface TraceHead { trace: 1; protocol: string; variant: string; nodes: number }
 
 export type TraceCommand = { value: string; client: number; serial: number } | { noop: true };

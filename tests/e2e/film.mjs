@@ -1,4 +1,4 @@
-// Records the moving picture at the top of the README: `cargo xtask film`.
+// Records the moving picture at the top of the README: `cargo xtask pictures`.
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import gifenc from "gifenc";
@@ -13,11 +13,10 @@ const FRAME_MS = 125;
 /** The page as the visitor sees it: the first command, then a crash, then the election. */
 const SECONDS = { calm: 5, crashed: 9 };
 
-/** Takes pictures at equal distances for `seconds`. */
+/** Takes pictures at equal distances for `seconds` of the page's clock, so that a slow machine records the same film. */
 async function record(page, seconds, frames) {
-  const start = Date.now();
   for (let i = 0; i < (seconds * 1000) / FRAME_MS; i += 1) {
-    await page.waitForTimeout(Math.max(0, start + i * FRAME_MS - Date.now()));
+    await page.clock.runFor(FRAME_MS);
     frames.push(PNG.sync.read(await page.screenshot({ clip: PICTURE })).data);
   }
 }
@@ -44,9 +43,13 @@ function encode(frames) {
 
 const stage = await setUp();
 const page = await open(stage, { viewport: SIZE, colorScheme: "light" });
+await page.clock.install();
+await page.reload();
+await page.locator("[data-event]").waitFor();
+await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1000));
 const frames = [];
 await record(page, SECONDS.calm, frames);
-await page.locator("#suggestion").click();
+await page.locator("#suggestion").dispatchEvent("click");
 await record(page, SECONDS.crashed, frames);
 await stage.tearDown();
 const bytes = encode(frames);

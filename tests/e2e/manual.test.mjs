@@ -18,7 +18,9 @@ import { DIST } from "./server.mjs";
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const temporary = mkdtempSync(join(tmpdir(), "manual-"));
 const FILES = filesIn(join(DIST, "manual"));
-const PAGES = new Map(FILES.filter(([name]) => name.endsWith(".html")).map(([name, bytes]) => [name, parse(bytes.toString())]));
+const HTML = new Map(FILES.filter(([name]) => name.endsWith(".html")).map(([name, bytes]) => [name, parse(bytes.toString())]));
+/** The pages with a text. The others only lead on from an old address. */
+const PAGES = new Map([...HTML].filter(([, page]) => tags(page, "main").length > 0));
 const json = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
 const SECTIONS = json(DIST, "manual/sections.json");
 
@@ -46,15 +48,63 @@ function leadsSomewhere(address, from) {
   if (!url.href.startsWith(site)) return false;
   const path = url.pathname.slice("/site/".length).replace(/(?<=^|\/)$/, "index.html");
   const page = PAGES.get(path.match(/^manual\/(.*)/)?.[1]);
-  if (page && url.hash) return tags(page).some((element) => attribute(element, "id") === decodeURIComponent(url.hash.slice(1)));
+  if (page && url.hash) return tags(page).some((it) => attribute(it, "id") === decodeURIComponent(url.hash.slice(1)) && !attribute(it, "data-moved"));
+  if (!page && HTML.has(path.replace("manual/", ""))) return false;
   return existsSync(join(DIST, path));
 }
 
 test("each document is a page, and the manual ships no file of mdBook's own theme", () => {
   const documents = readdirSync(join(ROOT, "docs")).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
   const pages = documents.map((name) => name.replace("README", "index").replace(/md$/, "html"));
-  const shipped = FILES.map(([name]) => name).filter((name) => !name.startsWith("source/"));
-  assert.deepEqual(shipped, [...pages, "manual.css", "manual.js", "sections.json"].sort());
+  assert.deepEqual([...PAGES.keys()], pages.sort());
+  const others = FILES.map(([name]) => name).filter((name) => !HTML.has(name) && !/^(source|pictures)\//.test(name));
+  assert.deepEqual(others, ["manual.css", "manual.js", "sections.json"]);
+});
+
+test("each address of an earlier manual leads to a heading of this one", () => {
+  const lost = [];
+  for (const line of readFileSync(join(ROOT, "tests/released/9c5e5465/manual.txt"), "utf8").trim().split("\n")) {
+    const [name, ...anchors] = line.split(" ");
+    const all = HTML.has(name) ? tags(HTML.get(name)) : [];
+    for (const anchor of anchors) {
+      const found = all.find((it) => attribute(it, "id") === anchor) ?? all.find((it) => attribute(it, "data-moved") === "page");
+      const address = found && attribute(found, "data-moved") ? attribute(found, "href") : `${name}#${anchor}`;
+      if (!PAGES.has(address.split("#")[0]) || !leadsSomewhere(address, name)) lost.push(`${name}#${anchor}`);
+    }
+  }
+  assert.deepEqual(lost, []);
+});
+
+test("a browser follows an old address to its new place, and Back does not return to it", async (t) => {
+  const page = await read(t, "glossary.html");
+  for (const [old, now] of [
+    ["marking.html", "homework.html#mark-it"],
+    ["teaching.html#scorm-packages", "homework.html#as-a-scorm-package"],
+    ["homework.html#with-a-text-editor", "file-formats.html#challenge"],
+    ["limits.html#runs", "limits.html#sizes"],
+  ]) {
+    await page.goto(`${stage.host.url}manual/${old}`, { waitUntil: "commit" });
+    await page.waitForURL(`${stage.host.url}manual/${now}`);
+    await page.goBack();
+    await headline(page, /^Glossary$/);
+  }
+});
+
+test("each picture is small, and is shown with alternative text", async (t) => {
+  const shown = new Set();
+  for (const [name, parsed] of [...PAGES].filter(([, page]) => tags(page, "img").length > 0)) {
+    const page = await read(t, name);
+    await until(page, () => [...document.images].every((image) => image.naturalWidth > 0));
+    for (const image of tags(parsed, "img")) {
+      assert(attribute(image, "alt").length > 20, name);
+      shown.add(attribute(image, "src").split("?")[0]);
+    }
+    await page.close();
+  }
+  const pictures = FILES.filter(([name]) => name.startsWith("pictures/"));
+  assert(pictures.length > 0);
+  assert.deepEqual([...shown].sort(), pictures.map(([name]) => name));
+  for (const [name, bytes] of pictures) assert(bytes.length < 80_000, name);
 });
 
 test("every link and anchor leads somewhere in the site, and only links name other hosts", () => {
@@ -70,7 +120,7 @@ test("every link and anchor leads somewhere in the site, and only links name oth
   }
   for (const { address } of SECTIONS) if (!leadsSomewhere(`../${address}`, "index.html")) dead.push(`sections.json: ${address}`);
   assert.deepEqual(dead, []);
-  assert(checked > 1000, `${checked} addresses`);
+  assert(checked > 700, `${checked} addresses`);
 });
 
 test("the link of a scenario opens its run in the playground, at the scenario's own moment", async (t) => {
@@ -147,18 +197,20 @@ test("after one visit to the playground the manual works offline, with its runs 
   await button(frame, /^Play/).first().click();
   await eventually(async () => assert((await call(elements(page).first(), "load")).event > event));
   await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Limits" }).click();
-  await headline(page, /^Limits$/);
+  await headline(page, /^Limits and performance$/);
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).display), "grid");
+  await page.goto(`${host.url}manual/stage.html`, { waitUntil: "commit" });
+  await until(page, () => document.images.length > 0 && [...document.images].every((image) => image.naturalWidth > 0));
 });
 
 test("the sections hold the plain text of each page but the glossary", () => {
   const pages = new Set(SECTIONS.map(({ address }) => address.match(/^manual\/(.*)#/)[1]));
   assert.deepEqual([...pages], [...PAGES.keys()].filter((name) => name !== "glossary.html"));
-  const { text, ...place } = SECTIONS.find(({ address }) => address === "manual/hosting.html#downloads");
-  assert.deepEqual(place, { page: "Hosting", heading: "Downloads", address: "manual/hosting.html#downloads" });
+  const { text, ...place } = SECTIONS.find(({ address }) => address === "manual/embedding.html#hosting");
+  assert.deepEqual(place, { page: "Embedding, figures and hosting", heading: "Hosting", address: "manual/embedding.html#hosting" });
   assert.match(text, /^consensus-playground\.html · the whole playground in one file$/m, "a row is a line");
-  assert.match(text, /^cargo xtask package writes .* glibc .*\.$/m, "a paragraph is a line");
-  assert.doesNotMatch(text, /licences\.txt/, "the next section begins at its heading");
+  assert.match(text, /^The playground is static\. .* cargo xtask package .*:$/m, "a paragraph is a line");
+  assert.doesNotMatch(text, /USB stick/, "the next section begins at its heading");
 });
 
 test("the archive and the npm command carry the manual, and the single file only its sections", async (t) => {

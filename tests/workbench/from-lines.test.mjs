@@ -1,5 +1,12 @@
 // The displayed algorithms are safe as they are written: programs that follow their lines pass the random walks.
 // `WALKS=2000 node --test tests/workbench/from-lines.test.mjs` takes more walks.
+//
+// A language model wrote the programs from the pseudocode. For all but PBFT, it saw only the lines, in a longer wording
+// of the same rules. For PBFT, it had also read the Rust code. Each program shows no violation of safety in 100 random
+// walks of 400 steps on three to five nodes, and fails these walks when its quorum is cut to two nodes. That covers the
+// default settings, without snapshots, changes of membership or lost disks. PBFT's program is also walked with a
+// primary that gives one number to different commands. No Byzantine node forges a report: the lines would not survive
+// that.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";

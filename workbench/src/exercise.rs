@@ -1,4 +1,11 @@
 //! An exercise: a lecturer's file with a task, the promises that a solution must keep, and how it is tested.
+//!
+//! | failure | how it is shortened | the marked step |
+//! |---|---|---|
+//! | a violation of safety, a broken rule, a failing handler | The run is played again under the manual scheduler, and steps are removed while it fails in the same way. If it needs its times or a client's retry, a random run only loses faults and clients. | the last one |
+//! | a lack of progress | A random run loses the faults and clients that it does not need. | none |
+//! | a goal with `never` or `always` | The run ends where the goal is lost. | the one that loses it |
+//! | any other goal | It is not shortened. | none |
 
 use crate::description::names;
 use crate::interpreter::failure;
@@ -17,7 +24,7 @@ const FIELDS: &[&str] = &[
     "runs", "random", "searches", "walks", "events", "work",
 ];
 
-/// An exercise. `docs/exercise-format.md` describes its file.
+/// An exercise. `docs/file-formats.md` describes its file.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Exercise {

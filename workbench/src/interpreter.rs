@@ -1,4 +1,9 @@
 //! The interface to the interpreter of the host: JSON text in both directions.
+//!
+//! | method | is given | returns |
+//! |---|---|---|
+//! | `load` | the code | the fields of `protocol({…})` that are not functions |
+//! | `call` | `handler`, `me`, `nodes`, `choices`; `disk` or `state`; `from` and `message`, `timer` or `command` | `state`, `show`, `effects`, `logs` and `fuel`; or `{"choose": n}` if it needs another random number, and is then called again |
 
 use crate::limits::LINE_CHARS;
 use crate::names::truncated;

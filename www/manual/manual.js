@@ -3,6 +3,8 @@
 followTheme();
 addEventListener("storage", followTheme);
 addEventListener("DOMContentLoaded", showPlaceInContents);
+addEventListener("DOMContentLoaded", followMovedAddress);
+addEventListener("hashchange", followMovedAddress);
 addEventListener("keydown", (event) => {
   if (event.key !== "/" || event.metaKey || event.target instanceof HTMLInputElement) return;
   event.preventDefault();
@@ -16,6 +18,12 @@ function followTheme() {
   } catch {
     // A browser that blocks storage gets the scheme of its system.
   }
+}
+
+/** Goes to the new place of an anchor or a page of an earlier manual; see `bundler/manual/moved.mjs`. */
+function followMovedAddress() {
+  const link = document.getElementById(location.hash.slice(1)) ?? document.querySelector("[data-moved=page]");
+  if (link instanceof HTMLAnchorElement && link.dataset.moved) location.replace(link.href);
 }
 
 /** Scrolls the contents beside the text to this page's entry. */

@@ -47,8 +47,7 @@ Usage: cargo xtask <task>
   bench           measure the engine beside its peers, and the page
   lighthouse [--no-build]
                   Lighthouse's scores of the release page, or of the one in dist/
-  screenshots     take the screenshots of the page
-  film            record the moving picture of the README
+  pictures        take the pictures of the manual, and record the film of the README
   deny            check licences and advisories of all dependencies
   tools           install everything that these tasks need
 
@@ -79,8 +78,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "update" => update(rest),
         "bench" => none(rest).and_then(|()| bench()),
         "lighthouse" => lighthouse(rest),
-        "screenshots" => none(rest).and_then(|()| pictures("screenshots.mjs")),
-        "film" => none(rest).and_then(|()| pictures("film.mjs")),
+        "pictures" => none(rest).and_then(|()| pictures()),
         "deny" => none(rest).and_then(|()| stages::test(&["deny".into()])),
         "tools" => none(rest).and_then(|()| tools::ensure(Tool::ALL)),
         "help" | "--help" | "-h" => {
@@ -193,10 +191,11 @@ fn lighthouse(arguments: &[String]) -> Result<()> {
     run(&mut browser::script(&project::end_to_end().join("lighthouse.mjs")))
 }
 
-fn pictures(script: &str) -> Result<()> {
+fn pictures() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
-    run(&mut browser::script(&project::end_to_end().join(script)))
+    run(&mut browser::script(&project::end_to_end().join("pictures.mjs")))?;
+    run(&mut browser::script(&project::end_to_end().join("film.mjs")))
 }
 
 fn none(arguments: &[String]) -> Result<()> {

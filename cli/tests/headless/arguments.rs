@@ -1,5 +1,7 @@
 //! Wrong arguments, help, version and completions.
 
+mod manual;
+
 use super::*;
 
 #[test]
@@ -116,20 +118,16 @@ fn completions_know_commands_and_options() {
     assert!(bad(&["completions", "csh"]).contains("bash"));
 }
 
-/// The options of `check` that bound the runs are explained in `docs/model-checking.md`.
 #[test]
 fn the_manual_names_every_command_and_option() {
-    let read = |name: &str| std::fs::read_to_string(repository(&format!("docs/{name}.md"))).unwrap();
-    let (manual, checking) = (read("command-line"), read("model-checking"));
+    let manual = std::fs::read_to_string(repository("docs/command-line.md")).unwrap();
     for command in COMMANDS {
-        let (_, section) = manual.split_once(&format!("\n### {command}\n")).expect(command);
+        let (_, section) = manual.split_once(&format!("\n## {command}\n")).expect(command);
         let section = section.split("\n##").next().unwrap();
         let help = good(&[command, "--help"]);
         let options = help.lines().filter_map(|line| line.split_whitespace().next().filter(|it| it.starts_with("--")));
         for option in options {
-            let name = option.strip_prefix("--no-").unwrap_or(option);
-            let elsewhere = command == "check" && checking.contains(&format!("`{name}"));
-            assert!(section.contains(option) || elsewhere, "headless {command} {option}");
+            assert!(section.contains(&format!("\n| `{option}")), "headless {command} {option}");
         }
     }
 }

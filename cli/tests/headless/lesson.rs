@@ -38,7 +38,7 @@ fn a_deck_lists_names_files_links_and_scenarios() {
     let path = deck("deck.json", json!(["raft-figure-8", "slide one.json", link.trim(), own]));
     assert_eq!(good(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
     good(&["lesson", &repository("www/decks/consensus.json")]);
-    let document = std::fs::read_to_string(repository("docs/slides.md")).expect("a text");
+    let document = std::fs::read_to_string(repository("docs/courses.md")).expect("a text");
     let example = document.split("```json").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
     good(&["lesson", &file("example-deck.json", example)]);
 }

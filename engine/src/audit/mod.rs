@@ -1,10 +1,24 @@
 //! Reads the message log of another program, and finds the first event in it that breaks a rule of Raft.
-//! `docs/audit.md` describes the format and what a log can prove.
+//! `docs/histories.md` describes the format and what a log can prove.
 //!
 //! - `reader` finds the JSON in the lines of files, and `record` finds the events in that;
 //! - `message` reads the fields of a message, and what they mean in Raft;
 //! - `order` matches receipts with sendings, and puts all events into a causal order;
 //! - `raft` finds the acts that the [local rules](crate::properties::local_rules::raft) judge.
+//!
+//! Where a log has several readings, the audit takes the innocent one:
+//!
+//! | the log … | the audit … |
+//! |---|---|
+//! | has replies that do not name their requests | tries every pending request. A `matchIndex` in the reply makes it exact. |
+//! | has a request long after it was made, from another thread | does not take that for a term that goes back |
+//! | has a sending that no node receives, just before a restart or at any time after it | ignores it, because a stopped process can still print. Without lines of the kinds `start` or `restart`, that can be anywhere. |
+//! | has a sending in a later run that no node receives | ignores it, because a thread of the earlier run can still print |
+//! | begins in the middle, or has a damaged line | judges replies, and what a node has *not* received, only from the next election on |
+//! | numbers its entries from 0 | does not judge the commit of index 0 |
+//! | has a leader that stops sending to a node for eight rounds | does not count that node, which may have been removed |
+//! | does not give the size of the cluster | counts the nodes that a candidate asks for votes |
+//! | changes the members, in a line or in an entry with a word such as `config` or `member` | checks no majority and no commit from that line on, or from the first message of that entry's leader |
 
 mod message;
 mod order;

@@ -7,6 +7,10 @@
 //!
 //! An operation that ended in `info`, or not at all, is *open*: it may take effect at any time after its invocation, or
 //! never. One that ended in `fail` never took effect.
+//!
+//! A run's history rests only on what its clients were told. An append to a log is a `cas` on the log's length, from n
+//! − 1 to n. An append whose client was told no length stays open, or ends with `info`. These appends get the lengths
+//! that no client was told, in the order of their invocations.
 
 mod conventions;
 mod history;

@@ -305,6 +305,20 @@ pub(super) fn record<const N: usize>(applied: &mut Vec<AppliedRule>, rule: Typed
 ///     }
 /// }
 /// ```
+///
+/// | syntax | meaning |
+/// |---|---|
+/// | `source: "…";` | The publication; it comes first. `source: "…", uses: [OTHER];` puts the pseudocode of a lower layer in front. |
+/// | `[Assumption]`, `[Durable]`, `[Volatile]`, `[Message]` | Declarations, before the blocks: `"name = first value": "meaning";` or `"Name(field, field)": "meaning";`. A variable of one role has no first value. |
+/// | `Core` | What a textbook prints: at most 45 lines. |
+/// | `Extension("setting")` | Shown while that setting is true or above 0. |
+/// | `Detail` | Restarts, retries and late messages; folded on the page. |
+/// | `"  text"` | An indented line. Its further rows can be up to three levels deep. |
+/// | `"text // ours"` | A comment. This one marks an addition to the paper; an empty section marks a whole block. |
+/// | `"row" "row"` | One line in several rows, for statements that a node takes together. A row has at most 56 characters. |
+/// | `"text" [With("setting")]` | A line or a declaration that depends on a setting; `Without` is the opposite. |
+/// | `NAME in "variant"` | How that broken variant departs from the line. The page offers to strike the line out. |
+/// | `{0}` to `{5}` | The values that decided: numbers, nodes, sets of nodes, commands, `Option`s of them, or a type with `impl From<Mine> for Operand`. |
 #[macro_export]
 macro_rules! pseudocode {
     (@optional) => { None };

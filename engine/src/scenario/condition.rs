@@ -1,7 +1,7 @@
 //! Conditions: a small language for what holds in a run. `expect` steps and `headless run --until` use it.
 //!
 //! Each condition is a JSON object that can be read aloud: `{"node": 2, "delivered": "x", "position": 3}`.
-//! `docs/scenario-format.md` lists all of them.
+//! `docs/file-formats.md` lists all of them.
 
 use super::bounds;
 use super::fields::{Object, array, list, unexpected, word};

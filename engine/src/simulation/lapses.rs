@@ -3,6 +3,16 @@
 //! A synchronous run with a lapse is not synchronous. Partial synchrony promises the bounds only from GST on (Dwork, Lynch and
 //! Stockmeyer 1988), so there a lapse shows that GST had not come. A crash is no lapse, and the asynchronous model has no
 //! bounds to suspend. Lapses are only recorded: they change no event.
+//!
+//! | fault | the lapse begins | it ends |
+//! |---|---|---|
+//! | partition, or a cut in one direction | at once | when no link is cut |
+//! | pause | at once | when the node resumes or crashes |
+//! | slowdown | at once if every message of a link then takes longer than Δ; otherwise with the first message that does | when it is removed, and the slow messages are at most Δ from their arrival |
+//! | delayed message | as soon as it is due later than Δ allows | when it arrives |
+//! | held message | once it has waited for longer than Δ | when it arrives |
+//! | dropped message between two nodes that are up | when it was sent | when it is dropped |
+//! | change of a clock | at once | at once after a jump; after a change of rate, when the drift is within its bound again |
 
 use super::network::InFlight;
 use super::types::{Lapse, LapseCause};

@@ -68,7 +68,7 @@ impl Values {
         value
     }
 
-    /// Reads the value of a `propose` step. `docs/scenario-format.md` lists the commands.
+    /// Reads the value of a `propose` step. `docs/file-formats.md` lists the commands.
     pub fn parse(&mut self, text: &str, machine: StateMachine, nodes: usize) -> Value {
         if let Some(change) = membership(text, nodes) {
             return change.into();

@@ -1,4 +1,4 @@
-//! The trace as JSON lines. `docs/trace.md` describes the format.
+//! The trace as JSON lines. `docs/file-formats.md` describes the format.
 
 use super::{TraceEvent, TraceMessage, Tracer};
 use crate::protocol::pseudocode::AppliedRule;

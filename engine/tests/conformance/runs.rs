@@ -101,7 +101,7 @@ fn expected(protocol: &str, variant: &str) -> Expected {
         ("raft", "volatile-term-and-vote" | "entries-before-term") => Rejected("currentTerm is"),
         ("raft", "truncate-unconditionally" | "acknowledge-before-fsync") => Rejected("the length of the log is"),
         ("raft", "vote-ignores-log") => Rejected("RequestVoteResponse is"),
-        _ => panic!("add {protocol} {variant} here and to docs/conformance.md"),
+        _ => panic!("add {protocol} {variant} here, and count it in docs/conformance.md"),
     }
 }
 

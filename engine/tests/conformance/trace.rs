@@ -1,4 +1,4 @@
-//! Reads the JSON lines of `docs/trace.md`, and passes each handler with all its messages to a mapping.
+//! Reads the JSON lines of `docs/file-formats.md`, and passes each handler with all its messages to a mapping.
 //!
 //! A handler changes memory at once, but its messages leave when its writes are durable. The specifications have no
 //! disk. So a handler takes its steps when it runs, and the wait for the disk counts as a delay of its messages.

@@ -130,3 +130,32 @@ fn comments_name_files_that_exist() {
         .collect();
     assert!(missing.is_empty(), "comments name files that do not exist: {missing:?}");
 }
+
+/// Bold text names a label of the page, unless it is a sentence of its own or begins a paragraph or an item.
+#[test]
+fn the_manual_names_labels_that_exist() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let mut code = String::new();
+    for folder in ["src", "presentation/src"] {
+        sources(&root.join(folder), &mut code);
+    }
+    let pages = document("SUMMARY.md");
+    let (guides, _) = pages.split_once("# Reference").expect("the reference");
+    let mut missing = Vec::new();
+    let mut labels = 0;
+    for name in named_paths("", guides).into_iter().chain(["../README.md".to_owned()]) {
+        for line in document(&name).lines() {
+            let parts: Vec<&str> = line.split("**").collect();
+            for pair in parts.chunks_exact(2).filter(|pair| !["", "- "].contains(&pair[0]) && !pair[1].ends_with('.')) {
+                labels += 1;
+                // Each protocol has its own word for the leader.
+                let spellings = ["leader", "{word}", "{}"].map(|word| pair[1].replace("leader", word));
+                if !spellings.iter().any(|label| code.contains(&format!("\"{label}\""))) {
+                    missing.push(format!("{name}: {}", pair[1]));
+                }
+            }
+        }
+    }
+    assert!(labels >= 50, "{labels}");
+    assert!(missing.is_empty(), "the page has no such labels:\n{}", missing.join("\n"));
+}

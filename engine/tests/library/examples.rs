@@ -1,4 +1,4 @@
-//! Runs the examples, and holds the code in `docs/adding-a-protocol.md` and `docs/library.md` to them.
+//! Runs the examples, and holds the code in `docs/adding-a-protocol.md` and `docs/javascript.md` to them.
 
 #[path = "../../examples/library.rs"]
 mod library;
@@ -81,7 +81,7 @@ fn the_guide_shows_the_code_of_the_examples() {
 #[test]
 fn the_code_in_the_library_guide_is_that_of_its_example() {
     let example = unindented(include_str!("../../examples/library.rs"));
-    let blocks: Vec<&str> = include_str!("../../../docs/library.md").split("```rust\n").skip(1).collect();
+    let blocks: Vec<&str> = include_str!("../../../docs/javascript.md").split("```rust\n").skip(1).collect();
     assert!(!blocks.is_empty());
     for block in blocks {
         let code = unindented(block.split("```").next().unwrap());

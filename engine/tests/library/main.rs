@@ -11,6 +11,7 @@ mod examples;
 mod golden;
 mod layering;
 mod partial_connectivity;
+mod reference;
 mod scenario_format;
 mod shipped;
 mod teaching;

@@ -1,5 +1,5 @@
 //! The three cases of the Omni-Paxos paper on each protocol, and the outages. `cargo xtask update` writes the table in
-//! `docs/partial-connectivity.md`.
+//! `docs/networks.md`.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::library;
@@ -52,9 +52,9 @@ fn entry(case: &str, row: &str) -> String {
 fn the_table_of_partial_connectivity_is_up_to_date() {
     let row = |(row, title): (&str, &str)| format!("| {title} | {} |", CASES.map(|case| entry(case, row)).join(" | "));
     let header = "| | quorum loss | constrained election | chained |\n|---|---|---|---|\n";
-    let text = super::documents::document("partial-connectivity.md");
+    let text = super::documents::document("networks.md");
     let text = super::documents::with_rows(&text, header, &ROWS.map(row));
-    super::compare_or_update("../docs/partial-connectivity.md", &text);
+    super::compare_or_update("../docs/networks.md", &text);
 }
 
 /// In the first two cases only n2 reaches a majority. In the third, each end of the chain makes one with the middle.

@@ -1,4 +1,4 @@
-//! `docs/scenario-format.md` and the JSON Schemas in `www/schemas` say the same as the code.
+//! `docs/file-formats.md` and the JSON Schemas in `www/schemas` say the same as the code.
 
 use consensus_engine::catalogue;
 use consensus_engine::properties::linearizable;
@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
-const DOCUMENT: &str = include_str!("../../../docs/scenario-format.md");
+const DOCUMENT: &str = include_str!("../../../docs/file-formats.md");
 
 /// The JSON Schemas, with a check for the keywords that they use.
 pub struct Schemas {
@@ -63,6 +63,8 @@ impl Schemas {
         let short = |length: Option<usize>| length.is_none_or(|length| length as u64 <= rule.as_u64().unwrap());
         let fits = match keyword {
             "$schema" | "title" | "description" | "default" | "definitions" | "enumDescriptions" | "then" => true,
+            // No example has a field with a pattern.
+            "pattern" => value.is_string(),
             "$ref" => {
                 let address = rule.as_str().unwrap();
                 let (file, pointer) = address.split_once('#').unwrap_or((address, ""));
@@ -180,7 +182,7 @@ fn rows(heading: &str, column: &str) -> Vec<(String, &'static str)> {
 }
 
 fn names(heading: &str, column: &str) -> BTreeSet<String> {
-    rows(heading, column).into_iter().map(|(name, _)| name).collect()
+    rows(heading, column).into_iter().map(|(name, _)| name).filter(|name| !name.contains('.')).collect()
 }
 
 /// A scenario under the manual scheduler with this script.
@@ -206,12 +208,12 @@ pub fn fields(schema: &Value) -> BTreeSet<String> {
 fn every_field_is_documented_and_in_the_schema() {
     let schema = Schemas::read().scenario;
     for (pointer, heading, part) in [
-        ("", "## Fields", &schema),
+        ("", "## Scenario", &schema),
         ("/network", "### Network", &schema["definitions"]["network"]),
         ("/disk", "### Disk", &schema["properties"]["disk"]),
         ("/clients", "### Clients", &schema["properties"]["clients"]),
         ("/stop", "### Stop", &schema["properties"]["stop"]),
-        ("/script/0/match", "### Choosing messages", &schema["definitions"]["match"]),
+        ("/script/0/match", "### Message filter", &schema["definitions"]["match"]),
     ] {
         let mut file = manual(json!([{ "do": "drop", "match": {} }]));
         file.pointer_mut(pointer).expect(pointer)["unknown"] = json!(1);
@@ -229,11 +231,11 @@ fn every_field_is_documented_and_in_the_schema() {
 fn every_verb_is_documented_and_in_the_schema() {
     let schema = Schemas::read().scenario;
     let verbs = listed(&manual(json!([{}])), "missing; expected one of ");
-    assert_eq!(names("### Verbs", "verb"), verbs);
+    assert_eq!(names("### Script step", "verb"), verbs);
     let steps = schema["definitions"]["step"]["oneOf"].as_array().unwrap();
     let in_schema = |verb: &str| steps.iter().find(|step| step["properties"]["do"]["const"] == verb);
     assert_eq!(steps.len(), verbs.len());
-    for (verb, documented) in rows("### Verbs", "verb") {
+    for (verb, documented) in rows("### Script step", "verb") {
         let mut known = listed(&manual(json!([{ "do": verb, "unknown": 1 }])), " has ");
         assert_eq!(fields(in_schema(&verb).expect(&verb)), known, "the schema, {verb}");
         known.retain(|name| !["do", "at_ms", "optional"].contains(&name.as_str()));
@@ -245,10 +247,12 @@ fn every_verb_is_documented_and_in_the_schema() {
 fn every_condition_is_documented_and_in_the_schema() {
     let expect = |that: Value| manual(json!([{ "do": "expect", "that": that }]));
     let conditions = listed(&expect(json!({})), "which has one of ");
-    assert_eq!(names("## Conditions", "condition"), conditions);
+    assert_eq!(names("### Condition", "condition"), conditions);
     let schema = Schemas::read().scenario;
     let forms = schema["definitions"]["condition"]["anyOf"].as_array().unwrap();
-    for (condition, documented) in rows("## Conditions", "condition") {
+    let rows = rows("### Condition", "condition");
+    for condition in conditions {
+        let documented: String = rows.iter().filter(|(name, _)| *name == condition).map(|(_, more)| *more).collect();
         let fitting = forms.iter().filter(|form| form["properties"].get(&condition).is_some());
         let mut in_schema: BTreeSet<String> = fitting.flat_map(fields).collect();
         assert!(in_schema.remove(&condition), "the schema lacks {condition}");
@@ -257,17 +261,18 @@ fn every_condition_is_documented_and_in_the_schema() {
             known => known.iter().map(|name| name.rsplit(' ').next().unwrap().to_owned()).collect(),
         };
         let known: BTreeSet<String> = known.into_iter().filter(|name| *name != condition).collect();
-        assert_eq!(quoted(documented), known, "the document, {condition}");
+        assert_eq!(quoted(&documented), known, "the document, {condition}");
         if !known.is_empty() {
             assert_eq!(in_schema, known, "the schema, {condition}");
         }
     }
 }
 
-/// The examples of the document in this language.
+/// The scenarios of the document in this language.
 fn examples(language: &str) -> Vec<&'static str> {
     let start = format!("```{language}\n");
-    let blocks: Vec<&str> = DOCUMENT.split(start.as_str()).skip(1).collect();
+    let (scenarios, _) = DOCUMENT.split_once("\n## Link\n").expect("the section after the scenarios");
+    let blocks: Vec<&str> = scenarios.split(start.as_str()).skip(1).collect();
     blocks.into_iter().map(|block| block.split("```").next().expect("the end of a block")).collect()
 }
 
@@ -395,7 +400,7 @@ fn histories_are_judged_alike_by_reader_and_schema() {
         assert!(schemas.refuses_history(&line).is_some() && linearizable::parse(&line.to_string()).is_err(), "{line}");
     }
     for field in fields(&schemas.history) {
-        assert!(document.contains(&format!("\n| `{field}` | ")), "{field} is not documented");
+        assert!(section("## History entry").contains(&format!("\n| `{field}` | ")), "{field} is not documented");
     }
     let verdict = linearizable::check(&linearizable::parse(block("edn")).unwrap());
     assert_eq!(json!(verdict), serde_json::from_str::<Value>(block("json")).unwrap());
@@ -434,7 +439,7 @@ fn every_field_of_the_report_is_documented() {
 }
 
 /// Returns what each protocol adds to the schema of a scenario: its variants, settings, messages and timers.
-fn protocols_schema() -> Value {
+pub fn protocols_schema() -> Value {
     let catalogue: Value = serde_json::from_str(&catalogue::json()).unwrap();
     let protocols = catalogue["protocols"].as_array().unwrap();
     let column = |list: &Value, name: &str| -> Value {

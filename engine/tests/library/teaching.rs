@@ -1,4 +1,4 @@
-//! `docs/teaching.md` and the JSON Schemas of lessons, challenges and collections say the same as the code.
+//! `docs/file-formats.md` and the JSON Schemas of lessons, challenges and collections say the same as the code.
 
 use super::scenario_format::{Schemas, damaged, fields, quoted};
 use consensus_engine::learning::practice::KINDS;
@@ -6,7 +6,7 @@ use consensus_engine::learning::{Challenge, Collection, Lesson};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-const DOCUMENT: &str = concat!(include_str!("../../../docs/teaching.md"), include_str!("../../../docs/homework.md"));
+const DOCUMENT: &str = include_str!("../../../docs/file-formats.md");
 
 /// The kind of a file.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,7 +44,9 @@ impl Kind {
 
 /// The files that the document shows.
 fn examples() -> Vec<Value> {
-    let blocks = DOCUMENT.split("```json\n").skip(1).map(|rest| rest.split("```").next().expect("the end of a block"));
+    let (_, rest) = DOCUMENT.split_once("\n## Challenge\n").expect("the section on challenges");
+    let (files, _) = rest.split_once("\n## Practice set\n").expect("the section after courses");
+    let blocks = files.split("```json\n").skip(1).map(|rest| rest.split("```").next().expect("the end of a block"));
     blocks.map(|block| serde_json::from_str(block).expect("an example in JSON")).collect()
 }
 
@@ -52,7 +54,8 @@ fn examples() -> Vec<Value> {
 fn table_after(text: &str) -> BTreeSet<String> {
     let (_, rest) = DOCUMENT.split_once(text).unwrap_or_else(|| panic!("no text {text}"));
     let rows = rest.lines().skip_while(|line| !line.starts_with("| field")).take_while(|line| line.starts_with('|'));
-    rows.flat_map(|row| quoted(row.split(" | ").next().expect("a first column"))).collect()
+    let names = rows.flat_map(|row| quoted(row.split(" | ").next().expect("a first column")));
+    names.filter(|name| !name.contains('.')).collect()
 }
 
 /// The fields that the parser lists when it refuses an unknown one.
@@ -65,11 +68,9 @@ fn known(kind: Kind, file: &Value) -> BTreeSet<String> {
 #[test]
 fn every_field_is_documented_and_in_the_schema() {
     let schemas = Schemas::read();
-    for (kind, heading) in [
-        (Kind::Challenge, "\n## Challenges\n"),
-        (Kind::Lesson, "\n## Lessons\n"),
-        (Kind::Collection, "\n## Collections\n"),
-    ] {
+    for (kind, heading) in
+        [(Kind::Challenge, "\n## Challenge\n"), (Kind::Lesson, "\n## Lesson\n"), (Kind::Collection, "\n## Course\n")]
+    {
         let known = known(kind, &json!({ "version": 1, "unknown": 1 }));
         assert_eq!(table_after(heading), known, "the document, {kind:?}");
         assert_eq!(fields(kind.schema(&schemas)), known, "the schema, {kind:?}");
@@ -77,7 +78,7 @@ fn every_field_is_documented_and_in_the_schema() {
     let step = |step: Value| known(Kind::Lesson, &json!({ "version": 1, "steps": [step] }));
     let kinds = ["ask", "tasks", "challenges"].map(|kind| step(json!({ kind: 1, "unknown": 1 })));
     let all: BTreeSet<String> = kinds.into_iter().flatten().collect();
-    assert_eq!(table_after("A step has some of these fields"), all, "the document, steps");
+    assert_eq!(table_after("\n### Lesson step\n"), all, "the document, steps");
     assert_eq!(fields(&schemas.lesson["definitions"]["step"]), all, "the schema, steps");
 }
 

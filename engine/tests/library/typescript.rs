@@ -89,8 +89,7 @@ impl Shape {
 fn the_typescript_of_scenarios_is_up_to_date() {
     let root = read("scenario.json");
     let mut text =
-        "// Written by `cargo xtask update` from www/schemas. docs/scenario-format.md describes the fields.\n"
-            .to_owned();
+        "// Written by `cargo xtask update` from www/schemas. docs/file-formats.md describes the fields.\n".to_owned();
     for (address, name) in [("#", "Scenario")].into_iter().chain(NAMED) {
         let mut shape = Shape::default();
         shape.add(root.pointer(&address[1..]).unwrap(), &root);

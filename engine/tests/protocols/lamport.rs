@@ -152,6 +152,9 @@ fn run(nodes: u8, script: serde_json::Value) -> Session {
     crate::support::run(&scenario)
 }
 
+/// Deviation 2. A node always acknowledges. In the source: It may omit the acknowledgement if it has already sent a
+/// later timestamp (footnote to rule 2). Reason: The acknowledgement also tells the sender that its message need not be
+/// repeated.
 #[test]
 fn a_broadcast_costs_n_times_n_minus_one_messages() {
     for nodes in [2, 3, 5, 9] {
@@ -160,6 +163,9 @@ fn a_broadcast_costs_n_times_n_minus_one_messages() {
     }
 }
 
+/// Deviation 4. A node writes each `Data` and `Ack` to its disk before it sends it. After a restart, the others repeat
+/// their messages. In the source: Failures are outside its scope. Reason: A restarted node uses no timestamp twice, and
+/// delivers the same order again.
 #[test]
 fn one_crash_stops_all_and_a_restart_repeats_the_same_order() {
     let crash = json!({"at_ms": 500, "do": "crash", "node": 2});

@@ -39,6 +39,9 @@ fn the_floodset_log_grows_whichever_node_survives() {
     }
 }
 
+/// Deviation 4. Outside the synchronous model, a node ignores a message of a finished round. It keeps the commands of a
+/// later epoch for its own next one. In the source: Such messages do not exist. Reason: A finished round must not
+/// change.
 #[test]
 fn the_floodset_log_diverges_when_messages_are_late() {
     let session = busy("floodset-log", 5, "asynchronous", &[json!({"do": "start-adversary"})]);
@@ -52,6 +55,9 @@ fn the_randomised_log_grows_under_the_adversary_that_stops_raft() {
     assert_eq!(later_commands(&busy("raft", 5, "asynchronous", &steps), 4), 0);
 }
 
+/// Deviation 7. A node writes each step to its disk before it sends it. After a wait of `retry_ms`, it sends `Status`,
+/// and the receiver repeats what is missing. In the source: Links are reliable, and crashed processes stay down.
+/// Reason: Messages may be lost, and a restarted node must not contradict itself.
 #[test]
 fn the_randomised_log_brings_a_restarted_node_up_to_date() {
     let script = json!([{"at_ms": 500, "do": "crash", "node": 2}, {"at_ms": 9000, "do": "restart", "node": 2}]);
@@ -65,6 +71,8 @@ fn the_randomised_log_grows_among_25_nodes() {
     assert_eq!(run("ben-or-log", 25, "synchronous", more).world().application(NodeId(24)).applied, 30);
 }
 
+/// Deviation 5. A node that has decided an epoch sends `Decided` with its commands, and leaves the epoch. In the
+/// source: A process of Ben-Or takes part in further rounds. Reason: No node waits for one that has moved on.
 #[test]
 fn an_epoch_costs_what_its_rounds_add_up_to() {
     for nodes in [2, 3, 5] {

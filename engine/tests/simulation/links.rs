@@ -1,4 +1,4 @@
-//! Links in order: what `docs/scenario-format.md` says about `"links": "in-order"`.
+//! Links in order: what `docs/file-formats.md` says about `"links": "in-order"`.
 
 use super::*;
 use consensus_engine::protocol::NodeId;

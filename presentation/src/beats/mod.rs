@@ -9,6 +9,33 @@
 //!
 //! What is particular to a protocol is in the narration of its view. A protocol without one
 //! is told by the purposes of its messages.
+//!
+//! A beat shows no effect without its cause:
+//!
+//! | a beat shows | its cause |
+//! |---|---|
+//! | answers | The sentence counts the consents that are sent and not lost, and says whether they are still in flight. It names earlier ones. The dots beside the node count only those that have arrived. |
+//! | a new leader, a commit, or the next phase of a proposer | The sentence names the quorum, if it has up to five nodes: "A quorum has stored A4 (n0, n4 and n3 itself)". Broken variants and Byzantine nodes name none. |
+//! | an election, ballot or command that comes to nothing | Its lost messages have a beat. A cut names the answers that it stops. |
+//! | a crash in the middle of a broadcast | The beat names the nodes that were reached. If the crash comes before the narration, the first decision recalls it. |
+//! | removed entries | The sentence says which commands are not committed, and which were sent again. |
+//! | divergence | The narration has the Byzantine node's two commands for the position at which the logs differ. |
+//!
+//! Every fault, every repair and the first violation is a beat. A *fold* is one beat that sums up repetitions. After
+//! each fault, repair or violation, the narration has:
+//!
+//! | | a log | one decision | a broadcast |
+//! |---|---|---|---|
+//! | in full | the first election that fails, the first that succeeds, and the last one after which the log grows; the first command of each leader, or the first epoch of a log without one | the first two ballots that fail or the first two rounds, and the one that decides, with the round before it | the first two messages, with every delivery |
+//! | folded into one beat | further elections and commands | further ballots or rounds | further messages |
+//!
+//! Where a script or a person delivers each message, the narration has more detail, including the repair of logs. It
+//! never has heartbeats, retransmissions, or answers that come too late to matter. If nothing but commands follows
+//! within 2,000 events, Next goes on command by command or epoch by epoch, and skips those that overlap, but never
+//! yours. The beat of a command names the earlier ones that were skipped.
+//!
+//! Beats depend on where the narration begins. A link keeps the moment, but not the beat. The view of one node has no
+//! beats, since they reveal what a node cannot know.
 
 mod assembly;
 mod beat;

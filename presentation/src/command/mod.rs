@@ -2,6 +2,12 @@
 //!
 //! A command is the value of a `propose` intervention, so links and undo keep it. All else is derived from the run: the states
 //! from each node's deliveries, and the cost from the annotated trace.
+//!
+//! | cost | what counts |
+//! |---|---|
+//! | message delays | the rounds of messages between nodes from the request to the reply; after a retry, the timeouts are shown instead |
+//! | messages | those that carry the command, and the answers that they cause; in a log without a leader, all messages of its epoch |
+//! | disk writes | those for the request and for these messages, on all nodes |
 
 pub mod chart;
 pub mod client;

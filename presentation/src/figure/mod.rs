@@ -1,11 +1,31 @@
 //! Figures of a run for handouts and papers: the rows of the stage and the space–time diagram as SVG, and a sequence diagram
-//! for Mermaid. `docs/figures.md` is their manual.
+//! for Mermaid. `docs/embedding.md` is their manual.
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → SVG
 //!                   └─ extent → excerpt ─┬─ rounds, or the history's layout, strip by strip → sheet → SVG
 //!                                        └─ mermaid
 //! ```
+//!
+//! The interval of a diagram is closed under causes. It gets the whole round of each message, the request of each
+//! reply, the quorum behind each result, and the rival behind each refusal, from up to 600 events earlier. Unless the
+//! request gives its end, its last rounds may take up to 400 further events, but none after a fault or a violation. On
+//! an axis of time or steps, an interval stays open if the request gives its beginning, or if a scenario's causes would
+//! fill more than a page. Only its sentences name them then.
+//!
+//! | What | Limit | Beyond it |
+//! |---|---|---|
+//! | messages in a stretch | 300 | Heartbeats are left out, then the messages that no beat mentions. If more than 300 remain, or the stretch has more than 20,000 events, the diagram has no messages, and Mermaid is refused. |
+//! | labels and signs | the room between them on an axis of time; the axis of steps grows to make room | They are left out, and the advice counts them. |
+//! | events with room of their own | 900 | The axis is time. |
+//! | beats with a full sentence | 18 | They have their names only. |
+//! | numbers | 48, with 6 faults each | Only faults get numbers. Further faults keep their lines and are counted. |
+//! | commands in a label | 4, or 28 characters | The label gives their number. |
+//! | messages in flight in the rows | the 6 newest groups of equal messages | The others are left out. |
+//! | entries, ballots and rounds in a row | by `columns` | The newest ones are shown, and for Paxos also the first ones. |
+//! | a value | 24 characters | Its middle becomes “…”. |
+//! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is refused. |
+//! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
 mod closing;
 mod excerpt;

@@ -1,4 +1,15 @@
 //! The map: every protocol in every network, with what theory promises and what real runs did.
+//!
+//! A click opens the theorem, and for each protocol of the row the runs with the seeds 1 to 20 and one run to watch. In
+//! these runs, three clients send seven commands each. A run counts as stalled if a running node still lacks something
+//! after 8 s. Single decisions and broadcasts get 30 s against the adversary. The two logs without a leader get 60 s,
+//! and so does PBFT with a Byzantine node.
+//!
+//! | fault | when and where |
+//! |---|---|
+//! | One node crashes | at 2.18 s, or at 110 ms for a single decision: the leader, the sequencer, or else n0. It is n1 for FloodSet and its log, and for a single decision against the adversary. The column of the Byzantine leader has no crash. |
+//! | adversary | from 2.2 s on, or from the start for a single decision |
+//! | Byzantine leader | from 2.16 s on; curves and verdicts count honest nodes |
 
 mod example;
 mod released_words;

@@ -5,11 +5,12 @@ use consensus_engine::learning::{Challenge, Document};
 use consensus_workbench::{Exercise, TrialOptions};
 use serde_json::{Value, json};
 
-const DOCUMENT: &str = include_str!("../../../docs/exercise-format.md");
+const DOCUMENT: &str = include_str!("../../../docs/file-formats.md");
 
 /// Returns the example of the document.
 pub fn exercise() -> Value {
-    let (_, rest) = DOCUMENT.split_once("```json\n").expect("an example");
+    let (_, section) = DOCUMENT.split_once("\n## Exercise\n").expect("a section");
+    let (_, rest) = section.split_once("```json\n").expect("an example");
     serde_json::from_str(rest.split_once("```").expect("its end").0).expect("JSON")
 }
 
@@ -90,7 +91,9 @@ fn every_field_is_documented_and_in_the_schema() {
         let known: Vec<&str> = sentence.split_once(" has ").expect("the known fields").1.split(", ").collect();
         assert_eq!(part["properties"].as_object().unwrap().keys().collect::<Vec<_>>(), known);
         for field in known {
-            assert!(DOCUMENT.contains(&format!("| `{field}` |")), "{field} is not documented");
+            let path = pointer.replace("/0", "[]").replace("/contract", "") + ".";
+            let row = format!("| `{}{field}` |", path.trim_start_matches(['/', '.']));
+            assert!(DOCUMENT.contains(&row), "{field} is not documented");
         }
     }
 }

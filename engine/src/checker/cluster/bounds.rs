@@ -101,7 +101,7 @@ pub enum Channels {
     Bag,
 }
 
-/// The reductions that a search uses. Each leaves out states that show nothing new.
+/// The reductions that a search uses. Each leaves out states that show nothing new; `soundness.md` says why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EnabledReductions {
     /// The network is a set that only grows, unless the protocol needs links that keep order.

@@ -21,7 +21,8 @@ fn a_node_without_an_input_takes_that_of_the_first_report() {
     assert!(c.network.is_empty(), "its client came too late");
 }
 
-/// Deviation 2: what may have been lost is said again, the same as before.
+/// Deviation 2. A node repeats its messages until it enters the next round. In the source: Connections lose no
+/// messages. Reason: Messages may be lost.
 #[test]
 fn the_messages_of_a_round_are_repeated() {
     let mut c = ben_or(3, "correct");
@@ -50,7 +51,9 @@ fn a_later_round_is_joined_with_its_estimate() {
     assert!(c.network.is_empty() && c.epoch(0) == 4, "what is over is over");
 }
 
-/// Deviation 4: whoever decides tells the others, and answers those that still count.
+/// Deviation 4. A node that has decided tells the others until all know the decision. It takes part in no further
+/// rounds. In the source: It continues forever, or for one more round. Reason: The run can end, and no node waits for a
+/// node that has decided.
 #[test]
 fn a_node_that_has_decided_says_so() {
     let mut c = ben_or(3, "correct");

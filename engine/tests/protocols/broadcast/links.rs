@@ -38,6 +38,8 @@ fn a_repeat_is_acknowledged_again_and_not_delivered_again() {
     assert_eq!(c.values(1), [1]);
 }
 
+/// Deviation 1. A node repeats a message until the receiver acknowledges it, at least every two seconds. In the source:
+/// Stubborn links repeat every message forever (§2.4). Reason: A run without new messages can end.
 #[test]
 fn when_everything_is_acknowledged_no_timer_is_armed() {
     let mut c = cluster(3);

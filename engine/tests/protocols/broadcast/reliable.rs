@@ -11,6 +11,9 @@ fn cluster(variant: &str) -> Cluster<Reliable> {
 }
 
 /// A node relays a message when it delivers it for the first time, and never again. Reference: Algorithm 3.3
+///
+/// Deviation 3. A forwarded message is called `Relay`. In the source: It is called DATA like every other message.
+/// Reason: It is easier to recognise on the page.
 #[test]
 fn a_message_is_relayed_to_all_on_its_first_delivery() {
     let mut c = cluster("correct");

@@ -163,6 +163,9 @@ fn a_late_proposal_waits_for_the_next_instance() {
 }
 
 /// Elsewhere than in the synchronous model: a message is of use until its round is over. Reference: deviation 4.
+///
+/// Deviation 4. Outside the synchronous model, a node uses messages of later rounds at once and ignores messages of
+/// earlier rounds. In the source: Such messages do not exist. Reason: A finished round must not change.
 #[test]
 fn a_message_is_of_use_until_its_round_is_over() {
     let mut c = floodset(3, 1, "correct");

@@ -20,6 +20,10 @@ fn a_promise_reports_the_highest_numbered_proposal_of_each_slot() {
 
 /// "There is then no reason for the acceptor to respond to the new prepare request": it refuses in words.
 /// Reference: §2.2
+///
+/// Deviation 1. An acceptor refuses a request with a `Nack` message. In the source: The acceptor "should probably
+/// inform the proposer" (§2.2). In PMMC, the normal answer contains the higher ballot. Reason: The proposer need not
+/// guess whether it was refused.
 #[test]
 fn a_lower_prepare_is_refused() {
     let mut c = paxos(3);
@@ -117,6 +121,11 @@ fn no_answer_leaves_before_it_is_on_the_disk() {
 
 /// "Each proposer remembers (in stable storage) the highest-numbered proposal it has tried to issue": as its own acceptor's
 /// promise, before Prepare leaves. Reference: §2.5
+///
+/// Deviation 3. A node does not store the highest ballot that it tried. Instead, its own acceptor promises each new
+/// ballot first. A new ballot is higher than every ballot that the node has seen. In the source: A proposer "remembers
+/// (in stable storage) the highest-numbered proposal it has tried to issue" (§2.5). Reason: This saves a write to the
+/// disk.
 #[test]
 fn a_restarted_proposer_uses_a_new_number() {
     let mut c = paxos(3);
@@ -156,6 +165,11 @@ fn copies_are_answered_again_without_a_write() {
 }
 
 /// The first promise of a ballot can report a vote in that ballot.
+///
+/// Deviation 12. If an `Accept` overtakes the `Prepare` of its ballot, the acceptor still sends its first `Promise` for
+/// that ballot. The promise reports the vote in the same ballot. In the source: A promise reports proposals with lower
+/// numbers (§2.2). In Paxos.tla, an acceptor answers only a `Prepare` with a greater ballot. Reason: The acceptor need
+/// not tell a late `Prepare` from a repeated one. The leader has finished phase 1, and ignores the promise.
 #[test]
 fn a_prepare_that_its_accept_overtook_is_still_answered() {
     let mut c = paxos(3);

@@ -33,6 +33,10 @@ fn a_copy_of_a_prepare_does_not_put_off_others() {
 }
 
 /// An unanswered Prepare is sent again under the same ballot, to those that did not answer. Deviation 4
+///
+/// Deviation 4. If a `Prepare` or `Accept` remains unanswered, the node sends it again with the same ballot. An
+/// acceptor answers again, without a second write. In the source: The leader "will retransmit those messages" (§3).
+/// This refers only to `Accept`. Reason: Messages may be lost.
 #[test]
 fn an_unanswered_prepare_is_sent_again_under_the_same_ballot() {
     let mut c = paxos(5);

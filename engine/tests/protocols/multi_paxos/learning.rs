@@ -70,6 +70,10 @@ fn a_value_accepted_behind_a_gap_is_executed_when_that_is_filled() {
 }
 
 /// A candidate learns from promises what is chosen, and proposes nothing there. Deviation 6
+///
+/// Deviation 6. A `Promise` also says up to which slot all commands are chosen. If the acceptor has replaced old slots
+/// by a snapshot, it sends the snapshot. Reason: The new leader "should know most of the commands that have already
+/// been chosen" (§3).
 #[test]
 fn a_promise_tells_what_is_chosen() {
     let mut c = led(3);

@@ -239,6 +239,9 @@ fn a_leader_that_fails_leaves_a_gap() {
 
 /// "In general, suppose a leader can get α commands ahead—that is, it can propose commands i + 1 through i + α commands
 /// after commands 1 through i are chosen." What clients ask for beyond waits, once. Reference: §3
+///
+/// Deviation 8. If a leader has too many unfinished commands, it queues further ones, up to a limit. In the source: A
+/// leader "can get α commands ahead" (§3). Reason: Clients need not repeat their requests.
 #[test]
 fn a_leader_gets_alpha_commands_ahead() {
     let mut c = Nodes::with(3, &[("window", SettingValue::Integer(3))]);

@@ -18,6 +18,9 @@ fn run(c: &mut Nodes, numbers: std::ops::RangeInclusive<u32>) {
 }
 
 /// Each node replaces what it has executed by a snapshot of its own; what stands behind stays.
+///
+/// Deviation 11. A snapshot can replace the executed part of the log. This is off by default. In the source: In PMMC,
+/// acceptors forget a command when enough replicas know it. Reason: Logs stay short.
 #[test]
 fn each_node_compacts_its_own_log() {
     let mut c = every(3, 4);

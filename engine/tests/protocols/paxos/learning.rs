@@ -119,6 +119,10 @@ fn a_node_that_knows_the_decision_says_so() {
 
 /// Deviation 9: the proposer of the chosen ballot tells those that may not know until they answer; who first sees that
 /// all know says so; then all are silent.
+///
+/// Deviation 9. A node repeats `Decided` until all nodes have acknowledged it. The field `known` lists the nodes that
+/// know the decision. In the source: A learner may learn the decision "from another learner" (§2.3). Reason: All nodes
+/// learn the decision, and then the run ends.
 #[test]
 fn the_news_is_repeated_until_all_know() {
     let mut c = paxos(4, "correct");
@@ -198,7 +202,8 @@ fn a_node_decides_once() {
     assert_eq!(c.delivered(n(0)), [A]);
 }
 
-/// Deviation 10: a learner counts in a bounded number of ballots, the highest, and forgets the lowest first.
+/// Deviation 10. A learner counts votes only in the eight highest ballots. Reason: This limits the memory. Forgetting
+/// an `Accepted` message has the same effect as losing it.
 #[test]
 fn tallies_are_bounded() {
     let mut c = paxos(3, "correct");

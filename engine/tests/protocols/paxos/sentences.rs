@@ -163,6 +163,9 @@ fn accepting_raises_the_promise() {
 }
 
 /// "This need not be the same set of acceptors that responded to the initial requests." Reference: §2.2.
+///
+/// Deviation 7. `Accept` goes to all acceptors. In the source: It goes to a majority, which "need not be the same set"
+/// as the one that promised (§2.2). Reason: One slow acceptor does not delay the decision.
 #[test]
 fn accept_requests_may_reach_acceptors_that_did_not_promise() {
     let mut c = paxos(5, "correct");
@@ -202,6 +205,9 @@ fn an_abandoned_proposal_may_still_be_chosen() {
 
 /// "If an acceptor ignores a prepare or accept request because it has already received a prepare request with a higher
 /// number, then it should probably inform the proposer, who should then abandon its proposal." Reference: §2.2.
+///
+/// Deviation 1. An acceptor refuses a request with a `Nack` message. In the source: The acceptor "should probably
+/// inform the proposer" (§2.2). Reason: The proposer need not guess whether it was refused.
 #[test]
 fn a_refused_proposer_abandons_and_tries_higher_after_a_wait() {
     let mut c = paxos(3, "correct");
@@ -305,6 +311,9 @@ fn waits_are_random_double_and_are_bounded() {
 
 /// "By abandoning a proposal and trying again if it learns about some request with a higher proposal number, the
 /// distinguished proposer will eventually choose a high enough proposal number." Reference: §2.4.
+///
+/// Deviation 4. A new ballot is higher than every ballot that the node has seen. In the source: It is higher than every
+/// number that the proposer has used (§2.5). Reason: A proposer catches up in one step.
 #[test]
 fn a_lone_proposer_reaches_a_high_enough_number() {
     let mut c = paxos(3, "correct");
@@ -377,6 +386,9 @@ fn proposers_have_numbers_of_their_own() {
 
 /// "Each proposer remembers (in stable storage) the highest-numbered proposal it has tried to issue, and begins phase 1
 /// with a higher proposal number than any it has already used." Reference: §2.5.
+///
+/// Deviation 5. A proposer writes the client's value to the disk, together with the ballot. Reason: After a restart,
+/// the proposer can continue.
 #[test]
 fn a_restarted_proposer_uses_a_new_number() {
     let mut c = paxos(3, "correct");
@@ -399,6 +411,11 @@ fn a_restarted_proposer_uses_a_new_number() {
 
 /// Deviation 2: unanswered requests are sent again under the same ballot, to those that did not answer, and answered
 /// again without a write.
+///
+/// Deviation 2. If a `Prepare` or `Accept` remains unanswered, the proposer sends it again with the same ballot. An
+/// acceptor answers the repeated message again, without a second write to the disk. In the source: It does not mention
+/// lost messages. In Paxos.tla, an acceptor answers only a `Prepare` with a greater ballot. Reason: Messages may be
+/// lost before GST.
 #[test]
 fn lost_messages_are_sent_again() {
     let mut c = paxos(3, "correct");

@@ -19,6 +19,9 @@ fn scripted(script: &Value, until_ms: u64) -> Session {
     run("pbft", 4, "synchronous", more)
 }
 
+/// Deviation 7. A replica that has lost its disk sends `STATUS` until it has heard from every other replica, and so
+/// gets the log back. In the source: Recovery is left out (§4). Reason: An idle cluster sends nothing by itself. The
+/// replica may still vote twice, so safety is not guaranteed.
 #[test]
 fn a_replica_that_has_lost_its_disk_catches_up_in_an_idle_cluster() {
     for node in [0, 3] {
@@ -52,6 +55,11 @@ fn a_vote_of_an_old_view_does_not_hide_that_a_replica_is_behind() {
     assert_eq!(delivered(&run("pbft", 5, "asynchronous", more), 4), 1);
 }
 
+/// Deviation 8. A replica that waits for a new view sends `STATUS` to all after each `retry_ms`, without end if no
+/// other replica follows it. In the source: It accepts only `CHECKPOINT`, `VIEW-CHANGE` and `NEW-VIEW` messages (§4.4),
+/// and starts its timer only once it has 2f + 1 `VIEW-CHANGE` messages (§4.5.2). Retransmission is left out (§4).
+/// Reason: It cannot tell whether the others have stayed or their messages were lost. The answers keep its log up to
+/// date.
 #[test]
 fn a_backup_that_has_left_its_view_alone_keeps_asking_and_keeps_up() {
     let script = json!([

@@ -68,6 +68,10 @@ fn the_lease_counts_from_the_beginning_of_the_round() {
 }
 
 /// An answer to an old round, overtaken or copied, extends nothing.
+///
+/// Deviation 10. Leases use numbered heartbeats of their own. In the source: They use the "normal heartbeat mechanism"
+/// (thesis §6.4.1). Reason: Messages may arrive in a different order, so a response must say which heartbeat it
+/// answers.
 #[test]
 fn late_answers_count_for_their_own_round() {
     let mut rafts = leased();

@@ -81,6 +81,10 @@ fn a_configuration_that_is_removed_from_the_log_is_no_longer_in_force() {
 
 /// "Servers … only add or remove a single server at a time … once one change has been completed, another may begin."
 /// Reference: thesis §4.1
+///
+/// Deviation 7. Clients change the membership with the commands `add n3` and `remove n3`. The leader delays one such
+/// command until it is allowed, and refuses a second one. In the source: There is a separate remote procedure call
+/// (thesis §4.1). Reason: Clients can request and repeat it like any other command.
 #[test]
 fn a_change_waits_until_the_one_before_is_committed() {
     let mut rafts = cluster(5, 3);

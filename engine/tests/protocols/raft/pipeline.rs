@@ -73,6 +73,9 @@ fn reordered_entries_are_repaired() {
 }
 
 /// Entries that are lost with nothing behind them are found missing by the heartbeat timer.
+///
+/// Deviation 3. When the heartbeat timer fires, the leader also repeats lost messages. In the source: The leader
+/// "retries … indefinitely" (§5.3). The paper mentions no timer for it. Reason: One timer is enough.
 #[test]
 fn lost_entries_are_sent_again() {
     let mut rafts = defaults(3);

@@ -87,6 +87,9 @@ fn a_restart_begins_with_the_snapshot() {
 
 /// A follower that needs what the leader has discarded gets the snapshot, and the rest as entries.
 /// Reference: §7
+///
+/// Deviation 6. `InstallSnapshot` contains the whole snapshot. In the source: The snapshot is sent in parts (Figure
+/// 13). Reason: Simulated messages have no size.
 #[test]
 fn a_follower_far_behind_gets_the_snapshot() {
     let mut rafts = every(3, 4);

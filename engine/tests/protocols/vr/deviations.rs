@@ -101,6 +101,10 @@ fn nothing_is_given_up_before_the_new_state_is_there() {
 
 /// The primary sends PREPARE of its last request again, in the place of COMMIT, to those that have not prepared it; who
 /// lacks more asks for it.
+///
+/// Deviation 3. Nodes repeat unanswered messages. The primary repeats `PREPARE`, and a replica that needs the current
+/// state asks another replica each time. In the source: Repetition is a minor detail (§4.1, §4.2). Reason: Messages may
+/// be lost.
 #[test]
 fn an_unprepared_entry_is_sent_again() {
     let mut group = group(3);
@@ -206,6 +210,10 @@ fn waits_grow_while_view_changes_fail() {
 
 /// A STARTVIEWCHANGE for a view that is past is answered with the view that is, so that its sender can ask for the
 /// state.
+///
+/// Deviation 5. A replica answers a `STARTVIEWCHANGE` for an old view with a `COMMIT` of the present view. In the
+/// source: It ignores messages for old views (§4.1). Reason: The sender may not hear the primary and would wait
+/// forever.
 #[test]
 fn a_node_that_calls_to_a_past_view_is_told_of_the_present_one() {
     let mut group = group(3);

@@ -189,6 +189,9 @@ fn a_backup_executes_what_it_has() {
 
 /// Backups ignore client requests; only the primary processes them.
 /// Reference: §4.1
+///
+/// Deviation 7. A backup tells the client which replica is the primary. In the source: The client sends its request to
+/// all replicas, and the backups ignore it (§4.1). Reason: This needs fewer messages.
 #[test]
 fn a_backup_sends_the_client_to_the_primary() {
     let mut group = group(3);

@@ -9,6 +9,10 @@ use consensus_engine::protocols::vr::{VrMessage, VrTimer};
 
 /// A replica that comes back asks all others, with a nonce that it has not used before.
 /// Reference: §4.3, step 1
+///
+/// Deviation 9. A replica counts its starts on the disk and uses this number as the nonce of a recovery. If the disk is
+/// lost, it uses the clock. In the source: The nonce is a counter on the disk or the clock (§4.3). The paper does not
+/// say how a replica knows that it has crashed. Reason: The counter also shows whether this is the first start.
 #[test]
 fn a_replica_that_restarts_asks_all_others_with_a_new_nonce() {
     let mut group = group(3);

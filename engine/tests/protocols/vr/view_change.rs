@@ -92,6 +92,10 @@ fn chosen(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Gro
 
 /// The log of the largest v′ is the new one, however short.
 /// Reference: §4.2, step 3
+///
+/// Deviation 10. A log entry contains the view in which it received its number. In the source: It does not, unlike in
+/// the original version of the protocol (§4.2). Reason: The page and the properties use it. The protocol itself does
+/// not.
 #[test]
 fn the_log_of_the_latest_normal_view_starts_the_view() {
     let group = chosen((&[0, 0, 0], 0, 0), (&[3], 3, 0));

@@ -25,6 +25,9 @@ fn zxids_ascend_and_are_of_the_leaders_epoch() {
 
 /// A leader proposes what is on its own disk.
 /// Reference: step ℓ.3.1 (deviation)
+///
+/// Deviation 10. A leader writes a transaction to its disk before it proposes it. In the source: The order is not
+/// specified. Reason: The leader counts as one of the nodes that have the transaction.
 #[test]
 fn the_leader_writes_before_it_proposes() {
     let mut zabs = led(3);

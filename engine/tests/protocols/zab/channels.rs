@@ -73,6 +73,9 @@ fn a_copy_is_not_heard() {
 
 /// CEPOCH is sent again until the leader answers: it may not lead yet.
 /// Reference: step f.1.1 (deviation)
+///
+/// Deviation 6. A follower repeats `CEPOCH` until the leader answers. In the source: It sends `CEPOCH` once (f.1.1).
+/// Reason: The leader may not know yet that it leads.
 #[test]
 fn cepoch_is_repeated_until_there_is_an_answer() {
     let mut zabs = started(3);
@@ -131,6 +134,9 @@ fn an_old_channel_is_not_heard_on_a_new_one() {
 
 /// A node that restarts uses no name of a channel again.
 /// Reference: §II, channels (deviation)
+///
+/// Deviation 5. A node stores on its disk how often it has started. Reason: A restarted node never reuses the name of
+/// an old connection.
 #[test]
 fn a_restarted_node_opens_a_channel_of_another_name() {
     let mut zabs = led(3);

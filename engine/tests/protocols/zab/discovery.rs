@@ -94,6 +94,10 @@ fn a_later_promise_makes_a_prospective_leader_begin_anew() {
 
 /// The same with a leader in Broadcast: a node with a later promise is not shut out for ever.
 /// Reference: deviation from step ℓ.3.3
+///
+/// Deviation 8. If a follower has already promised a later epoch, the leader starts again with an epoch above it. In
+/// the source: The leader sends its current epoch (ℓ.3.3), which this follower cannot accept. Reason: The follower
+/// would otherwise never join.
 #[test]
 fn a_later_promise_makes_the_leader_begin_anew() {
     let mut zabs = led(3);

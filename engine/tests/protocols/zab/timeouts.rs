@@ -7,6 +7,10 @@ use consensus_engine::protocols::zab::ZabTimer;
 
 /// A follower that hears nothing from its leader starts a new iteration; every message of the leader's puts it off.
 /// Reference: §V, heartbeats
+///
+/// Deviation 11. There are three timeouts: for a follower that hears nothing from its leader, for a leader without a
+/// quorum, and for a leader that does not finish phases 1 and 2. In the source: There are heartbeats and a timeout
+/// (§V). Reason: A simulation needs exact rules.
 #[test]
 fn a_follower_without_a_leader_looks_for_one() {
     let mut zabs = led(3);

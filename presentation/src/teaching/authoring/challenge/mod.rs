@@ -2,6 +2,11 @@
 //!
 //! `moves` divides the run into a scenario and a solution, [`proposals`](proposals()) says what that solution achieves, and [`Review`] plays
 //! the result as students would. The functions here write all that into a [`Draft`].
+//!
+//! The page follows the lecturer's run for 10 s of virtual time after the last move, or for as long as it was watched,
+//! up to 60 s and 50,000 events. Students get twice that time, and each of their moves leaves them at least 10 s more.
+//! A goal that could come by waiting, such as a term or a leader, has that time as its deadline, and the task says so.
+//! Students cannot intervene before they take over.
 
 mod allowed;
 mod goal;

@@ -1,4 +1,4 @@
-//! The fields of the files that the editors work on. `docs/teaching.md` says what they mean. New fields are written in the order
+//! The fields of the files that the editors work on. `docs/file-formats.md` says what they mean. New fields are written in the order
 //! of their struct.
 
 mod fields;
