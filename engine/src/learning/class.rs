@@ -1,8 +1,16 @@
 //! Marks a class: a table as spreadsheets, forms and learning platforms write it, with a link in each row.
 //!
 //! [`Table::read`] finds the students and what they handed in, [`Table::choose`] corrects its columns,
-//! [`likely_challenges`] finds the challenge, [`mark`] marks a row, and [`to_csv`] writes the marks. `docs/marking.md`
+//! [`likely_challenges`] finds the challenge, [`mark`] marks a row, and [`to_csv`] writes the marks. `docs/homework.md`
 //! gives the rules.
+//!
+//! | part | rule |
+//! |---|---|
+//! | encoding | UTF-8 or UTF-16, with or without a byte order mark; otherwise Windows-1252, with a notice. Any line endings. |
+//! | format | CSV as in RFC 4180, with commas, semicolons, tabs or bars; Excel's `sep=` line; or a plain list. Save a workbook as CSV first. |
+//! | heading | A line at the top that has common headings such as "Name", or else words in the links' column. It may quote the link to the task. Lines above it, lines that begin with `# `, and rows such as "Overall average" are left out. A notice quotes them. |
+//! | link | Anywhere in its cell, within text, HTML or Markdown. It may be escaped (`%23`, `&amp;`), wrapped in a redirect (Safe Links, URL Defense), or broken over lines: its checksum shows whether the pieces fit. |
+//! | unclosed quote | The line is read as one row, with a notice. |
 
 mod answer_column;
 mod broken_lines;

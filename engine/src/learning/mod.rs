@@ -14,7 +14,7 @@
 //! - `solution`: plays the steps of a reference solution as a person would.
 //! - `stamp`: the title and the version of a challenge, in a link that is handed in.
 //!
-//! `docs/teaching.md` describes the files. Each error is one sentence that begins with the path of the field.
+//! `docs/file-formats.md` describes the files. Each error is one sentence that begins with the path of the field.
 
 pub mod challenge;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

@@ -1,4 +1,4 @@
-//! The kinds of practice question that a lesson can name, and sets of them as homework. `docs/practice.md` describes both.
+//! The kinds of practice question that a lesson can name, and sets of them as homework. `docs/file-formats.md` describes both.
 
 use super::{AN_ID, elements, id, student_id, text, versioned};
 use crate::scenario::fields::{Object, list, unexpected};

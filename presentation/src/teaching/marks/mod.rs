@@ -1,4 +1,23 @@
 //! Marking a class: its table, the challenge or the practice set to mark it against, and the marks.
+//!
+//! | role | how it is guessed |
+//! |---|---|
+//! | answer | The column with the links to this challenge. Columns for the right answer, the question, a comment or a partner do not count. A column with the same link in every row is skipped if another one has the students' links. If only comments or feedback have links, you are asked. In a list without a heading, a link counts anywhere in its row. |
+//! | name | The columns under headings for a name or an ID, without a form's own counter in the first column, Moodle's "Participant 4710" and the word "anonymous". If those have no name, a column that asks for one. Without headings, the cells before the link, and numbers after it. An e-mail address counts only if there is no name. |
+//! | ID | The column with the IDs that most links were made for. Between two columns of the same kind, such as the student's number and a partner's, only the headings decide, and only if one plainly asks for the student's own ID. |
+//!
+//! An ID that the column of IDs lacks still matches a student who alone has it in another column for an ID, such as
+//! *Email address*, *Login* or *ID number*. A note says so. Columns for a name or a partner do not count, nor do cells
+//! with spaces or numbers of up to three digits. If students fill in such a column themselves, check the note: they can
+//! write any ID there.
+//!
+//! The ID is the whole cell, the only number or e-mail address within it, or the part of an address before its `@`. If
+//! the class has entered names, a first and a last name count as one cell.
+//!
+//! Case, accents, Unicode forms, leading zeros and a spreadsheet's `.0` make no difference, and a student may leave out
+//! spaces and punctuation: `José.M` is `josem`, and `0012345` is `12345`. Punctuation in a different place makes a
+//! different ID: `m.ali` is not `ma.li`. If a link's ID fits several rows, it belongs to those with the closest
+//! spelling, and to none if different IDs are equally close.
 
 pub mod columns;
 mod marker;
