@@ -6,7 +6,7 @@ import { interpreterWasm } from "./interpreter/build.mjs";
 export const CLASSIC_SCRIPTS = ["embed"];
 
 /** The folders of `www/` that are copied as they are. */
-export const FOLDERS = ["schemas", "lessons", "challenges", "decks", "exercises"];
+export const FOLDERS = ["schemas", "lessons", "challenges", "decks", "courses", "exercises"];
 
 /**
  * Files that are derived at build time: the path in the site, and a function that returns the content.

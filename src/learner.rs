@@ -1,7 +1,7 @@
 //! The learner's record of the present course, as the browser keeps it. Each change reads it again, so that tabs do not overwrite each other.
 
 use crate::courses::store;
-use crate::{results, storage};
+use crate::storage;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::grade::belongs;
 use consensus_engine::scenario::link;
@@ -33,12 +33,6 @@ pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
 /// Returns whether the record will survive a reload.
 pub fn lasts() -> bool {
     storage::lasts(&store::name(NAME))
-}
-
-/// Notes a finished lesson.
-pub fn finish_lesson(id: &str) {
-    update(|record| record.finish_lesson(id));
-    results::announce(&serde_json::json!({"kind": "lesson", "id": id}));
 }
 
 /// Notes a solved challenge, and keeps the link to its run. The link stays out of the record, and so out of a progress file.

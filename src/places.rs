@@ -20,10 +20,11 @@ pub mod words {
 
     pub const OPEN: &str = "Open a file";
     pub const TEACH: &str = "Teach with a ready plan";
-    pub const TEACH_NOTE: &str = "Each plan has timed slides, questions for the room, a handout to print, and homework.";
-    pub const UNDER_SHARE: &str = "To save a run as a figure, or to embed it in your own notes, choose Share above the run.";
+    pub const TEACH_NOTE: &str =
+        "Each plan has timed slides, questions for the room, a handout to print, and homework.";
+    pub const UNDER_SHARE: &str =
+        "To save a run as a figure, or to embed it in your own notes, choose Share above the run.";
     pub const PRESENT: &str = "Present the slides";
-    pub const PRINT: &str = "Print the handout";
     pub const HAND_OUT_HOMEWORK: &str = "Hand out the homework";
     pub const TIMETABLE: &str = "Timetable";
     pub const MATERIAL: &str = "Your material";

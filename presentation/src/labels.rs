@@ -48,8 +48,8 @@ pub mod dialog {
     pub const SHARE_QUESTION: &str = "Share this question";
     pub const QUESTION_NOTE: &str = "The link opens the same question.";
     pub const EXERCISE_NOTE: &str = "The HTML below embeds this exercise, without your answers.";
-    pub const ELEMENT_NOTE: &str = "For course notes and slides; it adapts its colours and its height:";
-    pub const EMBED_NOTE: &str = "Where scripts are not allowed, as a plain HTML frame:";
+    pub const ELEMENT_NOTE: &str = "For course notes and slides. Moodle’s editor removes this HTML:";
+    pub const EMBED_NOTE: &str = "For Moodle and other editors that remove scripts, as a plain HTML frame:";
     pub const COPY: &str = "Copy";
     pub const COPIED: &str = "Copied.";
     pub const COPY_BY_HAND: &str = "The browser does not allow the page to copy. Press Ctrl+C.";

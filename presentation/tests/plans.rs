@@ -112,7 +112,8 @@ fn a_printed_slide_ends_with_its_first_question() {
     };
     let print = |caption: &str, texts: &[&str]| {
         let stops = narration.stops.iter().zip(texts);
-        let stops: Value = stops.map(|(stop, text)| json!({"event": stop.event, "beat": stop.beat, "text": text})).collect();
+        let stops: Value =
+            stops.map(|(stop, text)| json!({"event": stop.event, "beat": stop.beat, "text": text})).collect();
         let slide = json!({"link": link, "caption": caption, "text": "Given.", "stops": stops});
         let slide = slides(&json!({"version": 1, "title": "Deck", "scenarios": [slide]})).remove(0);
         let PrintedSlide { text, figure, answer, .. } = PrintedSlide::of(&slide, Request::default());

@@ -4,7 +4,7 @@ use super::Actions;
 use crate::courses;
 use crate::drafts::{self, Key};
 use crate::route::Page;
-use crate::state::{Form, Making, Screen};
+use crate::state::{Making, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::Recording;
 use consensus_presentation::authoring::challenge::{self, words};
@@ -44,7 +44,9 @@ impl Actions {
             .playback
             .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
         let Some((key, mut draft)) = key.and_then(|key| Some((key, drafts::read(key)?))) else {
-            return self.report(challenge::from_run(&run, self.takeover(), super::drafts::tag()).map(|draft| self.open_draft(draft)));
+            return self.report(
+                challenge::from_run(&run, self.takeover(), super::drafts::tag()).map(|draft| self.open_draft(draft)),
+            );
         };
         self.report(challenge::set_run(&mut draft, &run, self.takeover()).map(|()| {
             self.edit_draft(key, None, |own| *own = draft);
@@ -60,11 +62,6 @@ impl Actions {
         self.visit(|| self.playback.change(|player| player.open(run)).map(|()| self.show_run_on(Screen::Run)))?;
         self.set_making(Some(Making { takeover: Some((self.state().visit, takeover)), draft: Some(key) }));
         Ok(())
-    }
-
-    /// Goes on to the handout of a draft.
-    pub async fn hand_out(&self, draft: &Draft, _: Option<Form>) -> Result<(), String> {
-        self.hand_out_draft(drafts::keep_draft(draft.clone())).await
     }
 
     /// Notes that students now get the drafts that a file holds.

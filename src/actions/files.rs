@@ -75,7 +75,9 @@ impl Actions {
         let part = Part::of(&file);
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
-            Some(Part::Exercise) => return Task::store(text.as_bytes()).map(|key| self.go(Destination::Workbench(key))),
+            Some(Part::Exercise) => {
+                return Task::store(text.as_bytes()).map(|key| self.go(Destination::Workbench(key)));
+            }
             None if file.get("title").is_none() => return self.open_course_file(bytes).await,
             _ => {}
         }

@@ -4,11 +4,11 @@ use super::Actions;
 use super::challenge::drafted;
 use super::navigation::Opening;
 use crate::address::{self, Entry};
-use crate::state::{Activity, Material, Screen};
 use crate::drafts::Key;
+use crate::state::{Activity, Material, Screen};
 use crate::{courses, results};
 use consensus_engine::learning::Challenge;
-use consensus_engine::learning::class::CLAIM;
+use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::{json, link};
 use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of, words};
@@ -90,7 +90,7 @@ impl Actions {
     /// Claims that a handout's challenge is impossible. Only the full file can judge that.
     pub fn claim_unjudged(&self, attempt: &Attempt) {
         self.playback.pause();
-        let solved = self.link().ok().map(|link| format!("{link}&{CLAIM}"));
+        let solved = self.link().ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));
         self.attempt(Attempt { solved: solved.clone(), grade: None, ..attempt.clone() });
         self.remember();
         results::announce(&json!({"kind": "claim", "id": attempt.challenge.id, "link": solved}));

@@ -4,7 +4,6 @@ use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::drafts::{self, Key};
-use crate::state::Form;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::scenario::Scenario;
@@ -224,13 +223,6 @@ fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
             <h2>{ words::WORDS }</h2>
             { for words::TEXTS.iter().map(|text| text_field(editing.actions, editing.key, text.label, &format!("/{}", text.field), text.most)) }
             <div>{ for (0..=hints.len()).map(hint) }</div>
-            if !hints.is_empty() {
-                <label class="check">
-                    <input type="checkbox" checked={challenge::gives_hints(editing.draft)}
-                        onchange={editing.on_change(|draft, field| challenge::give_hints(draft, field.checked()))} />
-                    { words::GIVE_HINTS }
-                </label>
-            }
             if !file.rules.is_empty() {
                 <details open=true><summary>{ words::RULES }</summary>{ for (0..file.rules.len()).map(rule) }</details>
             }
@@ -245,7 +237,7 @@ fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
     }
 }
 
-/// Whether students can get the challenge, and the ways to them. Its key changes with all that decides who wins.
+/// Whether students can get the challenge. Its key changes with all that decides who wins.
 #[component]
 fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     let (actions, update, key) = (use_actions(), use_force_update(), *number);
@@ -258,18 +250,6 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     let review = review.borrow();
     let fault = review.as_ref().err().cloned().or_else(|| challenge::text_fault(draft));
     let try_it = actions.on_with(draft.clone(), |actions, draft| actions.report(actions.try_challenge(&draft)));
-    let hand_out = |(class, label, form): (&'static str, &'static str, Option<Form>)| {
-        let onclick = actions.on_with((draft.clone(), form), |actions, (draft, form)| {
-            actions.spawn(async move |actions| actions.hand_out(&draft, form).await)
-        });
-        html! { <button type="button" {class} disabled={fault.is_some()} {onclick}>{ label }</button> }
-    };
-    let forms = [
-        ("tool", words::AS_PAGE, Some(Form::Page)),
-        ("tool", words::AS_PACKAGE, Some(Form::Package)),
-        ("tool", words::AS_EMBEDDING, Some(Form::Embedding)),
-        ("link", words::OTHERWISE, None),
-    ];
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>
             <div role="status">
@@ -286,7 +266,6 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
             <p class="onward">
                 <button type="button" class="button" id="try-draft" disabled={fault.is_some()} onclick={try_it}>{ words::TRY }</button>
             </p>
-            <p class="onward" role="group" aria-label={words::HAND_OUT}><b>{ words::HAND_OUT }</b>{ for forms.map(hand_out) }</p>
         </section>
     }
 }

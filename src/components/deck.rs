@@ -16,9 +16,9 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
     };
     // At the beginning of a slide, its caption is the headline. A comparison keeps its own.
     let compares = matches!(actions.state().layout.pane, Pane::Compare(_));
-    let caption = actions
-        .playback
-        .query(|player| if player.shows_caption() && !compares { None } else { Some(player.narration()?.caption.clone()) });
+    let caption = actions.playback.query(|player| {
+        if player.shows_caption() && !compares { None } else { Some(player.narration()?.caption.clone()) }
+    });
     html! {
         <nav class="deck" aria-label={words::LABEL}>
             if let Some(caption) = caption {

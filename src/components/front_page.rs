@@ -23,7 +23,11 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
     let passed = |exercise: &ListedExercise| Work::of(&exercise.key).pass.is_some();
     let progress = words::progress([
         tally(course.all_lessons().map(|lesson| done.has_lesson(&lesson.id))),
-        tally(course.listed_challenges().map(|challenge| done.has_challenge(&challenge.id))),
+        tally(
+            course
+                .listed_challenges()
+                .map(|challenge| done.has_challenge(&challenge.id) && !actions.has_changed(challenge)),
+        ),
         tally(course.exercises.iter().map(passed)),
     ]);
     let lessons = course.lessons.iter().zip(lessons::lesson_lists(actions, course));

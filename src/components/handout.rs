@@ -26,7 +26,11 @@ const SLICE_MS: f64 = 50.0;
 /// Each form with its name and its use.
 const FORMS: [(Form, &str, &str); 6] = [
     (Form::Page, "One HTML file", "Students open it from their disk, also offline, and hand in a link."),
-    (Form::Package, "SCORM package", "For Moodle or another learning platform, which records the results."),
+    (
+        Form::Package,
+        "SCORM package",
+        "For Moodle or another learning platform, which records the results. In Moodle, leave “Maximum grade” at 100.",
+    ),
     (Form::Folder, "Folder (zip)", "For your own web server."),
     (Form::Link, "Link", "Each student gets different questions."),
     (Form::Embedding, "Embedded in a page", "HTML for your course page."),

@@ -5,21 +5,12 @@ use crate::courses::Course;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
 use consensus_presentation::deck::internal::{PrintedSlide, words};
-use consensus_presentation::deck::words::LOADING;
 use consensus_presentation::figure::{self, Request};
 use consensus_presentation::practice::{Kind, Question};
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub struct PaperProps {
-    pub course: Option<Rc<Course>>,
-}
-
-/// The screen. The answers have a page of their own, which is printed only while it is open.
-#[component]
-pub fn Paper(PaperProps { course }: &PaperProps) -> Html {
-    let Some(course) = course else { return html! { <h1>{ LOADING }</h1> } };
+/// Returns the page. The answers have a sheet of their own, which is printed only while it is open.
+pub fn page(course: &Course) -> Html {
     let (mut slides, mut homework, mut answers) = (Vec::new(), Vec::new(), Vec::new());
     for deck in course.scenarios.iter().chain(&course.decks) {
         slides.push(heading(&deck.title));
@@ -81,5 +72,10 @@ fn task(title: &str, text: &str) -> Html {
 fn question(question: Question) -> Html {
     let choices = question.choices.iter().map(|choice| html! { <li>{ choice }</li> });
     let class = if question.several { "question several" } else { "question" };
-    entry(class, &question.ask, &question.given, html! { <>{ practice::table(&question.table) }<ul>{ for choices }</ul></> })
+    entry(
+        class,
+        &question.ask,
+        &question.given,
+        html! { <>{ practice::table(&question.table) }<ul>{ for choices }</ul></> },
+    )
 }

@@ -17,8 +17,10 @@ pub fn top(actions: &Actions, state: &State) -> Html {
     };
     let searches = matches!(state.screen, Screen::Page(Page::Search(_)));
     // The handout of one task has no menus.
-    let has_menus = present == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_)) || state.only_task().is_none();
-    let places = Place::ALL.into_iter().filter(|own| has_menus && (present == Some(*own) || is_offered(state, &own.route())));
+    let has_menus =
+        present == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_)) || state.only_task().is_none();
+    let places =
+        Place::ALL.into_iter().filter(|own| has_menus && (present == Some(*own) || is_offered(state, &own.route())));
     html! {
         <header>
             <div class="top">

@@ -72,7 +72,8 @@ impl Fetched {
 pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, String> {
     let (fetched, names) = (Fetched::for_names(file, folder).await?, collection::names(file));
     collection::gather(file, shipped, &|place| Ok(fetched.files.get(place))).map_err(|why| fetched.explain(why))?;
-    let is_shipped = |name: &Name| name.places().iter().any(|place| place.shipped && fetched.files.get(place).is_some());
+    let is_shipped =
+        |name: &Name| name.places().iter().any(|place| place.shipped && fetched.files.get(place).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
 }
 

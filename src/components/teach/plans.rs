@@ -3,13 +3,14 @@
 use crate::actions::{Actions, use_actions};
 use crate::components::download::Download;
 use crate::components::link::{Link, card};
+use crate::components::paper;
 use crate::courses::{self, Course};
 use crate::places::words;
 use crate::route::{Destination, Page};
 use consensus_engine::scenario::json;
 use consensus_presentation::deck::internal::Deck;
 use consensus_presentation::learning::words::LOADING;
-use consensus_presentation::{authoring, homework, outline};
+use consensus_presentation::{authoring, deck, homework, outline};
 use serde_json::Value;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,8 +45,8 @@ async fn content(actions: &Actions, page: &Page) -> Result<Html, String> {
     let (Page::Plan(name) | Page::Print(name)) = page else {
         return Ok(list(&json::parse(courses::fetch(&courses::plan("index")).await?.as_bytes())?));
     };
-    let course = Rc::new(courses::load_from(&courses::plan(name)).await?);
-    Ok(plan(actions, name, &course))
+    let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;
+    Ok(if matches!(page, Page::Print(_)) { paper::page(&course) } else { plan(actions, name, &course) })
 }
 
 fn list(index: &Value) -> Html {
@@ -87,7 +88,7 @@ fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
             <h1>{ &course.title }</h1>
             <p class="onward">
                 <Link class="button" to={Destination::Deck(address.clone(), 0)}>{ words::PRESENT }</Link>
-                <Link class="button second" to={Page::Print(name.to_owned())}>{ words::PRINT }</Link>
+                <Link class="button second" to={Page::Print(name.to_owned())}>{ deck::internal::words::PRINT }</Link>
                 <button type="button" class="button second" onclick={hand_out}>{ words::HAND_OUT_HOMEWORK }</button>
                 <button type="button" class="link" onclick={copy}>{ authoring::challenge::words::COPY }</button>
             </p>

@@ -46,7 +46,8 @@ pub const NO_SOLUTION: &str =
     "This challenge is from a students’ copy, and has no solution. To edit it, open your own copy of the course.";
 pub const FILE_MISSING: &str = "The browser cannot read this file by itself. Add the file, or remove the entry.";
 pub const NO_ITEM: &str = "the file is not a lesson, a scenario, a challenge, a practice set, an exercise or a course";
-pub const NO_COURSE: &str = "This file holds no course. Open your own copy (JSON), or the HTML or zip file that you handed out.";
+pub const NO_COURSE: &str =
+    "This file holds no course. Open your own copy (JSON), or the HTML or zip file that you handed out.";
 
 pub const NEW_SET: &str = "Practice questions";
 pub const SET_TITLE: &str = "Title of the practice set";
