@@ -1,5 +1,5 @@
 // Makes the manual of the site from `docs/`.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, serialize } from "parse5";
 import { MANUAL } from "../../www/scripts/loader/names.mjs";
@@ -7,6 +7,7 @@ import { bundle } from "../bundles.mjs";
 import { find } from "../dom.mjs";
 import { relink } from "./links.mjs";
 import { chapters, findMdbook, ROOT } from "./mdbook.mjs";
+import { addMovedAnchors, movedPages } from "./moved.mjs";
 import { complete } from "./page.mjs";
 import { contributorPages, sections } from "./sections.mjs";
 
@@ -19,16 +20,17 @@ const LEFT_OUT = "The manual is left out of this build because mdBook 0.5 is mis
 const STAND_IN = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta name="color-scheme" content="light dark"><title>Manual</title><p>${LEFT_OUT}<p><a href="../">Back to the playground</a>`;
 
-/** Returns the files of the manual by their paths in the site, and its sections. */
+/** Returns the files and the pictures of the manual by their paths in the site, and its sections. */
 export async function manual() {
   const mdbook = findMdbook();
   if (!mdbook) {
     console.warn(LEFT_OUT);
-    return { files: new Map([[`${MANUAL}index.html`, STAND_IN]]), sections: [] };
+    return { files: new Map([[`${MANUAL}index.html`, STAND_IN]]), pictures: [], sections: [] };
   }
   const files = new Map([
     [`${MANUAL}manual.css`, await bundle("manual/manual.css")],
     [`${MANUAL}manual.js`, await bundle("manual/manual.js", { format: "iife" })],
+    ...movedPages().map(([name, html]) => /** @type {const} */ ([MANUAL + name, html])),
   ]);
   const searched = [];
   const forContributors = contributorPages(readFileSync(join(ROOT, "docs/SUMMARY.md"), "utf8"));
@@ -38,7 +40,10 @@ export async function manual() {
     if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, name, forContributors.includes(name)));
     for (const [path, copy] of relink(text)) files.set(MANUAL + path, copy);
     complete(page, name);
+    addMovedAnchors(page, name);
     files.set(MANUAL + name, serialize(page));
   }
-  return { files, sections: searched };
+  const folder = join(ROOT, "docs/pictures");
+  const pictures = readdirSync(folder).map((name) => /** @type {const} */ ([`${MANUAL}pictures/${name}`, readFileSync(join(folder, name))]));
+  return { files, pictures, sections: searched };
 }

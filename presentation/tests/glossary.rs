@@ -4,7 +4,7 @@
 mod generated;
 
 use consensus_presentation::glossary::{Entry, Section, words};
-use consensus_presentation::teaching::practice::KINDS;
+use consensus_presentation::practice::KINDS;
 
 const PAGE: &str = "../docs/glossary.md";
 /// What follows the entries.

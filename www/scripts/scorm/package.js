@@ -1,6 +1,7 @@
 // Builds a SCORM 1.2 package: the manifest, a launcher, and the playground as one file. It needs no DOM.
 import { strToU8, zipSync } from "fflate";
 import { contentsOf } from "./contents.js";
+import { fitToWindow } from "./fit.js";
 import { launch } from "./launcher.js";
 
 /** The site's own lessons, challenges and exercises. They hold solutions, so a package leaves them out. */
@@ -19,8 +20,8 @@ export function scormPackage({ document, page }) {
   const { id, title, files, start, tasks } = contentsOf(JSON.parse(document));
   const texts = {
     "index.html": launcherPage(title),
-    // The function uses nothing outside itself, so its text is a script.
-    "launcher.js": `(${launch})(${JSON.stringify({ start, tasks })});\n`,
+    // The functions use nothing outside themselves, so their text is a script.
+    "launcher.js": `(${launch})(${JSON.stringify({ start, tasks })});\n(${fitToWindow})();\n`,
     "playground.html": withFiles(page, files),
   };
   const all = { "imsmanifest.xml": manifest(id, title, Object.keys(texts)), ...texts };
@@ -63,7 +64,7 @@ const launcherPage = (title) => `<!doctype html>
       header:has(p:not(:empty)) { padding: 8px 16px; border-bottom: 1px solid; }
       p { flex: 1 1 20em; margin: 0; }
       button { min-height: 36px; padding: 0 16px; font: inherit; }
-      iframe { flex: 1; width: 100%; border: 0; }
+      iframe { flex: 1; width: 100%; min-height: 0; border: 0; }
     </style>
   </head>
   <body>
