@@ -3,7 +3,7 @@
 use super::*;
 use std::path::Path;
 
-const MANUAL: &str = include_str!("../../../docs/audit.md");
+const MANUAL: &str = include_str!("../../../docs/histories.md");
 
 fn example() -> String {
     repository("www/logs/raft-two-votes.log")
