@@ -25,7 +25,7 @@ export async function manual() {
   const mdbook = findMdbook();
   if (!mdbook) {
     console.warn(LEFT_OUT);
-    return { files: new Map([[`${MANUAL}index.html`, STAND_IN]]), pictures: [], sections: [] };
+    return { files: new Map([[`${MANUAL}index.html`, STAND_IN]]), pictures: new Map(), sections: [] };
   }
   const files = new Map([
     [`${MANUAL}manual.css`, await bundle("manual/manual.css")],
@@ -45,5 +45,5 @@ export async function manual() {
   }
   const folder = join(ROOT, "docs/pictures");
   const pictures = readdirSync(folder).map((name) => /** @type {const} */ ([`${MANUAL}pictures/${name}`, readFileSync(join(folder, name))]));
-  return { files, pictures, sections: searched };
+  return { files, pictures: new Map(pictures), sections: searched };
 }
