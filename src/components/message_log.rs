@@ -59,7 +59,7 @@ pub fn MessageLog() -> Html {
                 if let Some(finding) = finding {
                     <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
                 }
-                { super::link::manual("audit.html", "audit", "link", words::HOW.into()) }
+                { super::link::manual("histories.html#message-logs", "message logs", "link", words::HOW.into()) }
                 <span class="soft">{ words::PRIVATE }</span>
             </p>
             <div>{ for log.clone().map(|log| html! { <Events key={Rc::as_ptr(&log) as usize} opened={Same(log.clone())} /> }) }</div>

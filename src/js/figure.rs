@@ -1,4 +1,4 @@
-//! Figures of a run for JavaScript; see `docs/figures.md`.
+//! Figures of a run for JavaScript; see `docs/embedding.md`.
 
 use super::{Run, error, event_count};
 use consensus_engine::scenario::bounds;

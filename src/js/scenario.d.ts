@@ -1,4 +1,4 @@
-// Written by `cargo xtask update` from www/schemas. docs/scenario-format.md describes the fields.
+// Written by `cargo xtask update` from www/schemas. docs/file-formats.md describes the fields.
 
 export interface Scenario {
   /** The address of this schema. */

@@ -83,12 +83,12 @@ pub const LIBRARY: &[Shipped] = library![
     "pbft-too-many-liars",
 ];
 
-/// What happened in real systems. `docs/partial-connectivity.md` names the sources.
+/// What happened in real systems. `docs/networks.md` names the sources.
 pub const OUTAGES: &[Shipped] =
     library!["outages/cloudflare-2020", "outages/github-2018", "outages/bonsai-four-nodes", "outages/clock-step",];
 
 /// Three networks in which some nodes reach each other only through a third one, each on several protocols.
-/// `docs/partial-connectivity.md` compares the results.
+/// `docs/networks.md` compares the results.
 pub const PARTIAL_CONNECTIVITY: &[Shipped] = library![
     "partial/quorum-loss-raft",
     "partial/quorum-loss-raft-without-pre-vote",

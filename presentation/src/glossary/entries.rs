@@ -29,7 +29,7 @@ pub const ENTRIES: &[Entry] = &[
         "A JSON file that describes a run: the protocol, the number of nodes, the network, the clients and the \
          faults.",
     )
-    .page("Scenario format", "scenario-format.md"),
+    .page("File formats", "file-formats.md#scenario"),
     Entry::new(Runs, "script", "Script", "The part of a scenario that lists faults and client requests in order."),
     Entry::new(
         Runs,
@@ -585,7 +585,7 @@ pub const ENTRIES: &[Entry] = &[
          clock does not prove that: the events may be concurrent.",
     )
     .forms(&["Lamport clock", "Lamport clocks"])
-    .page("Logical clocks", "figures.md#logical-clocks"),
+    .page("Logical clocks", "tour.md#logical-clocks"),
     Entry::new(
         Broadcast,
         "vector-clock",
@@ -595,7 +595,7 @@ pub const ENTRIES: &[Entry] = &[
          happened before another exactly if their vectors differ and none of its entries is larger.",
     )
     .forms(&["vector clock", "vector clocks"])
-    .page("Logical clocks", "figures.md#logical-clocks"),
+    .page("Logical clocks", "tour.md#logical-clocks"),
     Entry::new(
         Broadcast,
         "total-order",

@@ -176,7 +176,7 @@ fn the_manual_can_come_later_and_its_damaged_sections_are_left_out() {
     assert_eq!(index.search("gradebook"), []);
     let text = format!("{}The gradebook has a column. {}", "Größe é ".repeat(40), "More words. ".repeat(40));
     let section =
-        json!({"page": "Marking", "heading": "Moodle", "address": "manual/marking.html#moodle", "text": text});
+        json!({"page": "Marking", "heading": "Moodle", "address": "manual/homework.html#with-moodle", "text": text});
     index.add_manual(&json!([7, {"text": "gradebook"}, section]));
     let [hit] = &index.search("gradebooks")[..] else { panic!("not one hit") };
     assert_eq!((hit.kind, &*hit.title.text, &*hit.context), (Kind::Manual, "Moodle", "Marking"));
