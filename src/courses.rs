@@ -139,11 +139,6 @@ pub fn is_own() -> bool {
     address::course().is_some() || kept_course().is_some()
 }
 
-/// Returns the language of the lesson or the challenge with this id, if the course of the site declares one for it.
-pub fn language(id: &str) -> Option<String> {
-    ON_SITE.with_borrow(|site| site.language_of(id))
-}
-
 /// Returns whether an address can name this lesson: one from the visitor's disk is unknown to another page.
 pub fn site_has_lesson(lesson: &Lesson) -> bool {
     ON_SITE.with_borrow(|site| site.all_lessons().any(|own| own.id == lesson.id && own.title == lesson.title))

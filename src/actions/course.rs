@@ -4,7 +4,7 @@ use super::Actions;
 use crate::courses::{self, Opened};
 use crate::drafts::{self, Key};
 use crate::places;
-use crate::route::Page;
+use crate::route::{Destination, Page};
 use crate::state::{Notice, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
@@ -42,10 +42,15 @@ impl Actions {
         }
     }
 
-    /// Shows the draft of a course as students get it. An error is one sentence.
-    pub async fn preview_course(&self, key: Key) -> Result<(), String> {
+    /// Returns the language that the course declares for the lesson or the challenge with this id.
+    pub fn language(&self, id: &str) -> Option<String> {
+        self.state().course.as_ref()?.as_ref().ok()?.language_of(id)
+    }
+
+    /// Shows a part of the draft of a course as students get it. An error is one sentence.
+    pub async fn preview_course(&self, key: Key, part: Destination) -> Result<(), String> {
         let text = StudentsCopy::begin(&super::drafts::finished(key)?.file)?.text(false)?;
-        self.show_course(Opened { text, draft: Some(key) }).await
+        self.show_course(Opened { text, draft: Some(key) }, part).await
     }
 
     /// Hands out a ready plan without its slides, as a course of the lecturer's own. An error is one sentence.
@@ -57,12 +62,12 @@ impl Actions {
         self.hand_out_draft(keep_course_draft(&draft.text()?)?).await
     }
 
-    /// Shows the front page of a collection that has no address. An error is one sentence.
-    pub async fn show_course(&self, opened: Opened) -> Result<(), String> {
+    /// Shows a part of a collection that has no address. An error is one sentence.
+    pub async fn show_course(&self, opened: Opened, part: Destination) -> Result<(), String> {
         let course = courses::read(&opened.text, "").await?;
         courses::keep_course(Some(opened));
         self.update(|state| state.course = Some(Ok(Rc::new(course))));
-        self.go(Page::Lessons);
+        self.go(part);
         Ok(())
     }
 

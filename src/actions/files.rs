@@ -134,7 +134,8 @@ impl Actions {
                 let file = json::parse(text.as_bytes())?;
                 let is_deck = Part::ALL.iter().all(|part| *part == Part::Scenario || file.get(part.field()).is_none());
                 if !is_deck {
-                    return self.show_course(Opened { text: text.into_owned(), draft: None }).await;
+                    let opened = Opened { text: text.into_owned(), draft: None };
+                    return self.show_course(opened, Destination::Page(Page::Lessons)).await;
                 }
                 if let Some(deck) = courses::read_deck(&text, "").await? {
                     self.keep_deck(&text);

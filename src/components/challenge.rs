@@ -41,6 +41,7 @@ pub struct ChallengeProps {
 pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &ChallengeProps) -> Html {
     let actions = use_actions();
     let Attempt { challenge, grade, claimed, .. } = attempt;
+    let lang = || actions.language(&challenge.id);
     use_effect_with((), {
         let (actions, attempt) = (actions.clone(), attempt.clone());
         move |()| {
@@ -72,7 +73,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
         return solution(&actions, attempt);
     }
     if attempt.why != Why::NoClaim && !attempt.why.suffices() {
-        return ask_why(attempt, &give_reason, &written);
+        return ask_why(&actions, attempt, &give_reason, &written);
     }
     let counters = actions.playback.read(|session, _| challenge.counters(session.world().interventions()));
     let open_solved = |link: String| {
@@ -95,7 +96,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 <b>{ words::CHALLENGE }</b>
                 <span>{ challenge.scenario.protocol.title }</span>
                 if met {
-                    <span>{ &challenge.title }{ ": " }{ &challenge.mission }</span>
+                    { task(&actions, attempt) }
                 }
                 { homework::owner(&actions, challenge) }
                 { all_challenges() }
@@ -104,18 +105,18 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 <h1 class="right">{ words::SOLVED }</h1>
                 // It would give away which rule is missing.
                 if !challenge.handout && (challenge.rules.is_empty() || attempt.rule == Some(0)) {
-                    <p class="lead" role="status"><Explained text={challenge.after.clone()} /></p>
+                    <p class="lead" role="status" lang={lang()}><Explained text={challenge.after.clone()} /></p>
                 }
                 if let (Why::Chosen(_), Some(reason)) = (&attempt.why, challenge.why.first()) {
-                    <p class="soft">{ &reason.reveal }</p>
+                    <p class="soft" lang={lang()}>{ &reason.reveal }</p>
                 }
                 if let Why::Written(reason) = &attempt.why {
                     <p class="soft">{ words::your_reason(reason) }</p>
                 }
                 { missing_rule(&actions, attempt) }
             } else {
-                <h1>{ &challenge.title }</h1>
-                <p class="lead"><Explained text={challenge.mission.clone()} /></p>
+                <h1 lang={lang()}>{ &challenge.title }</h1>
+                <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
                 <div role="status">
                     if unjudged {
                         <p><b>{ homework_words::CLAIMED }</b>{ " " }{ homework_words::CLAIM_UNJUDGED }</p>
@@ -146,7 +147,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                     </p>
                 </div>
                 { help::refused(notes) }
-                { help::hints(&activity) }
+                { help::hints(&activity, lang()) }
             }
             <Examination attempt={attempt.clone()} />
             <div class="controls">
@@ -215,6 +216,11 @@ fn meter(Meter { text, progress, .. }: &Meter) -> Html {
     }
 }
 
+/// Returns the title and the mission in one line.
+fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
+    html! { <span lang={actions.language(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
+}
+
 fn all_challenges() -> Html {
     html! { <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::places::words::ALL_CHALLENGES }</Link> }
 }
@@ -227,7 +233,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
-                <span>{ &challenge.title }{ ": " }{ &challenge.mission }</span>
+                { task(actions, attempt) }
                 { all_challenges() }
             </p>
             <h1>{ words::SOLUTION }</h1>
@@ -248,7 +254,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// The head while the learner owes the reason for a claim. `written`: the field for a reason in the learner's own words.
-fn ask_why(attempt: &Attempt, give: &Callback<Why>, written: &NodeRef) -> Html {
+fn ask_why(actions: &Actions, attempt: &Attempt, give: &Callback<Why>, written: &NodeRef) -> Html {
     let reasons = &attempt.challenge.why;
     let reason = |number: usize| {
         let chosen = attempt.why == Why::Chosen(number);
@@ -276,7 +282,7 @@ fn ask_why(attempt: &Attempt, give: &Callback<Why>, written: &NodeRef) -> Html {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
-                <span>{ &attempt.challenge.title }{ ": " }{ &attempt.challenge.mission }</span>
+                { task(actions, attempt) }
             </p>
             <h1>{ words::WHY }</h1>
             <p class="lead" role="status">{ reply }</p>
@@ -286,7 +292,7 @@ fn ask_why(attempt: &Attempt, give: &Callback<Why>, written: &NodeRef) -> Html {
                     <button type="submit" class="button">{ words::SUBMIT }</button>
                 </form>
             } else {
-                <ul class="choices">{ for attempt.shuffled(reasons.len()).map(reason) }</ul>
+                <ul class="choices" lang={actions.language(&attempt.challenge.id)}>{ for attempt.shuffled(reasons.len()).map(reason) }</ul>
             }
             <div class="try">
                 <button type="button" class="link" onclick={give.reform(|_| Why::NoClaim)}>{ words::WITHDRAW }</button>
@@ -345,7 +351,7 @@ fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
                     <button type="button" class="link" onclick={restore}>{ words::RESTORE }</button>
                 }
             </p>
-            <ul class="choices">
+            <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
                 { for attempt.shuffled(rules.len()).map(rule) }
             </ul>
         </>

@@ -45,12 +45,12 @@ pub fn refused(notes: &Notes) -> Html {
 }
 
 /// Returns the hints that the learner has taken.
-pub fn hints(activity: &Activity) -> Html {
+pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
     html! {
         <div aria-live="polite">
             if !activity.hints().is_empty() {
                 <ol class="hints" aria-label={words::HINTS}>
-                    { for activity.hints().iter().map(|hint| html! { <li><Explained text={hint.clone()} /></li> }) }
+                    { for activity.hints().iter().map(|hint| html! { <li lang={lang.clone()}><Explained text={hint.clone()} /></li> }) }
                 </ol>
             }
         </div>

@@ -24,6 +24,7 @@ use yew::prelude::*;
 pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_hand: bool, notes: &help::Notes) -> Html {
     let dead_end = notes.dead_end.as_deref();
     let LessonProgress { lesson, step, .. } = progress;
+    let lang = || actions.language(&lesson.id);
     let go = |step| actions.on_with((lesson.clone(), step), |actions, (own, step)| actions.open_step(own, step));
     let last = progress.is_last();
     let finished = progress.finished(&state.view.held);
@@ -46,7 +47,7 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
     html! {
         <section class="headline lesson" aria-label={words::LESSON}>
             <p class="where">
-                <b>{ &lesson.title }</b>
+                <b lang={lang()}>{ &lesson.title }</b>
                 <span>{ words::step(*step, pages(lesson)) }</span>
                 if *step > 0 {
                     <button type="button" class="link" onclick={go(step - 1)}>{ words::PREVIOUS }</button>
@@ -59,7 +60,7 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
             { exercise(actions, progress, state, dead_end) }
             if works {
                 { help::refused(notes) }
-                { help::hints(&activity) }
+                { help::hints(&activity, lang()) }
             }
             <div class="controls">
                 <div class="try">
@@ -101,7 +102,7 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
 }
 
 fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_end: Option<&str>) -> Html {
-    let text = &progress.current().text;
+    let (text, lang) = (&progress.current().text, || actions.language(&progress.lesson.id));
     match progress.exercise() {
         Exercise::Question(question) => ask(actions, progress, question, state.right_answer.as_ref()),
         Exercise::Tasks { tasks, after, .. } => {
@@ -119,7 +120,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
                     <li class={classes!(done.then_some("done"))}>
                         { &task.text }
                         if done {
-                            <span class="hidden">{ words::DONE }</span>
+                            <span class="hidden" lang="en">{ words::DONE }</span>
                         }
                     </li>
                 }
@@ -127,8 +128,8 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
             html! {
                 <>
                     <h1>{ title }</h1>
-                    <p class="lead" role="status"><Explained text={if done && !after.is_empty() { after.clone() } else { lead.to_owned() }} /></p>
-                    <ul class="tasks">{ for tasks.iter().enumerate().map(task) }</ul>
+                    <p class="lead" role="status" lang={lang().filter(|_| !watching)}><Explained text={if done && !after.is_empty() { after.clone() } else { lead.to_owned() }} /></p>
+                    <ul class="tasks" lang={lang()}>{ for tasks.iter().enumerate().map(task) }</ul>
                     if watching {
                         { help::solution(actions) }
                     }
@@ -136,11 +137,11 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
             }
         }
         Exercise::Read if progress.sums_up() => {
-            html! { <><h1>{ words::REMEMBER }</h1>{ remember::takeaways(&progress.lesson, true) }</> }
+            html! { <><h1>{ words::REMEMBER }</h1>{ remember::takeaways(&progress.lesson, lang(), true) }</> }
         }
         Exercise::Read => {
             let (first, rest) = first_sentence(text);
-            html! { <><h1>{ first }</h1><p class="lead"><Explained text={rest.to_owned()} /></p></> }
+            html! { <><h1 lang={lang()}>{ first }</h1><p class="lead" lang={lang()}><Explained text={rest.to_owned()} /></p></> }
         }
         Exercise::Challenges(ids) => {
             let all = state.course.iter().flatten().flat_map(|course| course.all_challenges());
@@ -151,13 +152,13 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
                 <>
                     if progress.sums_up() {
                         <h1>{ words::REMEMBER }</h1>
-                        { remember::takeaways(&progress.lesson, true) }
+                        { remember::takeaways(&progress.lesson, lang(), true) }
                         <h2>{ title }</h2>
                     } else {
                         <h1>{ title }</h1>
                     }
                     if !text.is_empty() {
-                        <p class="lead"><Explained text={text.clone()} /></p>
+                        <p class="lead" lang={lang()}><Explained text={text.clone()} /></p>
                     }
                     <ul class="choices">
                         { for practice.iter().filter_map(|practice| practice_card(actions, practice)) }
@@ -183,6 +184,7 @@ fn practice_card(actions: &Actions, &Practice { kind, seed }: &Practice) -> Opti
 
 /// A challenge that a lesson offers.
 fn card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>) -> Html {
+    let lang = actions.language(&challenge.id);
     let (actions, own, progress) = (actions.clone(), challenge.clone(), progress.clone());
     let onclick = move |_: MouseEvent| {
         if progress.is_last() {
@@ -192,7 +194,7 @@ fn card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>)
     };
     html! {
         <li>
-            <button type="button" class="card" {onclick}>
+            <button type="button" class="card" {lang} {onclick}>
                 <b>{ &challenge.title }</b><span>{ &challenge.mission }</span>
             </button>
         </li>
@@ -200,19 +202,25 @@ fn card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>)
 }
 
 /// The question again after a wrong answer, with the right answer marked.
-fn corrected(progress: &LessonProgress, question: &Question, right: &RightAnswer, said: Option<String>) -> Html {
+fn corrected(
+    progress: &LessonProgress,
+    question: &Question,
+    right: &RightAnswer,
+    said: Option<String>,
+    lang: Option<String>,
+) -> Html {
     let choice = |(place, text): (usize, &str)| {
         let mark = if right.has_choice(place) {
             Some(("right", words::RIGHT_ANSWER))
         } else {
             (progress.answer == Some(Answer::Choice(place))).then_some(("mistaken", words::YOUR_ANSWER))
         };
-        html! { <li class="card">if let Some((class, label)) = mark { <b {class}>{ label }</b> }{ text }</li> }
+        html! { <li class="card">if let Some((class, label)) = mark { <b {class} lang="en">{ label }</b> }{ text }</li> }
     };
     html! {
         <div class="corrected">
             <p>
-                <b>{ &question.ask }</b>
+                <b lang={lang.clone()}>{ &question.ask }</b>
                 if !matches!(question.answers, Answers::Choices(_)) {
                     { " " }<span class="right">{ &right.sentence }</span>
                     if let Some(said) = said {
@@ -221,7 +229,7 @@ fn corrected(progress: &LessonProgress, question: &Question, right: &RightAnswer
                 }
             </p>
             if let Answers::Choices(choices) = &question.answers {
-                <ul class="choices">{ for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }</ul>
+                <ul class="choices" {lang}>{ for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }</ul>
             }
         </div>
     }
@@ -229,6 +237,7 @@ fn corrected(progress: &LessonProgress, question: &Question, right: &RightAnswer
 
 /// A question, the answer while time runs, or the verdict on it.
 fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right: Option<&RightAnswer>) -> Html {
+    let lang = || actions.language(&progress.lesson.id);
     let said = progress.answer.as_ref().map(|answer| match (&question.answers, answer) {
         (Answers::Choices(choices), Answer::Choice(number)) => {
             choices.get(*number).map(|choice| choice.text.clone()).unwrap_or_default()
@@ -241,9 +250,9 @@ fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right:
         return html! {
             <>
                 <h1 class={if feedback.right { "right" } else { "wrong" }}>{ verdict }</h1>
-                <p class="lead" role="status"><Explained text={feedback.text.clone()} /></p>
+                <p class="lead" role="status" lang={lang()}><Explained text={feedback.text.clone()} /></p>
                 if let Some(right) = right {
-                    { corrected(progress, question, right, said) }
+                    { corrected(progress, question, right, said, lang()) }
                 } else if let Some(said) = said {
                     <p class="soft">{ words::your_answer(&said) }</p>
                 }
@@ -261,8 +270,8 @@ fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right:
     };
     html! {
         <>
-            <h1>{ &question.ask }</h1>
-            <p class="lead"><Explained text={progress.current().text.clone()} /></p>
+            <h1 lang={lang()}>{ &question.ask }</h1>
+            <p class="lead" lang={lang()}><Explained text={progress.current().text.clone()} /></p>
             if let (true, Some(said)) = (progress.answered(), said) {
                 <p class="say">
                     <b>{ words::your_answer(&said) }</b>
@@ -274,7 +283,7 @@ fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right:
                     Answers::Order { .. } => html! { <p class="say"><b>{ words::CLICK_IN_ORDER }</b></p> },
                     Answers::Command { .. } => html! { <p class="say"><b>{ words::CLICK_A_COMMAND }</b></p> },
                     Answers::Choices(choices) => html! {
-                        <ul class="choices">{ for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }</ul>
+                        <ul class="choices" lang={lang()}>{ for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }</ul>
                     },
                     Answers::Moment { .. } => html! {
                         <p class="say">

@@ -15,25 +15,15 @@ use consensus_presentation::{record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the button that opens a file of any kind, or the table of a class.
-pub fn opener(actions: &Actions, label: &'static str) -> Html {
-    opener_as(actions, label, "link")
-}
-
-/// Returns the button of [`opener`] with another look.
-pub fn opener_as(actions: &Actions, label: &'static str, class: &'static str) -> Html {
-    let open =
-        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.open_course_file(&bytes).await));
-    html! { <OpenBytes {label} {class} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv" most={class::bounds::BYTES} {open} /> }
-}
-
 /// Returns the buttons that save the learner's progress and open a file.
 pub fn files(actions: &Actions) -> Html {
     let onclick = |_| save("consensus-progress.json", &learner::record().to_json());
+    let open =
+        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.open_course_file(&bytes).await));
     html! {
         <p class="foot">
             <button type="button" class="link" {onclick}>{ record::words::SAVE }</button>
-            { opener(actions, words::OPEN_FILE) }
+            <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv" most={class::bounds::BYTES} {open} />
             <span class="soft">{ record::words::STORED_HERE }</span>
         </p>
     }
@@ -112,8 +102,8 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
                         { if finished { "✓".to_owned() } else { number.to_string() } }
                     </i>
                     <span>
-                        <b>{ &lesson.title }</b>
-                        <span class="soft">{ &lesson.summary }</span>
+                        <b lang={course.language_of(&lesson.id)}>{ &lesson.title }</b>
+                        <span class="soft" lang={course.language_of(&lesson.id)}>{ &lesson.summary }</span>
                         if finished {
                             <span class="hidden">{ words::DONE }</span>
                         } else if let Some(step) = stop {
@@ -163,7 +153,7 @@ pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) ->
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
                     onclick={actions.on_with(challenge.clone(), Actions::open_challenge)}>
                     <i class="flag" aria-hidden="true">{ if met { "⚑" } else { "⚐" } }</i>
-                    <span>{ &challenge.title }<span class="soft" translate="no">{ challenge.scenario.protocol.title }</span></span>
+                    <span lang={actions.language(&challenge.id)}>{ &challenge.title }<span class="soft" lang="en" translate="no">{ challenge.scenario.protocol.title }</span></span>
                     if met {
                         <span class="hidden">{ words::DONE }</span>
                     } else if was_met {

@@ -10,17 +10,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the terms of a lesson, each with its statement and its source. `marked`: whether other terms lead to the glossary.
-pub fn takeaways(lesson: &Lesson, marked: bool) -> Html {
+pub fn takeaways(lesson: &Lesson, lang: Option<String>, marked: bool) -> Html {
     let takeaway = |Takeaway { term, statement, source }: &Takeaway| {
         html! {
             <div>
                 <dt>{ term }</dt>
                 <dd>if marked { <Explained text={statement.clone()} before={term.clone()} /> } else { { statement } }</dd>
-                <dd class="source">{ words::READ_ON }{ source }</dd>
+                <dd class="source" lang="en">{ words::READ_ON }{ source }</dd>
             </div>
         }
     };
-    html! { <dl class="takeaways">{ for lesson.remember.iter().map(takeaway) }</dl> }
+    html! { <dl class="takeaways" {lang}>{ for lesson.remember.iter().map(takeaway) }</dl> }
 }
 
 /// Returns the summary. That of the shipped course opens on the core path, which prints on one A4 page.
@@ -28,8 +28,8 @@ pub fn page(course: &Course) -> Html {
     let lesson = |(number, lesson): (usize, &Rc<Lesson>)| {
         html! {
             if !lesson.remember.is_empty() {
-                <h2>{ format!("{number}. {}", lesson.title) }</h2>
-                { takeaways(lesson, false) }
+                <h2 lang={course.language_of(&lesson.id)}>{ format!("{number}. {}", lesson.title) }</h2>
+                { takeaways(lesson, course.language_of(&lesson.id), false) }
             }
         }
     };
@@ -44,7 +44,7 @@ pub fn page(course: &Course) -> Html {
                 { long }
             } else {
                 <details><summary>{ path_words::LONG_SUMMARY }</summary>{ long }</details>
-                <div class="sheet one-page">{ for core_path(course).iter().map(|lesson| takeaways(lesson, false)) }</div>
+                <div class="sheet one-page">{ for core_path(course).iter().map(|lesson| takeaways(lesson, None, false)) }</div>
             }
         </div>
     }

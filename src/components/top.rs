@@ -62,7 +62,7 @@ fn tabs(actions: &Actions, state: &State, present: &Feature) -> Html {
         <nav class="tabs" aria-label={present.place.title()}>
             { for own.map(tab) }
             if teaches && crate::address::manual("").is_some() {
-                { link::manual("", "teaching", "tab", html! { words::MANUAL }) }
+                { link::manual("plans.html", "", "tab", html! { words::MANUAL }) }
             }
             // Under *Marking*, it is the main button of the page.
             if teaches && present.route != Page::Marking.into() {

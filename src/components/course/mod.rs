@@ -7,7 +7,11 @@ mod set;
 use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
 use crate::drafts::{self, Key};
+use crate::route::{Destination, Page};
+use crate::{courses, places};
 use consensus_presentation::authoring::{self, Draft};
+use consensus_presentation::collection::Part;
+use consensus_presentation::deck::internal::words::PRINT;
 use consensus_presentation::learning::words::LOADING;
 use consensus_presentation::outline::{Offer, Outline, words};
 use std::rc::Rc;
@@ -68,7 +72,18 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
             actions.edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
         }
     });
-    let preview = actions.on_with(key, |actions, key| actions.spawn(async move |own| own.preview_course(key).await));
+    let preview = |label: &'static str, part: Destination| {
+        let onclick = actions.on_with((key, part), |actions, (key, part)| {
+            actions.spawn(async move |own| own.preview_course(key, part).await)
+        });
+        html! { <button type="button" class="button second" {onclick}>{ label }</button> }
+    };
+    let first_deck = Destination::Deck(format!("{}1", courses::IN_COURSE), 0);
+    let present = edited
+        .outline
+        .entries()
+        .any(|entry| entry.part == Part::Deck)
+        .then(|| preview(places::words::PRESENT, first_deck));
     html! {
         <>
             { text_field(&actions, key, words::TITLE, "/title", 100) }
@@ -82,7 +97,9 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                     <h2>{ words::ORDER }</h2>
                     { contents::list(&edited) }
                     <p class="onward">
-                        <button type="button" class="button second" onclick={preview}>{ authoring::challenge::words::TRY }</button>
+                        { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
+                        { present }
+                        { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
                     </p>
                 </section>
             </div>

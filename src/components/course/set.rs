@@ -1,9 +1,10 @@
-//! The fields of a practice set in a course: its title, and how many questions of which kinds.
+//! The fields of a practice set in a course: its title, its questions, and the ID that students are asked for.
 
 use super::Edited;
 use crate::dom;
 use consensus_engine::learning::practice::MOST_QUESTIONS;
 use consensus_presentation::authoring::internal::{Fields, SetFile};
+use consensus_presentation::homework::words::ID_FIELD;
 use consensus_presentation::outline::{At, count_questions, set_count, words};
 use consensus_presentation::practice::{KINDS, Kind};
 use serde_json::Value;
@@ -50,15 +51,19 @@ pub(super) fn fields(edited: &Edited, at: At, set: &Value) -> Html {
     };
     let passes = [(String::new(), words::ALL_RIGHT.to_owned())].into_iter().chain(numbers(1, all)).collect();
     let choose_pass = |set: &mut Value, pass: &str| SetFile::edit(set, |set| set.pass = pass.parse().ok());
-    let typed = change.clone();
-    let oninput = move |event: InputEvent| {
-        let title = dom::value(&event);
-        typed(Some(&format!("set {at:?}")), &|set| SetFile::edit(set, |set| set.title.clone_from(&title)));
+    let text = |label: &'static str, value: String, write: fn(&mut SetFile, String)| {
+        let change = change.clone();
+        let oninput = move |event: InputEvent| {
+            let typed = dom::value(&event);
+            change(Some(&format!("{label} {at:?}")), &|set| SetFile::edit(set, |set| write(set, typed.clone())));
+        };
+        html! { <label class="course-line"><span>{ label }</span><input type="text" maxlength="60" {value} {oninput} /></label> }
     };
-    let SetFile { title, pass, .. } = SetFile::read(set);
+    let ask_for = |set: &mut SetFile, id: String| set.student_id = Some(id).filter(|id| !id.is_empty());
+    let SetFile { title, pass, student_id, .. } = SetFile::read(set);
     html! {
         <div class="course-set">
-            <label class="course-line"><span>{ words::SET_TITLE }</span><input type="text" maxlength="60" value={title} {oninput} /></label>
+            { text(words::SET_TITLE, title, |set, title| set.title = title) }
             <details open=true>
                 <summary>{ words::kinds(all) }</summary>
                 <div class="course-offers">{ for KINDS.iter().map(row) }</div>
@@ -69,6 +74,7 @@ pub(super) fn fields(edited: &Edited, at: At, set: &Value) -> Html {
                     { menu(passes, pass.map(|pass| pass.to_string()).unwrap_or_default(), Box::new(choose_pass)) }
                 </label>
             }
+            { text(ID_FIELD, student_id.unwrap_or_default(), ask_for) }
         </div>
     }
 }

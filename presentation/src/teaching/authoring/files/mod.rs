@@ -139,6 +139,7 @@ pub struct SetFile {
     /// Each one is the name of a kind, or has `kind` and `count`.
     pub questions: Vec<Value>,
     pub pass: Option<u64>,
+    pub student_id: Option<String>,
 }
 
 /// Returns the steps of a lesson.
