@@ -47,25 +47,40 @@ pub fn requests(random: &mut Random, values: impl IntoIterator<Item = String>, g
     values.into_iter().map(request).collect()
 }
 
+/// Looks for a question in the arrival of a message, given the world before it, and the message's slot, sender and receiver.
+type Ask<'a> = Box<dyn FnMut(&World, u32, NodeId, NodeId) -> Option<Question> + 'a>;
+
 /// A run that shows each arrival of some kinds of message to `ask`, until that returns a question.
-pub struct Run<P: Inspect, Ask> {
+pub struct Run<'a> {
     session: Session,
-    /// The names of those kinds.
-    kinds: &'static [&'static str],
-    ask: Ask,
-    arrivals: Vec<Arrival<P>>,
+    problem: Problem,
+    /// Whether each kind of message is one of those.
+    watched: Vec<bool>,
+    ask: Ask<'a>,
     /// The number of commands so far.
     commands: u32,
 }
 
-impl<P: Inspect, Ask: FnMut(&Moment<'_, P>) -> Option<Question>> Run<P, Ask> {
-    pub fn new(session: Session, kinds: &'static [&'static str], ask: Ask) -> Self {
-        Run { session, kinds, ask, arrivals: Vec::new(), commands: 0 }
+impl<'a> Run<'a> {
+    pub fn new<P: Inspect>(
+        session: Session,
+        kinds: &[&str],
+        mut ask: impl FnMut(&Moment<'_, P>) -> Option<Question> + 'a,
+    ) -> Self {
+        let mut arrivals = Vec::new();
+        let ask: Ask<'a> = Box::new(move |world, slot, from, to| {
+            let message = nodes::<P>(world).message(slot);
+            let question = ask(&Moment { world, from, to, message, earlier: &arrivals });
+            arrivals.push(Arrival { from, to, message: message.clone() });
+            question
+        });
+        let watched = P::Message::KINDS.iter().map(|kind| kinds.contains(&kind.name)).collect();
+        Run { session, problem: P::INFO.problem, watched, ask, commands: 0 }
     }
 
     /// Plays the script of the scenario.
     pub fn play_script(mut self) -> Option<Question> {
-        self.play(PATIENCE_MS, |_| false).break_value()
+        self.play(PATIENCE_MS, &|_| false).break_value()
     }
 
     /// Cuts off one leader after the other in the middle of its work, so that the nodes come to hold different things.
@@ -73,7 +88,7 @@ impl<P: Inspect, Ask: FnMut(&Moment<'_, P>) -> Option<Question>> Run<P, Ask> {
         self.session.start_nodes();
         let (mut cut_off, colour) = (NodeSet::default(), random.below(NODES.into()) as usize);
         let mut turn = |_| {
-            if P::INFO.problem == Problem::Consensus {
+            if self.problem == Problem::Consensus {
                 let connected: Vec<NodeId> =
                     NodeId::all(NODES.into()).filter(|node| !cut_off.contains(*node)).collect();
                 let node = connected[random.below(connected.len() as u64) as usize];
@@ -81,7 +96,7 @@ impl<P: Inspect, Ask: FnMut(&Moment<'_, P>) -> Option<Question>> Run<P, Ask> {
                 self.session.perform(Verb::ProposeOnce { node, value });
             }
             let before = self.session.world().leaderships().len();
-            self.play(PATIENCE_MS, |world| world.leaderships().len() > before)?;
+            self.play(PATIENCE_MS, &|world| world.leaderships().len() > before)?;
             if let Some(leader) = self.session.world().leaderships().last().map(|leadership| leadership.node) {
                 cut_off = [leader, NodeId(random.below(NODES.into()) as u8)].into_iter().collect();
                 self.unseat(random, leader, cut_off)?;
@@ -93,32 +108,32 @@ impl<P: Inspect, Ask: FnMut(&Moment<'_, P>) -> Option<Question>> Run<P, Ask> {
 
     /// Lets `leader` work for a moment, cuts off its `side`, and gives it more commands there.
     fn unseat(&mut self, random: &mut Random, leader: NodeId, side: NodeSet) -> ControlFlow<Question> {
-        let replicates = P::INFO.problem == Problem::Replication;
+        let replicates = self.problem == Problem::Replication;
         if replicates && random.below(3) > 0 {
-            self.play(random.below(120), |_| false)?;
+            self.play(random.below(120), &|_| false)?;
             self.send_commands(random, leader)?;
-            self.play(random.below(90), |_| false)?;
+            self.play(random.below(90), &|_| false)?;
         } else {
-            self.play(random.below(15), |_| false)?;
+            self.play(random.below(15), &|_| false)?;
         }
         self.session.perform(Verb::Partition { groups: vec![side] });
-        if replicates { self.send_commands(random, leader) } else { self.play(random.below(80), |_| false) }
+        if replicates { self.send_commands(random, leader) } else { self.play(random.below(80), &|_| false) }
     }
 
     fn send_commands(&mut self, random: &mut Random, node: NodeId) -> ControlFlow<Question> {
         for _ in 0..random.below(3) {
             self.session.perform(Verb::ProposeOnce { node, value: letters(self.commands) });
             self.commands += 1;
-            self.play(2, |_| false)?;
+            self.play(2, &|_| false)?;
         }
         Continue(())
     }
 
     /// Plays for `ms`, or until `done` holds.
-    fn play(&mut self, ms: u64, done: impl Fn(&World) -> bool) -> ControlFlow<Question> {
+    fn play(&mut self, ms: u64, done: &dyn Fn(&World) -> bool) -> ControlFlow<Question> {
         let end = self.session.world().now() + ms * 1000;
         while !done(self.session.world()) && self.session.next_at().is_some_and(|at| at <= end) {
-            let watched = |kind: u8| self.kinds.contains(&P::Message::KINDS[usize::from(kind)].name);
+            let watched = |kind: u8| self.watched[usize::from(kind)];
             // Most events need no copy of the world.
             let due = self.session.next_at();
             let world = self.session.world();
@@ -137,13 +152,11 @@ impl<P: Inspect, Ask: FnMut(&Moment<'_, P>) -> Option<Question>> Run<P, Ask> {
     fn ask_about_last_event(&mut self, world: &World) -> Option<Question> {
         let event = self.session.world().trace().events.last().filter(|event| event.kind == EventKind::Arrive)?;
         let (slot, flight) = world.in_flight().find(|(_, flight)| flight.id == event.data)?;
-        if !self.kinds.contains(&P::Message::KINDS[usize::from(flight.kind)].name) {
+        if !self.watched[usize::from(flight.kind)] {
             return None;
         }
-        let (from, to, message) = (flight.from, flight.to, nodes::<P>(world).message(slot));
-        let question = (self.ask)(&Moment { world, from, to, message, earlier: &self.arrivals });
-        self.arrivals.push(Arrival { from, to, message: message.clone() });
-        let explanation = question.as_ref()?.handled.then(|| Explanation::of_next(world)).flatten();
-        Some(Question { explanation, ..question? })
+        let question = (self.ask)(world, slot, flight.from, flight.to)?;
+        let explanation = question.handled.then(|| Explanation::of_next(world)).flatten();
+        Some(Question { explanation, ..question })
     }
 }
