@@ -3,12 +3,20 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { button, drawn, headless, headline, open, press, setUp, until } from "./lib.mjs";
+import { anchor, button, drawn, headless, headline, open, press, setUp, until } from "./lib.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 
 /** Returns the link of a shipped scenario at a time in ms. */
 const at = (scenario, ms) => headless("link", scenario, "--at-ms", String(ms)).trim();
+
+/** Crashes the leader, and opens the editor of the challenge that this run gives. */
+async function makeChallenge(page) {
+  await button(page, "Make homework, a lesson or slides from a run").click();
+  await button(page, "Crash the leader").first().click();
+  await button(page, "Turn this run into a challenge").click();
+  await button(page, "Try it as a student").waitFor();
+}
 
 /** Each picture: the address that shows it, the size of the window, and what a visitor does there first. */
 const PICTURES = {
@@ -46,16 +54,16 @@ const PICTURES = {
     },
     only: "svg",
   },
-  plans: { address: () => "?page=teach", height: 640 },
-  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=3", height: 620, arrange: (page) => press(page, "PageDown") },
-  "challenge-editor": {
+  plan: { address: () => "?page=plan&plan=total-order", height: 700, arrange: (page) => anchor(page, "Present the slides").waitFor() },
+  slide: { address: () => "?deck=courses/total-order.json&slide=3", height: 620, arrange: (page) => press(page, "PageDown") },
+  "challenge-editor": { address: () => "?page=course", height: 760, arrange: makeChallenge },
+  "hand-out": {
     address: () => "?page=course",
-    height: 760,
+    height: 640,
     async arrange(page) {
-      await page.getByText("Make homework, a lesson or slides from a run").click();
-      await button(page, "Crash the leader").first().click();
-      await button(page, "Turn this run into a challenge").click();
-      await button(page, "Try it as a student").waitFor();
+      await makeChallenge(page);
+      await button(page, "Hand out").click();
+      await button(page, "Save for your students").waitFor();
     },
   },
   "course-editor": {
