@@ -36,9 +36,8 @@ const PAGES = [
   ["Explore", "Logs", /^Broken rule/],
   ["Explore", "Map", /total order/i],
   ["Build", undefined, /^Write a protocol$/],
-  ["Teach", "Overview", /^Teach with/],
-  ["Teach", "My course", /^My course$/],
-  ["Teach", "Homework", /^Set homework$/],
+  ["Teach", "Plans", /^Teach with/],
+  ["Teach", "Your material", /^Your material$/],
   ["Teach", "Marking", /^Mark a class$/],
 ];
 
