@@ -72,7 +72,7 @@ test("the browser's back button leads back from lists, scenarios and lessons", a
   await page.goBack();
   await says(step, new RegExp(first));
   await page.goBack();
-  await headline(page, /lessons, about five minutes each$/);
+  await headline(page, /^The core path$/);
   await page.goBack();
   await run(page).waitFor();
   await drawn(page, 20);

@@ -7,7 +7,7 @@ test("Build says that the site is unreachable, also in a network, and blames no 
   const [host, browser] = await Promise.all([serve(), launch()]);
   t.after(() => Promise.all([host.close(), browser.close()]));
   async function reason(page) {
-    await choose(page, "Build");
+    await choose(page, "Exercises");
     await page.locator(".ways a").first().click();
     const sentence = await says(page.getByRole("alert"), /^The workbench cannot start\./);
     await headline(page, /cannot be opened/);
