@@ -23,7 +23,8 @@ thread_local! {
 
 /// Returns the element with the collection, in Base64, if the page is the HTML file of a course or part of a SCORM package.
 pub fn packed_course() -> Option<web_sys::Element> {
-    crate::dom::find("head > script:is([data-file='lessons/course.json'], [data-file='lessons/collection.json'])")
+    let selector = "head > script:is([data-file='lessons/course.json'], [data-file='lessons/collection.json'])";
+    document().query_selector(selector).ok()?
 }
 
 fn text() -> String {

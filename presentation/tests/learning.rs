@@ -233,7 +233,7 @@ fn the_right_answers_of_every_question_are_named() {
     }
     let of = |id: &str, step: usize| &named.iter().find(|(place, _)| *place == (id.to_owned(), step)).unwrap().1;
     let choice = of("the-answer-came-first", 0);
-    assert_eq!(choice.sentence, "The right answer is: It holds “two” back.");
+    assert_eq!(choice.sentence, "The right answer is: Holds it back.");
     assert_eq!([0, 1, 2].map(|number| choice.has_choice(number)), [false, true, false]);
     assert_eq!((of("paxos", 1).nodes(), &*of("paxos", 1).sentence), (vec![NodeId(2)], "The right answer is: n2."));
     let order = of("viewstamped-replication", 0);

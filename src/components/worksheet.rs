@@ -71,7 +71,8 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let line = |place: usize| {
         let (row, outcome) = (&table.rows[place], outcome(place));
         let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
-        student(assignment, row, &marks[place], is_undecided(place), points, outcome.and_then(words::existing_grade))
+        let existing = outcome.and_then(|own| words::existing_grade(own.given?, own.earned, own.saved != own.given));
+        student(assignment, row, &marks[place], is_undecided(place), points, existing)
     };
     html! {
         <>

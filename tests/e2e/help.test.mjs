@@ -62,7 +62,8 @@ test("the last hint of a challenge plays its solution, which does not solve it",
   await headline(page, /^The solution$/);
   await assertAccessible(page);
   await choose(page, "Lessons");
-  await says(page.locator(".lessons .onward"), /, 0 of \d+ challenges solved/);
+  await page.getByText("Going deeper").click();
+  await says(page.locator(".deeper"), /, 0 of \d+ challenges solved/);
   assertQuiet(page);
 });
 

@@ -354,7 +354,7 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   await page.reload();
   await headline(page, /^Solved\.$/);
 
-  const damaged = await openLink(solved.slice(0, -30));
+  const damaged = await openLink(solved.split("&task=")[0].slice(0, -30));
   await headline(damaged, /^Who can win term 4/);
   await refused(damaged, /link/);
   for (const each of [page, begun, damaged]) assertQuiet(each);

@@ -97,7 +97,7 @@ fn walks_refuse_options_that_they_would_ignore() {
         (&["paxos-own-value", "--walks", "1", "--no-symmetry"], "--no-symmetry"),
         (&["paxos-own-value", "--seed", "1"], "--walks"),
         (&["paxos-own-value", "--walks", "1", "--walk-nodes", "5-3"], "expected 1 to 25 nodes"),
-        (&["paxos-own-value", "--walks", "1", "--property", "FIFO order"], "cannot judge FIFO order"),
+        (&["paxos-own-value", "--walks", "1", "--property", "FIFO order"], "cannot check FIFO order"),
         (&["fifo-no-gap-check", "--walks", "1", "--lost-disks", "1"], "without --restarts"),
         (&["floodset-own-only", "--walks", "1"], "the synchronous model"),
     ] {

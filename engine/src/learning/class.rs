@@ -28,6 +28,7 @@ mod roles;
 mod row;
 mod table;
 
+pub use super::stamp::CLAIM;
 pub use column::Role;
 pub use export::{MARK_COLUMNS, csv, to_csv};
 pub use flag::Flag;
@@ -53,9 +54,6 @@ pub mod bounds {
     /// Different links in one row. A row with more is unreadable.
     pub const LINKS: usize = 10;
 }
-
-/// What stands in place of a link, or behind it as in `#v2.…&impossible`, if a person claims that a challenge is impossible.
-pub const CLAIM: &str = "impossible";
 
 /// Returns whether a submission is such a claim.
 pub fn claims(link: &str) -> bool {

@@ -5,7 +5,6 @@
 
 use super::Challenge;
 use super::challenge::Limits;
-use super::class::CLAIM;
 use crate::fingerprint;
 use crate::properties::Assumption;
 use crate::scenario::Scenario;
@@ -13,6 +12,9 @@ use crate::scenario::link::Found;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use serde_json::json;
+
+/// What stands in place of a link, or after it as in `#v2.…&impossible`, if a person claims that a challenge is impossible.
+pub const CLAIM: &str = "impossible";
 
 const PARAMETER: &str = "task=";
 

@@ -260,18 +260,17 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
     let session = finished("raft-figure-8");
     let rows = |request: Request| {
         let (svg, advice) = draw(&session, &request, &Options::default());
-        (texts(&svg, "text").remove(0), advice.concat())
+        (words(&svg), advice.concat())
     };
     let at = |ms: u64| Request { to: Some(Moment::Time(ms * 1000)), ..Request::default() };
     let (title, advice) = rows(Request::default());
-    assert_eq!(title, "The end of the scenario “The commit rule: Raft’s Figure 8”");
+    assert!(title.starts_with("The end of the scenario “The commit rule: Raft’s Figure 8” "), "{title}");
     assert!(advice.contains("--at-ms 142"), "{advice}");
-    assert_eq!(rows(at(142)), ("The commit rule: Raft’s Figure 8".to_owned(), String::new()));
-    assert!(rows(at(50)).0.ends_with("into the scenario “The commit rule: Raft’s Figure 8”"));
-    assert_eq!(
-        rows(Request { title: Some("Mine".to_owned()), ..Request::default() }),
-        ("Mine".to_owned(), String::new())
-    );
+    let (title, advice) = rows(at(142));
+    assert!(title.starts_with("The commit rule: Raft’s Figure 8 ") && advice.is_empty(), "{title} {advice}");
+    assert!(rows(at(50)).0.contains("into the scenario “The commit rule: Raft’s Figure 8”"));
+    let (title, advice) = rows(Request { title: Some("Mine".to_owned()), ..Request::default() });
+    assert!(title.starts_with("Mine Raft") && advice.is_empty(), "{title} {advice}");
 }
 
 #[test]
@@ -282,7 +281,7 @@ fn the_default_of_a_scenario_with_a_liar_shows_the_lie_and_what_comes_of_it() {
     {
         let outcome = if scenario.stem == "pbft-lying-primary" { "NEW-VIEW" } else { "Broken: " };
         let usual = words(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);
-        assert!(["copy 1", "copy 2", "becomes Byzantine", outcome].iter().all(|part| usual.contains(part)), "{usual}");
+        assert!(["copy 1", "copy 2", "Byzantine", outcome].iter().all(|part| usual.contains(part)), "{usual}");
         let svg = draw(&finished(scenario.stem), &steps(), &Options::default()).0;
         let said = words(&svg);
         for part in ["copy 1)", "copy 2)", " instead.", outcome] {

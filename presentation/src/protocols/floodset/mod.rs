@@ -25,7 +25,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     narration: narration::NARRATION,
     topic: Some("rounds"),
     meanings: &[
-        ("begun", "Rounds that it has begun, including the wait before round 1"),
+        ("begun", "Rounds that it has begun, including the wait before the first round"),
         ("instance", "Earlier attempts that ended without a value"),
         ("heard", "Nodes whose set of this round has arrived"),
         ("decided", "Its decision"),

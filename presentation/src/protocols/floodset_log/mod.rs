@@ -23,7 +23,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     meanings: &[
         ("pending", "Commands that wait for the next epoch"),
         ("W", "Commands of this epoch that it knows"),
-        ("begun", "Rounds that it has begun, including the wait before round 1"),
+        ("begun", "Rounds that it has begun, including the wait before the first round"),
     ],
     work: |world, viewer| Some(OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work)),
     all_to_all: &["Flood"],

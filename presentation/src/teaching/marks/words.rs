@@ -1,6 +1,5 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
-use super::worksheet::Outcome;
 use crate::english::{joined, upper};
 use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
 use consensus_engine::scenario::Scenario;
@@ -145,11 +144,10 @@ pub fn points_of(name: &str) -> String {
 }
 
 /// Says what becomes of a grade that the worksheet has, if that is not obvious.
-pub fn existing_grade(outcome: Outcome) -> Option<String> {
-    let given = outcome.given?;
-    match outcome.earned {
+pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
+    match earned {
         None => Some(format!("the existing grade is {given}")),
-        Some(_) if outcome.saved != outcome.given => Some(format!("this replaces the grade {given}")),
+        Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
         Some(earned) => {
             (earned != given).then(|| format!("the existing grade stays, although this answer earns {earned}"))
         }
