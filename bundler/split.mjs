@@ -4,6 +4,7 @@
 // So the list below decides only how fast the page starts: any list gives a program that works.
 import binaryen from "binaryen";
 import { FIRST_PART, REST } from "../www/scripts/loader/names.mjs";
+import { similarOrder } from "./similar.mjs";
 
 /** The modules that the opening run does not need. A function goes to the rest if its name has one, or if only those call it. */
 const LATER = {
@@ -54,8 +55,8 @@ export function split(program) {
     return functions(part).filter(({ module }) => module === other).map(({ name }) => name);
   }
 
-  const sizes = functionSizes(program);
-  const later = defined.filter(({ name }, number) => IS_LATER.test(name) && sizes[number] > SMALL_BYTES && !name.includes("drop_in_place"));
+  const bodies = functionBodies(program);
+  const later = defined.filter(({ name }, number) => IS_LATER.test(name) && bodies[number].length > SMALL_BYTES && !name.includes("drop_in_place"));
   // This comes first: in a table that is not exported, Binaryen would empty each function that the part itself cannot call.
   shareState(first, rest);
   const entries = leaveTo(first, "rest", later);
@@ -64,7 +65,7 @@ export function split(program) {
   const helpers = leaveTo(rest, "first", functions(first).filter(({ module }) => !module));
   for (const name of helpers) first.addFunctionExport(name, `${keys.get(name)}`);
 
-  const parts = new Map([[FIRST_PART, Buffer.from(first.emitBinary())], [REST, Buffer.from(rest.emitBinary())]]);
+  const parts = new Map([[FIRST_PART, emitInSimilarOrder(first)], [REST, emitInSimilarOrder(rest)]]);
   for (const part of [first, rest]) part.dispose();
   return { whole, parts };
 }
@@ -86,10 +87,24 @@ const all = (count, item) => Array.from({ length: count }, (_, index) => item(in
 const functions = (part) => all(part.getNumFunctions(), (index) => binaryen.getFunctionInfo(part.getFunctionByIndex(index)));
 
 /**
- * Returns the number of bytes of each function that a program defines. Binaryen does not tell them.
+ * Returns the bytes of a part, with its functions in an order that compresses well.
+ * @param {binaryen.Module} part
+ */
+function emitInSimilarOrder(part) {
+  const defined = functions(part).filter(({ module }) => !module);
+  for (const index of similarOrder(functionBodies(Buffer.from(part.emitBinary())))) {
+    const { name, params, results, vars, body } = defined[index];
+    part.removeFunction(name);
+    part.addFunction(name, params, results, vars, body);
+  }
+  return Buffer.from(part.emitBinary());
+}
+
+/**
+ * Returns the bytes of each function that a program defines. Binaryen does not tell them.
  * @param {Buffer} program
  */
-function functionSizes(program) {
+function functionBodies(program) {
   const CODE_SECTION = 10;
   let at = 8;
   const number = () => {
@@ -97,7 +112,7 @@ function functionSizes(program) {
     for (let shift = 0, more = true; more; shift += 7) [value, more] = [value | ((program[at] & 127) << shift), program[at++] > 127];
     return value;
   };
-  const skip = (/** @type {number} */ size) => ((at += size), size);
+  const skip = (/** @type {number} */ size) => program.subarray(at, (at += size));
   while (program[at++] !== CODE_SECTION) skip(number());
   number();
   return all(number(), () => skip(number()));
