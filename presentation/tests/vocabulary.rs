@@ -12,11 +12,12 @@ const TERMS: [(&str, &[&str]); 3] = [
     ("storm storms calm", &["gst", "stable"]),
 ];
 
-/// Released values of a report's fields, and errors that begin with the name of a setting.
+/// Released values of a report's fields and of a rule, and errors that begin with the name of a setting.
 const ALLOWED: &[&str] = &[
     "lying nodes",
     "A node may crash, but it never lies.",
     "Fewer than a third of the nodes lie.",
+    "With promises from a majority the leader proposes again",
     "liars must be",
     "liars cannot be",
 ];
