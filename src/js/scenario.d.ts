@@ -1,82 +1,82 @@
 // Written by `cargo xtask update` from www/schemas. docs/file-formats.md describes the fields.
 
 export interface Scenario {
-  /** The address of this schema. */
+  /** The address of this schema, for editors. */
   $schema?: Field<string>;
-  /** Clients that send one operation after the other. Without `count` and `operations` there are none, and `state_machine` is for proposals. */
+  /** Each client sends one operation after the other, and reaches its node without delay. After a timeout, a client of a replicated log sends the same operation to another node; the state machine applies it once. Give `count` and `operations` together. Without them there are no clients, and `state_machine` applies to `propose` steps. */
   clients?: Fields<{
-    /** Whether a client tries every node before it tries one again, except where a node sends it. */
+    /** Whether a client tries every node before it tries one again. Otherwise it can bounce between an old leader and a follower that are cut off together. */
     asks_all?: Field<boolean>;
     /** The number of clients. */
     count?: Field<number>;
     /** The number of operations of each client. */
     operations?: Field<number>;
-    /** Whether partitions and cuts apply to clients. Each client is next to the node that it asks first. */
+    /** Whether partitions and cuts apply to clients. Each client is then next to the node that it asks first. */
     partitioned?: Field<boolean>;
-    /** The state that the operations change: a list of values, one register, or a register for each key. */
+    /** The state that the operations change: a list of values, one register, or a register for each of the keys `x`, `y` and `z`. The operations are drawn from the seed. */
     state_machine?: Field<"kv" | "log" | "register">;
     /** The pause between an answer and the next operation, in milliseconds. */
     think_ms?: Field<number>;
     /** The time in milliseconds after which a client tries another node. */
     timeout_ms?: Field<number>;
   }>;
-  /** Only with the protocol `javascript`: the program. */
+  /** Only with the protocol `javascript`: the program, of at most 100,000 bytes. Every link to the run contains it. The page asks before it runs the code, the JavaScript interface needs `allowCode`, and `headless` refuses it. An exception, an endless loop or an invalid effect ends the run and violates the property “No failure”. */
   code?: Field<string>;
-  /** For a program: the problem, promises and assumptions that replace those which it declares. */
+  /** The problem, promises and assumptions of a program in JavaScript. They replace those that the program declares. */
   contract?: Fields<{
-    /** The time after the last fault within which progress is due. */
+    /** The time after the last fault, or after a later request, within which progress is due. */
     deadline_ms?: Field<number>;
-    /** The nodes that must be up and connected for progress. */
+    /** The nodes that must be up and connected for progress: by default `majority`, and `any` in broadcast. */
     needs?: Field<"all" | "any" | "majority">;
     /** The problem. */
     problem?: Field<"broadcast" | "consensus" | "replication">;
-    /** The properties that must hold. */
+    /** The properties that must hold. Consensus promises Validity, Integrity, Agreement and Termination by default, and can add P2c, One value per ballot, Promises never decrease and Raft's four properties. Broadcast promises Validity, No duplication and No creation, and can add Agreement, FIFO order, Causal order and Total order. Replication promises Validity, No duplication, No creation, Agreement, Total order, State Machine Safety and Linearizability, and can add Raft's four: Election Safety, Leader Append-Only, Log Matching and Leader Completeness. Liveness is judged at the end of a run, except in the asynchronous model and under the manual scheduler. A program that hides its leaders from `show` keeps Election Safety, so demand a leader with a goal. */
     promises?: Field<readonly Field<"Agreement" | "Causal order" | "Election Safety" | "FIFO order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Linearizability" | "Log Matching" | "No creation" | "No duplication" | "One value per ballot" | "P2c" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">[]>;
     /** Whether crashed nodes restart. By default they do, except in broadcast. */
     restarts?: Field<boolean>;
-    /** Local rules, which fail at the faulty step. */
+    /** Local rules, which fail at the faulty step. Runs and random walks judge them until a node loses its disk; a search does not. They read `show` and `ctx.observe`, so messages can have any fields. Name a rule only if your task demands it. */
     rules?: Field<readonly Field<"Commits are confirmed" | "Commits are durable" | "Commits are of the leader's term" | "Commits have a majority" | "Committed entries stay" | "Decisions are chosen">[]>;
   }>;
-  /** The duration of a disk write. */
+  /** The duration of a disk write. All data that is waiting when a write starts is written together. If only one bound is given, the default of the other is adjusted to fit it. */
   disk?: Fields<{
-    /** The greatest duration in microseconds, at least `min_us`. */
+    /** The maximum duration in microseconds, at least `min_us`. */
     max_us?: Field<number>;
-    /** The least duration in microseconds. */
+    /** The minimum duration in microseconds. */
     min_us?: Field<number>;
   }>;
   /** Only with the protocol `javascript`: the version of the interface that the program uses. */
   interface?: Field<1>;
   network?: Fields<{
-    /** The greatest delay of a message in milliseconds. Not for the asynchronous model. */
+    /** Δ, the maximum delay of a message in milliseconds. Not for the asynchronous model. */
     delta_ms?: Field<number>;
     /** How much a clock can run too fast or too slow, in parts per million. Partially synchronous model only. */
     drift_ppm?: Field<number>;
     /** The probability that a message arrives twice, with at most six decimal places. Not for the synchronous model. */
     duplication?: Field<number>;
-    /** The global stabilization time in milliseconds: until then messages can be late or lost. Partially synchronous model only. */
+    /** GST, the global stabilisation time, in milliseconds. Partially synchronous model only. */
     gst_ms?: Field<number>;
-    /** Whether messages can overtake each other and be lost, or arrive in order as over TCP. In order, loss shows as delay, and a long cut or a crash breaks the connection. */
+    /** With `any-order`, each message travels alone. With `in-order`, two nodes have a connection as with TCP. A lost packet, also one of `drop`, is sent again after twice the usual delay and holds up the messages behind it. A cut stops both directions. A crash, or a second without packets, breaks the connection and loses its messages; the next message opens a new one. It needs the scheduler `random` and no `duplication`. */
     links?: Field<"any-order" | "in-order">;
     /** The probability that a message is lost, with at most six decimal places. Not for the synchronous model. */
     loss?: Field<number>;
-    /** The least delay of a message in milliseconds, at most `delta_ms`. */
+    /** The minimum delay of a message in milliseconds, at most `delta_ms`. In the synchronous model, the default is 1. */
     min_ms?: Field<number>;
-    /** What protocols can rely on. */
+    /** What protocols can rely on. `synchronous`: delays are at most Δ, protocols know Δ, and clocks are perfect. `partially-synchronous`: before GST, messages can be lost or duplicated, and delays have a heavy tail; no message arrives later than GST + Δ, and afterwards delays are at most Δ. Protocols know neither Δ nor GST. `asynchronous`: delays are finite but unbounded, and a timer runs for an eighth to sixteen times its duration. */
     model?: Field<"asynchronous" | "partially-synchronous" | "synchronous">;
-    /** What picks the next delivery: the seed, the script, or an adversary that keeps the run undecided (asynchronous model only). */
+    /** What picks the next delivery. `random`: the seed. `manual`: the script or a person; no timer fires by itself. Not for the synchronous model. `adversary`: the FLP adversary, which delivers every message but keeps the run undecided for as long as it can. Asynchronous model only. */
     scheduler?: Field<"adversary" | "manual" | "random">;
   }>;
-  /** The number of nodes. */
+  /** The number of nodes. They are numbered from 0. */
   nodes?: Field<number>;
   /** The moment at which the page opens the run, in milliseconds. */
   opens_at_ms?: Field<number>;
-  /** The id of the protocol. */
+  /** The id of the protocol, such as `raft`, or `javascript` for a program in `code`. `headless list` prints all ids. */
   protocol?: Field<"ben-or" | "ben-or-log" | "best-effort" | "causal" | "fifo" | "floodset" | "floodset-log" | "javascript" | "lamport" | "multi-paxos" | "paxos" | "pbft" | "raft" | "reliable" | "sequencer" | "vr" | "zab">;
-  /** What happens to the run: proposals and faults. */
+  /** The steps of the run: proposals and faults. */
   script?: List<Fields<Step>>;
   /** The source of all randomness in the run. */
   seed?: Field<number>;
-  /** Settings of the protocol. */
+  /** The settings of the protocol. A setting is `true` or `false`, an integer, or a range `[low, high]` from which the run draws. */
   settings?: Fields<{
     /** Longest time that this doubling can reach. */
     backoff_max_ms?: Field<number>;
@@ -118,7 +118,7 @@ export interface Scenario {
     no_op?: Field<boolean>;
     /** Before an election, a node asks the others whether it could win. It starts the election only if a majority agrees. */
     pre_vote?: Field<boolean>;
-    /** One word for several settings. */
+    /** The name of a group of settings. A setting beside it overrides it. Raft's `figure-2` turns off `pre_vote`, `check_quorum` and `no_op`. With only `pre_vote` off, a node that hears from a leader still refuses a newer term. */
     preset?: Field<"figure-2">;
     /** Interval at which a node repeats unanswered messages of a view change, a recovery or a state transfer. */
     resend_ms?: Field<number>;
@@ -144,22 +144,22 @@ export interface Scenario {
     /** Maximum number of slots, counted from the first undecided one, in which a leader proposes commands. Further commands wait. */
     window?: Field<number>;
   }>;
-  /** The end of the run: whichever comes first. */
+  /** The end of the run. Give at least one field; the run ends at whichever comes first. */
   stop?: Fields<{
     /** The virtual time at which the run ends, in milliseconds. */
     at_ms?: Field<number>;
     /** The number of events after which the run ends. */
     events?: Field<number>;
-    /** Whether the run ends when it makes no more progress. */
+    /** Whether the run ends when the script is done and there has been no delivery and no new leader for a long time: at least 5 s, or 30 s while a client waits. */
     quiescent?: Field<boolean | true>;
   }>;
-  /** A title for people. */
+  /** The title. */
   title?: Field<string>;
   /** `correct`, or the id of a broken variant of the protocol. */
   variant?: Field<"accept-leaves-promise" | "accept-without-persist" | "ack-ld-before-fsync" | "acknowledge-before-fsync" | "adopt-late" | "answers-old-primary" | "any-nonce" | "any-value" | "as-published" | "broadcast-unsynced" | "change-before-commit" | "commit-ld-echoes" | "commit-older-term" | "commit-to-log-length" | "correct" | "count-messages" | "count-old-answers" | "count-per-value" | "decide-on-one" | "entries-before-term" | "epoch-before-history" | "executes-twice" | "fall-silent" | "first-quiet-round" | "gap-not-filled" | "gap-skipped" | "global-coin" | "half-may-fail" | "history-by-zxid" | "hole-in-diff" | "id-first" | "ignore-certificates" | "keep-tail" | "lease-ignores-drift" | "longest-log" | "majority-of-received" | "majority-quorum" | "no-acknowledgements" | "no-backoff" | "no-commit-round" | "no-fifo" | "no-gap-check" | "no-pre-vote" | "no-relay" | "no-tie-break" | "no-vote" | "one-exchange" | "one-round-less" | "order-of-arrival" | "own-only" | "own-value" | "promise-omits-chosen" | "promise-twice" | "promise-without-persist" | "propose-to-synced" | "quorum-of-2f" | "restart-numbers" | "sender-entry-only" | "sequenced-twice" | "tick-on-delivery" | "truncate-on-get-state" | "truncate-unconditionally" | "volatile-promise" | "volatile-round" | "volatile-term-and-vote" | "vote-ignores-log" | "wait-for-all" | "wiped-votes">;
   /** The version of the format. */
   version?: Field<1>;
-  /** Two or three sentences for people: what to watch in the run, and why it matters. */
+  /** Two or three sentences: what to watch in the run, and why it matters. */
   watch?: Field<string>;
 }
 
@@ -177,16 +177,16 @@ export interface Step {
   match?: Fields<{
     /** The sender. */
     from?: Field<"follower" | "leader" | number>;
-    /** The name of the message in its paper. */
+    /** The name of the message in its paper, such as `AppendEntries`. The glossary lists the names. */
     kind?: Field<string>;
     /** Leaves out this many of the oldest messages that match. */
     skip?: Field<number>;
     /** The receiver. */
     to?: Field<"follower" | "leader" | number>;
   }>;
-  /** The greatest delay of a late message, in milliseconds; at least `min_ms`. */
+  /** The maximum delay of a late message, in milliseconds; at least `min_ms`. */
   max_ms?: Field<number>;
-  /** The least delay of a late message, in milliseconds. */
+  /** The minimum delay of a late message, in milliseconds. */
   min_ms?: Field<number>;
   /** The node. */
   node?: Field<"follower" | "leader" | number>;
@@ -203,7 +203,7 @@ export interface Step {
   timer?: Field<string>;
   /** The receiver. */
   to?: Field<"follower" | "leader" | number>;
-  /** The value: any string, or a client command such as `write x`, `cas a b`, `put k v`, `add n3`. */
+  /** Any string of at most 256 bytes, or a command. A register or a key–value store understands `read`, `write x`, `cas a b`, `get k`, `put k v` and `cas k a b`, and writes any other string to the register. A log appends the string. Raft changes its members on `add n3` and `remove n3`. `ben-or` takes only `0` and `1`. */
   value?: Field<string>;
 }
 
@@ -213,7 +213,7 @@ export interface Condition {
   any?: List<Fields<Condition>>;
   at_ms?: Field<number>;
   broken?: Field<"FIFO links" | "any" | "at most f crashes" | "crash-stop" | "delay within Δ after GST" | "delay within Δ" | "drift within ρ" | "known Δ" | "lease clocks" | "majority up" | "messages within their round" | "no duplicates" | "perfect clocks" | "reliable links" | "sequencer up" | "stable storage" | "steps within Δ">;
-  /** Commands that the state machine of one node has received, at most. */
+  /** The highest number of commands that one node has delivered. */
   commands_delivered?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
@@ -235,9 +235,9 @@ export interface Condition {
     at_most?: Field<number>;
   }>;
   finally?: Fields<Condition>;
-  /** It is enough that this was so for an unbroken stretch of this many milliseconds. */
+  /** Asks for one unbroken stretch of this length, anywhere in the window. */
   for_ms?: Field<number>;
-  /** The first moment, in milliseconds; without it, the start of the run. */
+  /** The start of the window; by default the start of the run. */
   from_ms?: Field<number>;
   /** Interventions of a person so far. */
   interventions?: number | Fields<{
@@ -280,11 +280,11 @@ export interface Condition {
   }>;
   /** At this position, from 1. */
   position?: Field<number>;
-  /** This value is decided, or can still be decided. */
+  /** This value is decided, or some majority would still decide it if it ran by itself from here on. In a replicated log, this refers to the next free position. */
   possible?: Field<string>;
   property?: Field<"Acknowledged write not lost" | "Agreement" | "At most one proposed value per round" | "Causal order" | "Committed logs agree" | "Election Safety" | "FIFO order" | "Global primary order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Leadership" | "Linearizability" | "Local primary order" | "Log Matching" | "No creation" | "No duplication" | "One primary per view" | "One value per ballot" | "P2c" | "Prefix consistency" | "Primary integrity" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">;
   stalled?: Field<string>;
-  /** The last moment, in milliseconds; without it, the present. */
+  /** The end of the window; by default the present. */
   to_ms?: Field<number>;
   /** Operations without an answer. */
   unanswered?: number | Fields<{
