@@ -7,7 +7,7 @@ use crate::address;
 use crate::state::{Notice, Overlay, Tool};
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
-use consensus_presentation::headline::{Fact, Headline as Model, Suggestion};
+use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
 use consensus_presentation::labels::{act as words, dialog};
 use consensus_presentation::{english, learning, network};
 use gloo::timers::callback::Timeout;
@@ -85,7 +85,9 @@ pub fn Headline(
     let offers_network = *embed || actions.is_calm();
     let suggestion = |(id, class, suggestion): (&'static str, &'static str, &Option<Suggestion>)| {
         let suggestion = suggestion.clone().filter(|suggestion| offers_network || !suggestion.disturbs_network())?;
-        let class = classes!(class, suggestion.calms_network().then_some("calms-network"));
+        let leaves = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
+        let class =
+            classes!(class, suggestion.calms_network().then_some("calms-network"), leaves.then_some("leaves-run"));
         let (actions, what) = (actions.clone(), suggestion.what);
         Some(html! {
             // A new suggestion is a new button: the focus must not stay on one that now does something else.

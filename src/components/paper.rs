@@ -31,7 +31,9 @@ pub fn page(course: &Course) -> Html {
             let kind = Kind::find(id)?;
             (number << 8..).find_map(|seed| kind.question(seed))
         };
-        homework.extend((0..).zip(&set.questions).filter_map(sample).map(question));
+        let mut kinds = set.questions.clone();
+        kinds.dedup();
+        homework.extend((0..).zip(&kinds).filter_map(sample).map(question));
     }
     let print = |_| _ = gloo::utils::window().print();
     html! {

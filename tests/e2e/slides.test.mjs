@@ -65,7 +65,7 @@ test("a clicker goes through a deck and back, and a reload keeps the place", asy
   assert.deepEqual(back.reverse(), forward.slice(0, -1));
 
   await button(page, "Next slide").click();
-  await headline(page, /Three proposers/);
+  await headline(page, /three proposers/);
   await button(page, "Leave the slides").click();
   await lib.anchor(page, "Explore").waitFor();
   assert.doesNotMatch(page.url() + (await page.title()), /deck|Week/);
@@ -82,10 +82,10 @@ test("a deck from the disk survives a reload", async () => {
   const buffer = Buffer.from(`\ufeff${deck(["paxos-duel", JSON.parse(scenarioFile("raft-figure-8"))])}\r\n`, "utf16le");
   await page.locator("input[type=file]").setInputFiles({ name: "deck.json", mimeType: "application/json", buffer });
   await button(page, "Next slide").click();
-  await headline(page, /Three different logs/);
+  await headline(page, /The commit rule/);
   await page.reload();
   await says(line(page), /2 of 2/);
-  await headline(page, /Three different logs/);
+  await headline(page, /The commit rule/);
   await page.goBack();
   await page.locator("#go-on").waitFor();
   assert.equal(await line(page).count(), 0);
@@ -102,7 +102,7 @@ test("slides open in a frame that refuses to change its address", async () => {
   const page = await open(stage, { ...PROJECTOR, address: "?lessons=lessons/both.json", first: refuse });
   await lib.choose(page, "Lessons");
   await button(page, `Show the slides: ${TITLE}`).click();
-  await headline(page, /The duel/);
+  await headline(page, /duelling proposers/);
   await clickUntil(page, "PageDown", "This was the last slide.");
   assert.doesNotMatch(page.url(), /deck=/);
   assertQuiet(page);
@@ -113,7 +113,7 @@ test("a collection offers its deck beside its lessons, and a mistake in a deck i
   const page = await open(stage, { address: "?lessons=lessons/both.json", reducedMotion: "reduce" });
   await lib.choose(page, "Lessons");
   await button(page, `Show the slides: ${TITLE}`).click();
-  await headline(page, /The duel/);
+  await headline(page, /duelling proposers/);
   await page.goto(`${stage.host.url}?deck=wrong.json`);
   await refused(page, /^wrong.json: scenarios\[1\]: expected the name of a scenario/);
   await page.goto(`${stage.host.url}?deck=decks/consensus.json&slide=99`);

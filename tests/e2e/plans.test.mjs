@@ -1,0 +1,114 @@
+// A lecturer takes a ready plan: its slides, its handout and its homework.
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import * as lib from "./lib.mjs";
+
+const { anchor, assertAccessible, assertQuiet, button, headline, press, says } = lib;
+const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
+const SINGLE_FILE = new URL("../../dist/consensus-playground.html", import.meta.url);
+const folder = mkdtempSync(join(tmpdir(), "plans-"));
+
+/** @param {string} path The path of a JSON file in `www/`, without its ending. */
+const read = (path) => JSON.parse(readFileSync(new URL(`../../www/${path}.json`, import.meta.url), "utf8"));
+const plan = read("courses/total-order");
+const slides = plan.decks.flatMap((deck) => deck.scenarios);
+
+let stage;
+before(async () => (stage = await lib.setUp()));
+after(async () => {
+  await stage?.tearDown();
+  rmSync(folder, { recursive: true });
+});
+
+/**
+ * Opens a file without a network, in a browser that has stored nothing.
+ * @param {import("node:test").TestContext} t
+ * @param {URL} file
+ */
+async function fromDisk(t, file) {
+  const page = await lib.open(stage, { ...PROJECTOR, url: file.href, offline: true });
+  t.after(() => page.context().close());
+  return page;
+}
+
+test("in the single file, a lecturer gets from the opening screen to the slides, the handout and the homework", async (t) => {
+  const page = await fromDisk(t, SINGLE_FILE);
+  await lib.choose(page, "Teach");
+  await page.getByRole("link", { name: /^Total order broadcast/ }).click();
+  for (const deck of plan.decks) await anchor(page, deck.title).waitFor();
+  await assertAccessible(page);
+
+  // The clicker leads through the first part, and on into the second.
+  await anchor(page, "Present the slides").click();
+  for (const slide of plan.decks[0].scenarios) {
+    for (const { text } of [slide, ...slide.stops]) {
+      await page.locator(".lead", { hasText: text }).waitFor();
+      await press(page, "PageDown");
+    }
+  }
+  await headline(page, new RegExp(`^${plan.decks[1].scenarios[0].caption}$`));
+  await page.goBack();
+
+  await anchor(page, "Print the handout").click();
+  await page.locator(".paper").waitFor();
+  assert.deepEqual(await page.locator(".slide:has(svg) h3").allInnerTexts(), slides.map((slide) => slide.caption));
+  const [question, answer] = slides[0].stops.map(({ text }) => page.locator(".paper p", { hasText: text }));
+  const printed = async () => {
+    await page.emulateMedia({ media: "print" });
+    const visible = { question: await question.isVisible(), answer: await answer.isVisible() };
+    await page.emulateMedia({ media: "screen" });
+    return visible;
+  };
+  assert.deepEqual(await printed(), { question: true, answer: false });
+  await page.getByText("Add a page with the answers").click();
+  assert.deepEqual(await printed(), { question: true, answer: true });
+  await page.goBack();
+
+  const download = async (name) => (await Promise.all([page.waitForEvent("download"), button(page, name).click()]))[0];
+  const ownCopy = await download("Hand out the homework");
+  assert.equal(JSON.parse(readFileSync(await ownCopy.path(), "utf8")).decks, undefined);
+  const homework = join(folder, "homework.html");
+  await (await download("Save for your students")).saveAs(homework);
+  assertQuiet(page);
+
+  const student = await fromDisk(t, pathToFileURL(homework));
+  await headline(student, /Total order broadcast/);
+  const challenges = plan.challenges[0].challenges.map((id) => read(`challenges/${id}`));
+  for (const { title } of [...challenges, ...plan.practice]) await student.getByRole("listitem").filter({ hasText: title }).waitFor();
+  assert.equal(await anchor(student, "Teach").or(student.getByText(plan.decks[0].title)).count(), 0);
+  await student.getByText(challenges[0].title).click();
+  await student.getByText(challenges[0].mission).waitFor();
+  assertQuiet(student);
+});
+
+test("a slide that shows the diagram keeps its caption and its stops", async (t) => {
+  const place = slides.findIndex((slide) => slide.link.endsWith("&screen=history"));
+  const { caption, text, stops } = slides[place];
+  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
+  t.after(() => page.context().close());
+  for (const words of [text, ...stops.map((stop) => stop.text)]) {
+    await page.locator("#beat", { hasText: words }).waitFor();
+    await page.getByText(caption, { exact: true }).waitFor();
+    await page.locator(".history-tools").waitFor();
+    await press(page, "PageDown");
+  }
+  await says(page.getByRole("navigation", { name: "Slides" }), new RegExp(`${place + 2} of ${slides.length}`));
+  assertQuiet(page);
+});
+
+test("a slide offers to change its run, but not to open another one", async (t) => {
+  const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/total-order.json&slide=2" });
+  t.after(() => page.context().close());
+  await button(page, "Crash the sequencer").waitFor();
+  await button(page, "Previous slide").click();
+  await press(page, "PageDown");
+  await headline(page, /^n1 broadcasts/);
+  assert.equal(await page.getByRole("button", { name: /^See two orders/ }).count(), 0);
+  await button(page, "Leave the slides").click();
+  await page.getByRole("button", { name: /^See two orders/ }).waitFor();
+  assertQuiet(page);
+});
