@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { unzipSync } from "fflate";
-import { CHALLENGE, SET, download, prepare, shipped, solve } from "./homework.mjs";
+import { unzipSync, zipSync } from "fflate";
+import { CHALLENGE, SET, download, handOut, openFile, prepare, saveAs, shipped, solve } from "./homework.mjs";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { editor } from "./workbench.mjs";
@@ -52,36 +52,38 @@ function courseIn(html) {
   return JSON.parse(Buffer.from(found[0][1], "base64"));
 }
 
-async function openFile(page, label, content) {
-  const buffer = Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content));
-  await page.locator(`input[type=file][aria-label="${label}"]`).setInputFiles({ name: "file", mimeType: "text/plain", buffer });
-}
-
-async function myCourse(page) {
-  for (const name of ["Teach", "My course"]) await anchor(page.getByRole("banner"), name).click();
-  await button(page, "Start a new course").waitFor();
+/** Opens *Your material* by its address: the page of a course has no link to it. */
+async function material(page) {
+  const lessons = page.url().match(/lessons=[^&#]+/) ?? [];
+  await page.goto(new URL(`?${[...lessons, "page=course"].join("&")}`, page.url()).href);
 }
 
 async function reopen(page, content) {
-  await myCourse(page);
-  await openFile(page, "Open a saved course", content);
+  await material(page);
+  await openFile(page, content);
+}
+
+async function editCopy(page, label) {
+  await material(page);
+  await page.getByLabel("Or start from a copy").selectOption({ label });
+  await button(page, "Edit a copy").click();
 }
 
 /** Makes a course with an item of each kind. Its challenge is a draft. */
 async function makeCourse(page) {
   await choose(page, "Teach");
-  await openFile(page, "Edit a file of yours", CHALLENGE);
+  await openFile(page, CHALLENGE);
   await headline(page, /^Unseat/);
-  await myCourse(page);
+  await choose(page, "Your material");
   await button(page, "Start a new course").click();
   await page.getByLabel("Title", { exact: true }).fill(TITLE);
   await tick(page, /^Unseat/);
-  for (const [filter, name] of [["slow dead", /^Slow or dead/], ["paxos-duel-resolved", /Paxos/], ["exercise one leader", /^One leader/]]) {
+  for (const [filter, name] of [["slow crashed", /^Failure detection/], ["paxos-duel-resolved", /Paxos/], ["exercise one leader", /^One leader/]]) {
     await page.getByRole("searchbox").fill(filter);
     await tick(page.locator("details"), name);
   }
   for (const file of [LESSON, EXERCISE, DECK]) {
-    await openFile(page, "Add a file of your own", file);
+    await openFile(page, file, "Add a file of your own");
     await button(page, `Remove: ${file.title}`).waitFor();
   }
   await button(page, "Add a practice set").click();
@@ -130,17 +132,17 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
   await button(lecturer, /^Edit: Unseat/).click();
   await lecturer.getByLabel("Title", { exact: true }).fill("Unseat the leader, edited");
   await lecturer.goBack();
-  await button(lecturer, "See it as a student").click();
+  await button(lecturer, "Try it as a student").click();
   await atFrontPage(lecturer, TITLE);
   await visitItems(lecturer, TITLE, [[/^Unseat the leader, edited/, text(/homework is personal/)]]);
   await anchor(lecturer, "Back to the editor").click();
 
-  const [saved] = await Promise.all([lecturer.waitForEvent("download"), button(lecturer, "Save as one HTML file").click()]);
+  const own = write("own.json", await handOut(lecturer));
+  const [saved] = await Promise.all([lecturer.waitForEvent("download"), button(lecturer, "Save for your students").click()]);
   assert.equal(saved.suggestedFilename(), "week-5-title-script-b-amp.html");
   const html = readFileSync(await saved.path());
   const [handout] = courseIn(html).challenges[0].challenges;
   assert.deepEqual([handout.handout, handout.seeds.length, handout.solution, handout.hints], [true, 6, undefined, undefined]);
-  const own = write("own.json", await download(lecturer, "Save your copy (JSON)"));
   assert.match(headless("lesson", own), /a collection without mistakes/);
 
   const student = await fromDisk(t, write("week5.html", html));
@@ -164,12 +166,12 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
 
   assert.equal(JSON.parse(headless("grade", own, "--submissions", write("class.csv", table), "--json"))[0].status, "met");
   await choose(lecturer, "Marking");
-  await openFile(lecturer, "Open your students' links", Buffer.from(table));
+  await openFile(lecturer, table);
   await says(lecturer.locator("tbody .solved").first(), /^yes/);
 
   await reopen(lecturer, html);
   await button(lecturer, "Edit: Unseat the leader, edited").waitFor();
-  assert.deepEqual(await download(lecturer, "Save your copy (JSON)"), readFileSync(own));
+  assert.deepEqual(await download(lecturer, "Save your copy"), readFileSync(own));
   [lecturer, student].forEach(assertQuiet);
 });
 
@@ -177,8 +179,9 @@ test("on a phone, a host saves a folder that works anywhere and offline, and who
   const lecturer = await open(t, { viewport: { width: 390, height: 740 } });
   await makeCourse(lecturer);
   assert.equal(await lecturer.evaluate(() => document.documentElement.scrollWidth), 390);
-  const zip = await download(lecturer, "Save as a folder (zip)");
-  const own = await download(lecturer, "Save your copy (JSON)");
+  const made = await entries(lecturer);
+  const own = await handOut(lecturer);
+  const zip = await saveAs(lecturer, "Folder");
   for (const [name, bytes] of Object.entries(unzipSync(zip))) write(`host/${name}`, bytes);
   const host = await lib.serve({ folder: join(temporary, "host") });
   t.after(host.close);
@@ -190,17 +193,17 @@ test("on a phone, a host saves a folder that works anywhere and offline, and who
   await host.close();
   await visitItems(page, TITLE, OWN_ITEMS.slice(0, 1));
 
-  await reopen(page, Buffer.from("PK, but no zip file"));
-  await refused(page, /holds no course/);
+  await reopen(page, zipSync({ "notes.txt": new Uint8Array(1) }));
+  await refused(page, /ZIP archive/);
   await reopen(page, zip);
   await page.getByText(/students’ copy: one challenge has no solution/).first().waitFor();
   await reopen(page, own);
   await button(page, /^Edit: Unseat/).waitFor();
-  assert.deepEqual(await entries(page), await entries(lecturer));
+  assert.deepEqual(await entries(page), made);
 
-  await myCourse(page);
-  await button(page, "Start from the shipped course").click();
-  const html = (await download(page, "Save as one HTML file")).toString();
+  await editCopy(page, "The shipped course");
+  await handOut(page);
+  const html = (await saveAs(page, "One HTML file")).toString();
   assert.deepEqual(courseIn(html), shipped("lessons/collection.json"));
   assert.doesNotMatch(html.split("</head>")[0], /Week 5|playground-offline/);
   await atFrontPage(await fromDisk(t, write("second.html", html)), "A first course on consensus");
@@ -242,8 +245,7 @@ test("a course in a folder of a hosted site opens on its front page, also offlin
   await page.goto(`${url}&lesson=zab`);
   await page.locator("#next-step").waitFor();
 
-  await myCourse(page);
-  await button(page, "Start from this course").click();
+  await editCopy(page, "This course");
   await button(page, "Remove: My own run").waitFor();
   assert.equal(await page.locator(".dead-end").count(), 0);
 });
@@ -252,11 +254,11 @@ test("a course from a file stays until it is closed, and a file that its address
   const page = await open(t, { address: "?page=lessons" });
   const course = { version: 1, title: "From a file", groups: [{ title: "Time", lessons: ["slow-or-dead"] }], decks: [DECK] };
   await page.locator("#go-on").waitFor();
-  await openFile(page, "Open a file, or your students' links", course);
+  await openFile(page, course);
   await atFrontPage(page, "From a file");
   await visitItems(page, "From a file", OWN_ITEMS.slice(-1));
   await button(page, "Close this course").click();
-  await headline(page, /lessons, about five minutes each/);
+  await headline(page, /^The core path$/);
   assertQuiet(page);
 
   await page.route("**/week.json*", (route) => route.fulfill({ json: { ...course, practice: ["quiz"] } }));
@@ -267,14 +269,12 @@ test("a course from a file stays until it is closed, and a file that its address
 test("one handout is saved as an HTML file", async (t) => {
   const lecturer = await prepare(stage, JSON.stringify(CHALLENGE));
   t.after(() => lecturer.context().close());
-  const html = await download(lecturer, "Save as one HTML file");
-  assert.deepEqual(courseIn(html).challenges[0].challenges, [JSON.parse(await download(lecturer, "Save the handout"))]);
+  const html = await saveAs(lecturer, "One HTML file");
+  assert.deepEqual(courseIn(html).challenges[0].challenges, [JSON.parse(await saveAs(lecturer, "Handout file"))]);
   const student = await fromDisk(t, write("homework.html", html));
-  await button(student, /^Unseat/).click();
   await headline(student, /is personal/);
   assertQuiet(student);
 
-  assert.deepEqual(JSON.parse(await download(lecturer, "Save your copy")).solution, CHALLENGE.solution);
   const colleague = await prepare(stage, html);
   t.after(() => colleague.context().close());
   await colleague.getByText("This is the students’ copy.").waitFor();

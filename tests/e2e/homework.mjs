@@ -1,7 +1,7 @@
 // What lecturers and students do with homework, for the tests of the page and of SCORM packages.
 import { readFileSync } from "node:fs";
 import { inflateRawSync } from "node:zlib";
-import { button, choose, headline, node, open, speed } from "./lib.mjs";
+import { button, headline, node, open, speed } from "./lib.mjs";
 
 /** Returns the content of a file in `www/`. */
 export const shipped = (path) => JSON.parse(readFileSync(new URL(`../../www/${path}`, import.meta.url), "utf8"));
@@ -25,13 +25,35 @@ export async function download(page, name) {
   return readFileSync(await file.path());
 }
 
-/** Opens a lecturer's file under *Homework*, and returns the page when the handout is ready. */
-export async function prepare(stage, file, options = {}) {
-  const page = await open(stage, { reducedMotion: "reduce", ...options });
-  await choose(page, "Homework");
-  await headline(page, /^Set homework/);
-  await upload(page, file);
+/** Gives a file to the button *Open a file*. `content` is its bytes, its text or its JSON. */
+export function openFile(page, content, label = "Open a file") {
+  const buffer = Buffer.from(typeof content === "string" || content instanceof Uint8Array ? content : JSON.stringify(content));
+  return page.locator(`input[type=file][aria-label="${label}"]`).setInputFiles({ name: "file", mimeType: "text/plain", buffer });
+}
+
+/** Goes from an editor to the forms of its handout, and returns the bytes of the lecturer's copy. */
+export async function handOut(page) {
+  const own = await download(page, "Hand out");
   await headline(page, /^Ready/);
+  return own;
+}
+
+/** Chooses the form of a handout by the beginning of its name. */
+export const chooseForm = (page, form) => page.getByRole("radio", { name: new RegExp(`^${form}`) }).check();
+
+/** Saves a handout in a form, and returns its bytes. */
+export async function saveAs(page, form) {
+  await chooseForm(page, form);
+  return download(page, "Save for your students");
+}
+
+/** Opens a lecturer's file under *Teach*, and returns the page when the handout is ready. */
+export async function prepare(stage, file, options = {}) {
+  const page = await open(stage, { address: "?page=course", reducedMotion: "reduce", ...options });
+  await openFile(page, file);
+  // A practice set and a handout have no editor.
+  await page.locator("#hand-out, #handout").waitFor();
+  if (await button(page, "Hand out").isVisible()) await handOut(page);
   return page;
 }
 

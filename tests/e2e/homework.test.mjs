@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { answerSet, CHALLENGE, download, prepare, SET, solve, upload } from "./homework.mjs";
+import { answerSet, CHALLENGE, chooseForm, download, prepare, saveAs, SET, solve, upload } from "./homework.mjs";
 import { assertAccessible, assertQuiet, button, choose, headless, headline, node, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
@@ -42,7 +42,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   const lecturer = await prepare(stage, file);
   await says(lecturer.locator(".remark"), /has 6 instances, and your solution meets each of them/);
   await assertAccessible(lecturer);
-  const handout = (await download(lecturer, "Save the handout")).toString();
+  const handout = (await saveAs(lecturer, "Handout file")).toString();
   assert.equal(handout, headless("handout", saved("file.json", file)));
 
   const page = await open(stage, { reducedMotion: "reduce" });
@@ -80,6 +80,7 @@ test("a student solves an instance of the handout, and its link counts for this 
 test("a practice set keeps its answers over a reload and the back button, and is scored from its link", async () => {
   const file = JSON.stringify(SET);
   const lecturer = await prepare(stage, file);
+  await chooseForm(lecturer, "Link");
   const page = await open(stage, { url: await lecturer.locator(".copy input").first().inputValue() });
   await begin(page, "s1");
   await page.locator(".answers").waitFor();
@@ -212,13 +213,13 @@ test("a class list gives the handout of the command line, and its embedding open
   await says(page.locator("#class-list"), /8 IDs in “Login”, such as “a1”/);
   await page.getByLabel("Keep the hints").check();
   const words = [saved("file.json", file), "--class", join(folder, "list.csv"), "--id-column", "3", "--hints"];
-  const handout = (await download(page, "Save the handout")).toString();
+  const handout = (await saveAs(page, "Handout file")).toString();
   assert.equal(handout, headless("handout", ...words));
   assert.match(handout, /"class_seeds"/);
-  await page.getByText("Embed it in a web page").click();
+  await chooseForm(page, "Embedded");
   await assertAccessible(page);
 
-  const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">${await page.locator("#embed-handout input").inputValue()}`;
+  const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">${await page.locator("#handout input").inputValue()}`;
   await page.route("**/notes.html", (route) => route.fulfill({ body, contentType: "text/html" }));
   await page.goto(`${stage.host.url}notes.html`);
   const frame = page.frameLocator("consensus-playground iframe");

@@ -247,7 +247,7 @@ export const anchor = (page, name) => page.getByRole("link", { name, exact: true
 const WAYS = {
   Playground: ["Play"], Lessons: ["Learn"], Scenarios: ["Explore"], Exercises: ["Build"], Teach: ["Teach"],
   ...Object.fromEntries(["Practice", "Test me", "Challenges", "Glossary"].map((tab) => [tab, ["Learn", tab]])),
-  Map: ["Explore", "Map"], Homework: ["Teach", "Homework"], Marking: ["Teach", "Marking"],
+  Map: ["Explore", "Map"], "Your material": ["Teach", "Your material"], Marking: ["Teach", "Marking"],
 };
 
 /** Clicks what a visitor can look at or do: a place or one of its tabs, a button on the page, or one under *More*. */

@@ -25,12 +25,12 @@ after(async () => {
 });
 
 /**
- * Opens Teach in the single file.
+ * Opens *Your material* in the single file.
  * @param {import("node:test").TestContext} t
  * @param {number} width
  */
 async function teach(t, width) {
-  const url = `${pathToFileURL(join(DIST, "consensus-playground.html"))}?page=teach`;
+  const url = `${pathToFileURL(join(DIST, "consensus-playground.html"))}?page=course`;
   const page = await lib.open(stage, { url, offline: true, reducedMotion: "reduce", viewport: { width, height: 900 } });
   t.after(() => page.context().close());
   await page.locator("#make").waitFor();
@@ -142,7 +142,7 @@ for (const width of [1440, 390]) {
     await says(page.locator(".notice"), /This was the last slide\./);
     await anchor(page, "Back to the editor").click();
 
-    await anchor(page, "Your drafts").click();
+    await anchor(page, "Your material").click();
     await anchor(page, /what happens next/).click();
     await enter(page, "Up: Step 2");
     const { path, file } = await save(page);
@@ -160,7 +160,7 @@ for (const width of [1440, 390]) {
     assertQuiet(page);
 
     const other = await teach(t, width);
-    const [chooser] = await Promise.all([other.waitForEvent("filechooser"), other.getByText("Edit a file of yours").click()]);
+    const [chooser] = await Promise.all([other.waitForEvent("filechooser"), button(other, "Open a file").click()]);
     await chooser.setFiles(path);
     await eventually(async () => assert.deepEqual(await titles(other), await titles(page)));
   });
@@ -168,8 +168,8 @@ for (const width of [1440, 390]) {
 
 test("a copy of a shipped lesson keeps its tasks, and names the step with a mistake", async (t) => {
   const page = await teach(t, 1440);
-  await anchor(page, /^Copy a lesson/).click();
-  await enter(page, /^Electing a leader/);
+  await page.getByLabel("Or start from a copy").selectOption({ label: "Leader election" });
+  await enter(page, "Edit a copy");
   await enter(page, "Edit: Step 3");
   await page.getByLabel("Hint 1").fill("");
   await enter(page, "Try it as a student");

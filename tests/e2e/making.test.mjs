@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { download, upload } from "./homework.mjs";
+import { chooseForm, download, handOut, openFile, upload } from "./homework.mjs";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -43,7 +43,7 @@ async function partition(page) {
 }
 
 async function noLeader(page) {
-  await choose(page, "Homework");
+  await choose(page, "Your material");
   await page.locator("#make").click();
   await page.locator("#make-challenge").waitFor();
   await partition(page);
@@ -60,8 +60,7 @@ async function setNumber(page, number) {
 /** Solves the homework as a student, after `beats` presses of *Next*, and returns the link to hand in. */
 async function solve(t, path, id, beats = 0) {
   const page = await fromDisk(t, path);
-  await page.getByLabel("Your student ID").or(page.locator("[data-challenge]")).first().click();
-  await page.getByLabel("Your student ID").fill(id);
+  await page.getByLabel("Your student number").fill(id);
   await button(page, "Begin").click();
   await says(page.locator(".goal-meter"), /without a leader: 0\.0 of 5/);
   await lib.press(page, "ArrowRight", beats);
@@ -77,11 +76,13 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   const page = await fromDisk(t);
   await noLeader(page);
   await page.locator("#personal").check();
+  await page.getByLabel(/^Ask students for this ID/).fill("student number");
   await page.getByLabel("Hint 1").fill("<b>Three</b> votes");
   await says(page.locator(".outcome"), /Your solution meets the goal.*Random moves met it in \d+ of 100/s);
   await assertAccessible(page);
   assert.match(headless("lesson", await saved(page, "Save your copy")), /without mistakes/);
-  const path = await saved(page, "As one HTML file");
+  await handOut(page);
+  const path = await saved(page, "Save for your students");
   await says(page.locator("#saved"), /no-leader-for-at-least-5-s\.html/);
   const packed = readFileSync(path, "utf8").match(/data-file="lessons\/course\.json">([\w+/=]+)</)[1];
   const [given] = JSON.parse(Buffer.from(packed, "base64")).challenges[0].challenges;
@@ -95,7 +96,7 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   for (const step of ["undo", "undo", "redo", "redo"]) await page.locator(`#${step}-draft`).click();
   await says(page.locator(".outcome"), /changed the challenge since you handed it out/);
   await choose(page, "Teach");
-  await page.locator('input[aria-label="Edit a file of yours"]').setInputFiles(path);
+  await openFile(page, readFileSync(path));
   await headline(page, /at least 15 s$/);
 
   const [early, late] = [await solve(t, path, "1001"), await solve(t, path, "1002", 12)];
@@ -103,13 +104,13 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
     `ID number,Grade,Maximum Grade,Online text\r\n${[early, late, early].map((link, row) => `${1001 + row},${points[row] ?? ""},10.00,${link}\r\n`).join("")}`;
   await choose(page, "Marking");
   await upload(page, table());
-  assert.equal((await download(page, "Save the worksheet with points")).toString(), table("10.00", "10.00", "0.00"));
+  assert.equal((await download(page, "Save with points")).toString(), table("10.00", "10.00", "0.00"));
   assertQuiet(page);
 });
 
 test("an unfair goal is refused, and undo survives a reload", async (t) => {
   const page = await fromDisk(t, undefined, { viewport: { width: 390, height: 800 } });
-  await choose(page, "Homework");
+  await choose(page, "Your material");
   await button(page, "Edit a copy").waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.locator("#make").click();
@@ -140,8 +141,8 @@ test("an unfair goal is refused, and undo survives a reload", async (t) => {
 
 test("a copy of a shipped challenge gets another solution on the stage, and keeps its texts", async (t) => {
   const page = await fromDisk(t);
-  await choose(page, "Homework");
-  await page.getByLabel("Or start from a shipped challenge").selectOption("unseat-a-leader");
+  await choose(page, "Your material");
+  await page.getByLabel("Or start from a copy").selectOption("challenges/unseat-a-leader.json");
   await button(page, "Edit a copy").click();
   await page.getByLabel("Title").fill("<i>Mine</i>");
   await button(page, "Change it on the stage").click();
@@ -152,7 +153,8 @@ test("a copy of a shipped challenge gets another solution on the stage, and keep
   await eventually(async () => assert.match((await page.locator(".solution-steps li").allInnerTexts()).join("|"), /^[^|]*Crash n1$/));
   const file = JSON.parse(await download(page, "Save your copy"));
   assert.deepEqual([file.id.startsWith("unseat-a-leader-"), file.allow], [true, ["crash"]]);
-  await button(page, "Embedded in a page").click();
-  assert.doesNotMatch(await page.locator("#embed-handout input").inputValue(), /solution/);
+  await handOut(page);
+  await chooseForm(page, "Embedded");
+  assert.doesNotMatch(await page.locator("#handout input").inputValue(), /solution/);
   assertQuiet(page);
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { download, upload } from "./homework.mjs";
+import { download, openFile, upload } from "./homework.mjs";
 import { anchor, assertQuiet, button, choose, headline, moment, open, reaches, says, setUp } from "./lib.mjs";
 import { stepsOfLesson, stopsOfDeck } from "./released.mjs";
 import { editor } from "./workbench.mjs";
@@ -79,17 +79,17 @@ async function visit(t, address, storage = "{}") {
 }
 
 /** Saves the draft with this title, and returns the text of its file. */
-async function saveDraft(page, title, label = "Save your copy") {
-  await choose(page, "Teach");
+async function saveDraft(page, title) {
+  await choose(page, "Your material");
   await anchor(page, new RegExp(`^${title}`)).click();
-  return (await download(page, label)).toString();
+  return (await download(page, "Save your copy")).toString();
 }
 
 test("the drafts of 9c5e5465 give the same files, and keep their undo", async (t) => {
-  const page = await visit(t, "?page=teach", sample("lecturer"));
+  const page = await visit(t, "?page=course", sample("lecturer"));
   await button(page, "Bring it back").click();
   await anchor(page, /^Slow or dead/).waitFor();
-  assert.equal(await saveDraft(page, "Week 5", "Save your copy (JSON)"), sample("course"));
+  assert.equal(await saveDraft(page, "Week 5"), sample("course"));
   await button(page, "Edit: Tuesday").waitFor();
   assert.equal(await saveDraft(page, "After a crash"), sample("lesson"));
   assert.equal(await saveDraft(page, "Tuesday"), sample("deck"));
@@ -106,9 +106,8 @@ test("the drafts of 9c5e5465 give the same files, and keep their undo", async (t
 for (const name of ["challenge", "lesson", "deck", "course"]) {
   test(`the ${name} of 9c5e5465 passes through its editor unchanged`, async (t) => {
     const page = await visit(t, "?page=teach");
-    const file = { name: "own.json", mimeType: "application/json", buffer: Buffer.from(sample(name)) };
-    await page.locator('input[aria-label="Edit a file of yours"]').setInputFiles(file);
-    assert.equal((await download(page, name === "course" ? "Save your copy (JSON)" : "Save your copy")).toString(), sample(name));
+    await openFile(page, sample(name));
+    assert.equal((await download(page, "Save your copy")).toString(), sample(name));
     assertQuiet(page);
   });
 }
@@ -118,7 +117,7 @@ test("in a course of 9c5e5465, each caption and each question stands at the same
   await upload(page, sample("course-for-students"));
   await headline(page, /^Week 5$/);
   await page.getByText("0 of 2 lessons done, 0 of 1 challenge solved, 0 of 1 exercise passed").waitFor();
-  for (const name of [/^PBFT replaces a lying primary/, /^Practice questions/]) await button(page, name).waitFor();
+  for (const name of [/^PBFT replaces a Byzantine primary/, /^Practice questions/]) await button(page, name).waitFor();
   await page.locator('[data-lesson="raft-135f0"]').click();
   assert.deepEqual(await stepsOfLesson(page, sample("lesson")), MOMENTS.lesson);
   await choose(page, "Lessons");

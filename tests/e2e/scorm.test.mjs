@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
-import { answerSet, CHALLENGE, download, prepare, SET, shipped, solve } from "./homework.mjs";
+import { answerSet, CHALLENGE, prepare, saveAs, SET, shipped, solve } from "./homework.mjs";
 import { assertQuiet, button, eventually, headless, headline, open, says, serve, setUp } from "./lib.mjs";
 import { interactionsReport, MOODLE } from "./moodle.mjs";
 import { DIST } from "./server.mjs";
@@ -76,13 +76,13 @@ function saved(content) {
 test("the page packages a challenge as a handout, which passes only when it is solved", async () => {
   const title = `Unseat <b>&amp; "it"</title> ]]> $& \u0007`;
   const lecturer = await prepare(stage, JSON.stringify({ ...CHALLENGE, title }));
-  const files = install(await download(lecturer, "Save as a SCORM package"));
+  const files = install(await saveAs(lecturer, "SCORM"));
   const manifest = await lecturer.evaluate((text) => {
     const xml = new DOMParser().parseFromString(text, "application/xml");
     const all = (name) => [...xml.querySelectorAll(name)];
     return [all("parsererror").length, all("title").map((it) => it.textContent), all("file").map((it) => it.getAttribute("href"))];
   }, files["imsmanifest.xml"]);
-  await lecturer.getByText(/leave “Maximum grade” at 100/).first().waitFor();
+  await says(lecturer.locator("#saved"), /leave “Maximum grade” at 100/);
   await lecturer.context().close();
   const shown = title.replace("\u0007", " ");
   assert.deepEqual(manifest, [0, [shown, shown], Object.keys(files).slice(1)]);
@@ -112,8 +112,8 @@ test("a lesson opens where it was left, and is completed at its end", async () =
   const first = await visit();
   await first.frame.locator("#next-step").click();
   await first.frame.getByText("2 of 2").waitFor();
-  await first.frame.getByRole("link", { name: "Search" }).click();
-  await headline(first.frame, /^Search$/);
+  await first.frame.getByRole("banner").getByRole("link", { name: lesson.title }).click();
+  await first.frame.locator(".front-page").waitFor();
   const { core, suspend_data } = await first.leave();
   assert.equal(core.lesson_status, "incomplete");
   const second = await visit({ suspend_data, core: { lesson_status: core.lesson_status } });

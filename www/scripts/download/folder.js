@@ -24,11 +24,12 @@ export function zipFolder(name, page) {
 /**
  * Returns the page in a zip file, or an empty text.
  * @param {Uint8Array} zip
+ * @param {string} page its name, in any folder
  */
-export function pageIn(zip) {
+export function pageIn(zip, page = PAGE) {
   let pages = 0;
   /** @param {import("fflate").UnzipFileInfo} file */
-  const filter = ({ name, originalSize }) => name.split("/").at(-1) === PAGE && originalSize <= MOST_BYTES && pages++ === 0;
+  const filter = ({ name, originalSize }) => name.split("/").at(-1) === page && originalSize <= MOST_BYTES && pages++ === 0;
   return strFromU8(Object.values(unzipSync(zip, { filter }))[0] ?? new Uint8Array());
 }
 

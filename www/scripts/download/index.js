@@ -5,6 +5,9 @@ import { withHome } from "../loader/home.mjs";
 import { SINGLE_FILE } from "../loader/names.mjs";
 import { WORKER, pageIn, zipFolder } from "./folder.js";
 
+/** The collection or the practice set in the page of a SCORM package. */
+const IN_PACKAGE = /data-file="lessons\/(?:collection|set)\.json">([\w+/=]+)</;
+
 /** Saves the single file. Its links will lead to this page, unless only this computer can reach it. */
 export async function save() {
   const html = await text(SINGLE_FILE);
@@ -29,12 +32,15 @@ export async function saveCourse(name, course, shipped, folder) {
 }
 
 /**
- * Returns the text of the collection in a file that `saveCourse` has saved, or `undefined` for any other file.
+ * Returns the text of the collection in a file that `saveCourse` has saved, or of the document in a SCORM package. Returns
+ * `undefined` for any other file.
  * @param {Uint8Array} bytes
  */
 export function courseIn(bytes) {
   const isZip = String.fromCharCode(...bytes.subarray(0, 2)) === "PK";
   try {
+    const packaged = isZip && IN_PACKAGE.exec(pageIn(bytes, "playground.html"))?.[1];
+    if (packaged) return new TextDecoder().decode(Uint8Array.from(atob(packaged), (byte) => byte.charCodeAt(0)));
     return courseOf(isZip ? pageIn(bytes) : new TextDecoder().decode(bytes));
   } catch {
     return undefined;

@@ -1,0 +1,284 @@
+// Teach has one way to open a file and one to hand it out, and students get their course without the lecturer's menus.
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { scormPackage } from "../../www/scripts/scorm/package.js";
+import { CHALLENGE, SET, download, handOut, openFile, saveAs, shipped, solve } from "./homework.mjs";
+import * as lib from "./lib.mjs";
+import { DIST } from "./server.mjs";
+import { editor } from "./workbench.mjs";
+
+const { anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says } = lib;
+const TASK = { ...CHALLENGE, personal: false };
+const LESSON = { ...shipped("lessons/rounds.json"), id: "runden", title: "Runden" };
+const DECK = { version: 1, title: "Tuesday", scenarios: ["raft-no-quorum", "paxos-duel"] };
+const COURSE = {
+  version: 1,
+  title: "Week 5",
+  groups: [{ title: "Time", lessons: [LESSON] }],
+  challenges: [{ title: "Homework", challenges: [TASK] }],
+};
+const SINGLE_FILE = readFileSync(join(DIST, "consensus-playground.html"), "utf8");
+const folder = mkdtempSync(join(tmpdir(), "teach-"));
+
+/** @typedef {import("playwright-core").Page} Page */
+/** @typedef {import("node:test").TestContext} TestContext */
+
+/** @type {Awaited<ReturnType<typeof lib.setUp>>} */
+let stage;
+before(async () => {
+  stage = await lib.setUp();
+});
+after(async () => {
+  await stage?.tearDown();
+  rmSync(folder, { recursive: true });
+});
+
+/**
+ * Opens the page for the length of a test.
+ * @param {TestContext} t
+ * @param {object} options
+ */
+async function open(t, options) {
+  const page = await lib.open(stage, { reducedMotion: "reduce", ...options });
+  t.after(() => page.context().close());
+  return page;
+}
+
+/**
+ * Returns a page whose host has further files, and a function that visits an address.
+ * @param {TestContext} t
+ * @param {Record<string, object | string>} files The content of each file by its name. A test may change it.
+ */
+async function hosted(t, files) {
+  const page = await open(t, { url: "about:blank" });
+  for (const name of Object.keys(files)) {
+    const body = () => (typeof files[name] === "string" ? files[name] : JSON.stringify(files[name]));
+    await page.route((url) => url.pathname.endsWith(`/${name}`), (route) => route.fulfill({ body: body() }));
+  }
+  return { page, visit: (/** @type {string} */ address) => page.goto(stage.host.url + address) };
+}
+
+/**
+ * Writes a file, and returns its path.
+ * @param {string} name
+ * @param {string | Uint8Array} content
+ */
+function write(name, content) {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+/**
+ * Waits until the menus of the header have exactly these links.
+ * @param {Page} page
+ * @param {string[]} names
+ */
+const hasMenus = (page, names) =>
+  eventually(async () => assert.deepEqual(await page.locator("header nav a").allInnerTexts(), names));
+
+test("one button opens each kind of file where it belongs", async (t) => {
+  const page = await open(t, { address: "?page=teach" });
+  const link = headless("grade", write("task.json", JSON.stringify(TASK)), "--solution").trim();
+  const handout = headless("handout", write("other.json", JSON.stringify({ ...TASK, id: "other", title: "Other" })));
+  const inEditor = (/** @type {RegExp} */ title) => () => says(page.locator(".draft h1"), title);
+  const ready = (/** @type {RegExp} */ title) => () => says(page.locator(".hand-out:has(#handout) .where"), title);
+  /** @type {[object | string, () => Promise<unknown>][]} */
+  const kinds = [
+    [TASK, inEditor(/^Unseat/)],
+    [LESSON, inEditor(/^Runden$/)],
+    [DECK, inEditor(/^Tuesday$/)],
+    [COURSE, inEditor(/^Week 5$/)],
+    [{ ...SET, title: "Quiz" }, ready(/^Quiz$/)],
+    [handout, ready(/^Other$/)],
+    [scormPackage({ document: JSON.stringify(SET), page: SINGLE_FILE }), ready(/^Week 5$/)],
+    [{ ...shipped("exercises/broadcast.json"), id: "lab" }, () => editor(page).waitFor()],
+    [{ ...shipped("scenarios/paxos-one-value.json"), title: "My run" }, () => says(page.getByRole("main"), /My run/)],
+    [`Ada,${stage.host.url}?challenge=unseat${link}\n`, () => says(page.locator(".lead"), /^1 of 1 have solved it/)],
+    [{ lessons: ["paxos"], challenges: [] }, () => says(page.locator(".notice"), /^Added 1 lesson/)],
+  ];
+  for (const [file, isShown] of kinds) {
+    await choose(page, "Teach");
+    await headline(page, /^Teach with/);
+    assert.equal(await page.locator("input[type=file]").count(), 1);
+    await openFile(page, file);
+    await isShown();
+  }
+  await choose(page, "Teach");
+  await openFile(page, "<!doctype html><title>Notes</title>");
+  await refused(page, /holds no course/);
+  assertQuiet(page);
+});
+
+test("all handouts of one course and its lecturer's copy give one card", async (t) => {
+  const lecturer = await open(t, { address: "?page=teach" });
+  await openFile(lecturer, COURSE);
+  const own = await handOut(lecturer);
+  const [html, zip] = [await saveAs(lecturer, "One HTML file"), await saveAs(lecturer, "Folder")];
+  for (const files of [[html, own, zip], [own, html, await saveAs(lecturer, "SCORM")]]) {
+    const page = await open(t, { address: "?page=course" });
+    for (const file of files) {
+      await openFile(page, file);
+      await headline(page, /^Week 5$/);
+      await choose(page, "Your material");
+      await headline(page, /^Your material$/);
+      assert.deepEqual(await page.locator(".ways b").allInnerTexts(), ["Week 5"]);
+    }
+    await anchor(page, /^Week 5/).click();
+    assert.deepEqual(JSON.parse(String(await download(page, "Save your copy"))), COURSE);
+  }
+});
+
+test("handing out saves the lecturer's copy, and asks the browser to keep the drafts", async (t) => {
+  const first = () => {
+    navigator.storage.persist = async () => Boolean((document.documentElement.dataset.persists = "asked"));
+  };
+  const page = await open(t, { address: "?page=teach", first });
+  await openFile(page, TASK);
+  await headline(page, /^Unseat/);
+  await page.reload();
+  const [own] = await Promise.all([page.waitForEvent("download"), button(page, "Hand out").click()]);
+  assert.deepEqual(JSON.parse(readFileSync(await own.path(), "utf8")).solution, TASK.solution);
+  await page.getByText(`Your own copy was saved as ${own.suggestedFilename()}.`).waitFor();
+  await assertAccessible(page);
+  assert.equal(JSON.parse(String(await saveAs(page, "Handout file"))).solution, undefined);
+  await page.locator("html[data-persists]").waitFor();
+  assertQuiet(page);
+});
+
+test("marking asks for the file of a task, and then marks the open table", async (t) => {
+  const { page: student, visit } = await hosted(t, { "week.json": COURSE });
+  await visit("?lessons=week.json&challenge=unseat");
+  await solve(student);
+  await student.locator("#hand-in").click();
+  const page = await open(t, { address: "?page=marking" });
+  await openFile(page, `Ada,${await student.locator(".copy input").first().inputValue()}\n`);
+  await says(page.locator("#marks-doubt"), /“Unseat a leader”, which this browser does not have/);
+  await openFile(page, COURSE);
+  await says(page.locator(".lead"), /^1 of 1 have solved it/);
+  assertQuiet(page);
+});
+
+test("a course with one task opens on it, without menus", async (t) => {
+  const { page, visit } = await hosted(t, { "one.json": { ...COURSE, groups: undefined } });
+  await visit("?lessons=one.json");
+  await headline(page, /^Unseat/);
+  await hasMenus(page, []);
+  assert.equal(await anchor(page, "Search").count(), 0);
+  await assertAccessible(page);
+  assertQuiet(page);
+});
+
+test("the HTML file of one practice set opens on it, and asks for the ID that its editor names", async (t) => {
+  const lecturer = await open(t, { address: "?page=teach" });
+  await openFile(lecturer, { version: 1, title: "Homework 5", practice: [SET] });
+  await lecturer.getByLabel(/^Ask students for this ID/).fill("student number");
+  await handOut(lecturer);
+  const page = await open(t, { url: pathToFileURL(write("set.html", await saveAs(lecturer, "One HTML file"))).href, offline: true });
+  await page.getByLabel("Your student number").waitFor();
+  await hasMenus(page, []);
+  assertQuiet(page);
+});
+
+test("a course offers Practice only if it has a practice set, and never Teach", async (t) => {
+  const { page, visit } = await hosted(t, { "without.json": COURSE, "with.json": { ...COURSE, practice: [SET] } });
+  await visit("?lessons=without.json");
+  await headline(page, /^Week 5$/);
+  await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Challenges", "Glossary", "Summary"]);
+  await visit("?lessons=with.json");
+  await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Practice", "Test me", "Challenges", "Glossary", "Summary"]);
+  assertQuiet(page);
+});
+
+test("after a typo in a hosted course, a returning student keeps the stored copy", async (t) => {
+  /** @type {Record<string, object | string>} */
+  const files = { "week.json": { ...COURSE, practice: ["quiz"] }, "quiz.json": SET };
+  const { page, visit } = await hosted(t, files);
+  const whole = { ...files };
+  await visit("?lessons=week.json");
+  await headline(page, /^Week 5$/);
+  await lib.until(page, () => Object.values(localStorage).some((text) => text.includes("Runden")));
+  for (const name of Object.keys(files)) {
+    files[name] = JSON.stringify(files[name]).replace(",", ",,");
+    await page.reload();
+    await refused(page, new RegExp(`as it was at your last visit.*${name}`));
+    await button(page, /^Week 5/).waitFor();
+    await page.locator("[data-lesson=runden]").click();
+    await page.locator("#next-step").waitFor();
+    await page.goBack();
+    Object.assign(files, whole);
+  }
+  await page.reload();
+  await headline(page, /^Week 5$/);
+  assert.equal(await page.getByText("at your last visit").count(), 0);
+});
+
+test("two courses on one origin have their own records, and both inherit the one that they shared", async (t) => {
+  const { page, visit } = await hosted(t, { "a.json": COURSE, "b.json": COURSE });
+  const shows = async (/** @type {string} */ name, /** @type {number} */ solved) => {
+    await visit(`?lessons=${name}`);
+    await page.getByText(`1 of 1 lesson done, ${solved} of 1 challenge solved`).waitFor();
+  };
+  await visit("?page=teach");
+  await headline(page, /^Teach with/);
+  await page.evaluate(() => localStorage.setItem("progress", JSON.stringify({ lessons: ["runden"], challenges: [] })));
+  await shows("a.json", 0);
+  await button(page, /^Unseat/).click();
+  await solve(page);
+  await shows("a.json", 1);
+  await shows("b.json", 0);
+  assertQuiet(page);
+});
+
+test("a course's own texts have its language, and all others stay English", async (t) => {
+  const course = { ...COURSE, language: "de", groups: [{ title: "Zeit", lessons: [LESSON, "slow-or-dead"] }] };
+  const { page, visit } = await hosted(t, { "week.json": course });
+  const isIn = (/** @type {string} */ language, /** @type {string[]} */ ...parts) =>
+    Promise.all(parts.map((part) => page.locator(`${part}:lang(${language})`).first().waitFor()));
+  await visit("?lessons=week.json");
+  await isIn("de", "h1", "[data-lesson=runden] b", "[data-challenge] > span");
+  await isIn("en", "[data-lesson=slow-or-dead] b", "header nav a");
+  await visit("?lessons=week.json&lesson=slow-or-dead");
+  await isIn("en", ".lesson h1", ".lesson .lead");
+  await visit("?lessons=week.json&challenge=unseat");
+  await isIn("de", ".lesson h1", ".lesson .lead");
+  await page.locator("#help").click();
+  await isIn("de", ".hints li");
+  await isIn("en", "#claim", ".limits");
+
+  await visit("?page=lessons");
+  await openFile(page, course);
+  await page.locator("[data-lesson=runden]").click();
+  await isIn("de", ".lesson h1", ".lesson .lead");
+  await isIn("en", "#next-step");
+  await assertAccessible(page);
+});
+
+test("a lecturer presents and prints a course from its editor", async (t) => {
+  const page = await open(t, { address: "?page=teach" });
+  await openFile(page, { ...COURSE, decks: [DECK] });
+  await button(page, "Present the slides").click();
+  await says(page.getByRole("navigation", { name: "Slides" }), /Tuesday/);
+  await page.goBack();
+  await button(page, "Print the handout").click();
+  await says(page.locator(".paper"), /^Week 5.*Tuesday.*Homework.*Unseat/s);
+  await page.reload();
+  await eventually(async () => assert.equal(await page.locator(".paper .slide").count(), 2));
+  await page.goBack();
+  await button(page, "Hand out").waitFor();
+  await anchor(page.getByRole("banner"), "Build").waitFor();
+  assertQuiet(page);
+});
+
+test("the released addresses of Teach lead to the lecturer's material", async (t) => {
+  const { page, visit } = await hosted(t, {});
+  for (const name of ["homework", "copy-lesson", "course"]) {
+    await visit(`?page=${name}`);
+    await headline(page, /^Your material$/);
+  }
+  await assertAccessible(page);
+  assertQuiet(page);
+});
