@@ -1,17 +1,18 @@
 // Records the moving picture at the top of the README: `cargo xtask pictures`.
+import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { open, setUp } from "./lib.mjs";
+import { nodes, open, setUp } from "./lib.mjs";
 
 const FILE = fileURLToPath(new URL("../../docs/playground.gif", import.meta.url));
-const SIZE = { width: 960, height: 680 };
-/** The part of the page that is recorded: up to the last row. */
-const PICTURE = { x: 0, y: 0, width: 960, height: 640 };
+const SIZE = { width: 1100, height: 700 };
+/** The part of the page that is recorded: up to the timeline. */
+const PICTURE = { x: 0, y: 0, width: 1100, height: 660 };
 const FRAME_MS = 125;
-/** The page as the visitor sees it: the first command, then a crash, then the election. */
-const SECONDS = { calm: 5, crashed: 9 };
+/** The film shows a command, a crash, the election for as long as it takes, and the new leader. */
+const SECONDS = { command: 4, longestElection: 30, newLeader: 5 };
 
 /** Takes pictures at equal distances for `seconds` of the page's clock, so that a slow machine records the same film. */
 async function record(page, seconds, frames) {
@@ -48,9 +49,15 @@ await page.reload();
 await page.locator("[data-event]").waitFor();
 await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1000));
 const frames = [];
-await record(page, SECONDS.calm, frames);
+await record(page, SECONDS.command, frames);
 await page.locator("#suggestion").dispatchEvent("click");
-await record(page, SECONDS.crashed, frames);
+let seconds = 0;
+do {
+  assert(seconds < SECONDS.longestElection, "no node was elected");
+  await record(page, 1, frames);
+  seconds += 1;
+} while ((await nodes(page, /^n\d+, leader/).count()) === 0);
+await record(page, SECONDS.newLeader, frames);
 await stage.tearDown();
 const bytes = encode(frames);
 writeFileSync(FILE, bytes);

@@ -18,11 +18,24 @@ async function makeChallenge(page) {
   await button(page, "Try it as a student").waitFor();
 }
 
+/** Returns a grading worksheet of Moodle with a right answer, a late one, a draft and a missing one. */
+function worksheet() {
+  const link = headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const answers = [
+    ["Submitted for grading", link],
+    ["Submitted for grading - 2 hours late", link],
+    ["Draft (not submitted)", link],
+    ["No submission", ""],
+  ];
+  const rows = answers.map(([status, answer], row) => `Participant ${row + 1},Student ${row + 1},${status},,10.00,${answer}\n`);
+  return `Identifier,Full name,Status,Grade,Maximum grade,Online text\n${rows.join("")}`;
+}
+
 /** Each picture: the address that shows it, the size of the window, and what a visitor does there first. */
 const PICTURES = {
-  stage: { address: () => at("raft-first-run", 1250), height: 700 },
+  stage: { address: () => "", height: 700 },
   election: {
-    address: () => at("raft-first-run", 1250),
+    address: () => "",
     height: 700,
     async arrange(page) {
       await button(page, "Crash the leader").first().click();
@@ -43,7 +56,16 @@ const PICTURES = {
     height: 815,
     arrange: (page) => until(page, () => !document.querySelector("[aria-busy=true]")),
   },
-  workbench: { address: () => "?workbench", height: 760, arrange: (page) => page.locator(".cm-content").waitFor() },
+  workbench: {
+    address: () => "?workbench",
+    width: 1280,
+    height: 860,
+    async arrange(page) {
+      await page.locator(".cm-content").waitFor();
+      await button(page, "Check").click();
+      await headline(page, /^Your protocol breaks/);
+    },
+  },
   "message-log": { address: () => "?page=logs", height: 660, arrange: (page) => headline(page, /^Broken rule/) },
   figure: {
     address: () => "",
@@ -55,11 +77,11 @@ const PICTURES = {
     only: "svg",
   },
   plan: { address: () => "?page=plan&plan=total-order", height: 700, arrange: (page) => anchor(page, "Present the slides").waitFor() },
-  slide: { address: () => "?deck=courses/total-order.json&slide=3", height: 620, arrange: (page) => press(page, "PageDown") },
-  "challenge-editor": { address: () => "?page=course", height: 760, arrange: makeChallenge },
+  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=6", width: 1280, height: 720, arrange: (page) => press(page, "PageDown") },
+  "challenge-editor": { address: () => "?page=course", height: 900, arrange: makeChallenge },
   "hand-out": {
     address: () => "?page=course",
-    height: 640,
+    height: 670,
     async arrange(page) {
       await makeChallenge(page);
       await button(page, "Hand out").click();
@@ -67,21 +89,19 @@ const PICTURES = {
     },
   },
   "course-editor": {
-    address: () => "?page=course",
-    height: 700,
+    address: () => "?page=plan&plan=total-order",
+    height: 860,
     async arrange(page) {
-      await button(page, "Start a new course").click();
+      await button(page, "Edit a copy").click();
       await button(page, "Add a practice set").waitFor();
     },
   },
   marking: {
     address: () => "?page=marking",
-    height: 640,
+    height: 820,
     async arrange(page) {
-      const link = headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
-      const answers = [link, at("raft-first-run", 1000), link.slice(0, -9), ""];
-      const table = `Name,Answer\n${answers.map((answer, row) => `Student ${row + 1},${answer}\n`).join("")}`;
-      await page.locator("input[type=file]").first().setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(table) });
+      const table = worksheet();
+      await page.locator("input[type=file]").first().setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(table) });
       await page.getByRole("row", { name: /Student 4/ }).waitFor();
     },
   },
