@@ -306,7 +306,7 @@ async fn one_direction_of_a_link_is_cut_and_slowed_in_its_dialog() {
     page.click("Cut: n0 → n1").await;
     page.click("+200 ms: n2 → n0").await;
     assert_eq!(page.button("+200 ms: n2 → n0").get_attribute("aria-pressed").as_deref(), Some("true"));
-    page.click("Join: n0 → n1").await;
+    page.click("Reconnect: n0 → n1").await;
     page.button("Cut: n0 → n1");
 }
 

@@ -38,7 +38,7 @@ test("a node shows its disk and its memory, and what can be done to it", async (
   const links = page.getByRole("dialog", { name: "Links of n1" });
   await button(links, "+200 ms: n1 → n2").click();
   await button(links, "Cut: n3 → n1").click();
-  await button(links, "Join: n3 → n1").waitFor();
+  await button(links, "Reconnect: n3 → n1").waitFor();
   assert.equal(await button(links, "+200 ms: n1 → n2").getAttribute("aria-pressed"), "true");
   await press(page, "Escape");
   await act("Heal the network");

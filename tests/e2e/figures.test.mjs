@@ -57,7 +57,7 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   await page.getByRole("status").filter({ hasText: /may still reveal the outcome/ }).waitFor();
   const bare = String(await saved(page, "Save SVG"));
   assert.match(bare, /width="120mm".*RequestVote/s);
-  assert.doesNotMatch(bare, /PreVote\(|becomes leader|Cut off with|outcome/);
+  assert.doesNotMatch(bare, /PreVote\(|becomes leader|clients in the minority|outcome/);
   await assertAccessible(page);
   assertQuiet(page);
   await page.context().close();
