@@ -15,7 +15,7 @@ async function makeChallenge(page) {
   await button(page, "Make homework, a lesson or slides from a run").click();
   await button(page, "Crash the leader").first().click();
   await button(page, "Turn this run into a challenge").click();
-  await button(page, "Try it as a student").waitFor();
+  await page.getByText(/^Random moves met it/).waitFor();
 }
 
 /** Returns a grading worksheet of Moodle with a right answer, a late one, a draft and a missing one. */
@@ -76,9 +76,9 @@ const PICTURES = {
     },
     only: "svg",
   },
-  plan: { address: () => "?page=plan&plan=total-order", height: 700, arrange: (page) => anchor(page, "Present the slides").waitFor() },
-  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=6", width: 1280, height: 720, arrange: (page) => press(page, "PageDown") },
-  "challenge-editor": { address: () => "?page=course", height: 900, arrange: makeChallenge },
+  plan: { address: () => "?page=plan&plan=total-order", height: 750, arrange: (page) => anchor(page, "Present the slides").waitFor() },
+  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=6", width: 1280, height: 720, arrange: (page) => headline(page, /chosen value/) },
+  "challenge-editor": { address: () => "?page=course", height: 880, arrange: makeChallenge },
   "hand-out": {
     address: () => "?page=course",
     height: 670,
@@ -98,7 +98,8 @@ const PICTURES = {
   },
   marking: {
     address: () => "?page=marking",
-    height: 820,
+    width: 1280,
+    height: 720,
     async arrange(page) {
       const table = worksheet();
       await page.locator("input[type=file]").first().setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(table) });
