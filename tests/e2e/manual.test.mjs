@@ -21,6 +21,10 @@ const FILES = filesIn(join(DIST, "manual"));
 const HTML = new Map(FILES.filter(([name]) => name.endsWith(".html")).map(([name, bytes]) => [name, parse(bytes.toString())]));
 /** The pages with a text. The others only lead on from an old address. */
 const PAGES = new Map([...HTML].filter(([, page]) => tags(page, "main").length > 0));
+/** The anchors of each page, without those that only lead on. */
+const ANCHORS = new Map(
+  [...PAGES].map(([name, page]) => [name, new Set(tags(page).flatMap((it) => (attribute(it, "data-moved") ? [] : [attribute(it, "id")])))]),
+);
 const json = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
 const SECTIONS = json(DIST, "manual/sections.json");
 
@@ -47,9 +51,8 @@ function leadsSomewhere(address, from) {
   const url = new URL(address, `${site}manual/${from}`);
   if (!url.href.startsWith(site)) return false;
   const path = url.pathname.slice("/site/".length).replace(/(?<=^|\/)$/, "index.html");
-  const page = PAGES.get(path.match(/^manual\/(.*)/)?.[1]);
-  if (page && url.hash) return tags(page).some((it) => attribute(it, "id") === decodeURIComponent(url.hash.slice(1)) && !attribute(it, "data-moved"));
-  if (!page && HTML.has(path.replace("manual/", ""))) return false;
+  const name = path.match(/^manual\/(.*)/)?.[1];
+  if (HTML.has(name)) return PAGES.has(name) && (!url.hash || ANCHORS.get(name).has(decodeURIComponent(url.hash.slice(1))));
   return existsSync(join(DIST, path));
 }
 

@@ -11,7 +11,7 @@ import { call, elements, frameOf, overflow, scheme, setUpExample } from "./notes
 
 const TITLES = [
   "The first leader crashes",
-  "Split brain: two leaders",
+  "Two leaders",
   "The commit rule: Raft’s Figure 8",
   "Tea or coffee",
   "A no-op fills a gap in the log",
@@ -47,7 +47,7 @@ test("a chapter starts only the runs near the window, prints all ten, and follow
   assert((await elements(page).locator("iframe").count()) <= 3, "the others wait");
 
   const paper = await print(page, "chapter.pdf");
-  assert.deepEqual(paper.match(new RegExp(TITLES.join("|"), "g")), TITLES);
+  assert.deepEqual(paper.match(new RegExp(TITLES.join("|").replaceAll("+", "\\+"), "g")), TITLES);
   assert.match(paper, /Tea or coffee Paxos, three nodes.*coffee/, "the figure shows the run of its element");
   assert.doesNotMatch(paper, /Loading|Five nodes/);
 
