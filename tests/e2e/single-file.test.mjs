@@ -84,7 +84,7 @@ test("Check runs in a worker, and the policy admits no other script", async (t) 
 
 test("its copy of itself starts, and takes the files that are put into its head", async (t) => {
   const copy = await (await fromDisk(t)).evaluate(async (name) => (await window.playgroundFiles.file(name)).text(), NAME);
-  const collection = { version: 1, title: "Own", groups: [{ title: "Week 5", lessons: ["paxos"] }] };
+  const collection = { version: 1, title: "Own", groups: [{ title: "Week 5", lessons: ["paxos", "zab"] }] };
   const own = `<script type="text/plain" data-file="lessons/collection.json">${btoa(JSON.stringify(collection))}</script>`;
   writeFileSync(join(folder, "own.html"), copy.replace("</head>", `${own}</head>`));
   const page = await fromDisk(t, "", "own.html");
