@@ -176,6 +176,7 @@ fn solution(&Editing { actions, key, draft }: &Editing<'_>) -> Html {
         html! { <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()} selected={moment.event == takeover}>{ moment.words }</option> }
     };
     let moments = challenge::takeovers(&run, takeover);
+    let steps: Vec<String> = steps.iter().filter_map(|step| words::step_in(step, &run.scenario)).collect();
     let onchange = {
         let actions = actions.clone();
         move |event: Event| {
@@ -195,7 +196,7 @@ fn solution(&Editing { actions, key, draft }: &Editing<'_>) -> Html {
         <>
             <h2>{ words::SOLUTION }</h2>
             <label class="takeover">{ words::TAKEOVER }<select {onchange}>{ for moments.into_iter().map(option) }</select></label>
-            <ol class="solution-steps">{ for steps.iter().map(|step| html! { <li>{ words::step(step) }</li> }) }</ol>
+            <ol class="solution-steps">{ for steps.into_iter().map(|step| html! { <li>{ step }</li> }) }</ol>
             <p><button type="button" class="link" onclick={again}>{ words::PLAY_AGAIN }</button></p>
         </>
     }

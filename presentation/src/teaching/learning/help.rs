@@ -89,7 +89,7 @@ pub fn moves(session: &Session) -> Vec<Move> {
 }
 
 /// Says what a step of a script does, as an instruction. An expectation does nothing.
-fn instruction(verb: &Verb, scenario: &Scenario) -> Option<String> {
+pub(crate) fn instruction(verb: &Verb, scenario: &Scenario) -> Option<String> {
     let messages = |pattern, count| messages(pattern, count, scenario);
     let time = |us: &u64| english::short_seconds(*us);
     Some(match verb {

@@ -3,6 +3,7 @@
 use super::allowed::GROUPS;
 use super::goal::Goal;
 use crate::teaching::authoring::files::ChallengeFile;
+use crate::teaching::learning::help::instruction;
 use crate::{english, interventions};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Scenario, Step, Verb};
@@ -148,7 +149,17 @@ pub fn step(step: &Step) -> String {
         }
         verb => interventions::verb(verb),
     };
-    step.at_us.map_or_else(|| what.clone(), |at| format!("{}: {what}", english::short_seconds(at)))
+    timed(step, what)
+}
+
+/// Describes a move of the solution as students are told it. The move may name a role, such as the leader.
+#[doc(hidden)]
+pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
+    instruction(&step.verb, scenario).map(|what| timed(step, what))
+}
+
+fn timed(step: &Step, what: String) -> String {
+    step.at_us.map(|at| format!("{}: {what}", english::short_seconds(at))).unwrap_or(what)
 }
 
 /// A number of a goal as the lecturer types it: a duration is in seconds.
