@@ -100,7 +100,6 @@ test("slides open in a frame that refuses to change its address", async () => {
     };
   };
   const page = await open(stage, { ...PROJECTOR, address: "?lessons=lessons/both.json", first: refuse });
-  await lib.choose(page, "Lessons");
   await button(page, `Show the slides: ${TITLE}`).click();
   await headline(page, /duelling proposers/);
   await clickUntil(page, "PageDown", "This was the last slide.");
@@ -111,7 +110,6 @@ test("slides open in a frame that refuses to change its address", async () => {
 
 test("a collection offers its deck beside its lessons, and a mistake in a deck is named", async () => {
   const page = await open(stage, { address: "?lessons=lessons/both.json", reducedMotion: "reduce" });
-  await lib.choose(page, "Lessons");
   await button(page, `Show the slides: ${TITLE}`).click();
   await headline(page, /duelling proposers/);
   await page.goto(`${stage.host.url}?deck=wrong.json`);
