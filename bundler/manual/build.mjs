@@ -44,6 +44,6 @@ export async function manual() {
     files.set(MANUAL + name, serialize(page));
   }
   const folder = join(ROOT, "docs/pictures");
-  const pictures = readdirSync(folder).map((name) => /** @type {const} */ ([`${MANUAL}pictures/${name}`, readFileSync(join(folder, name))]));
+  const pictures = readdirSync(folder).map((name) => /** @type {[string, Buffer]} */ ([`${MANUAL}pictures/${name}`, readFileSync(join(folder, name))]));
   return { files, pictures: new Map(pictures), sections: searched };
 }
