@@ -149,6 +149,12 @@ test("handing out saves the lecturer's copy, and asks the browser to keep the dr
   assertQuiet(page);
 });
 
+test("the editor names the leader in a solution that has its role", async (t) => {
+  const page = await open(t, { address: "?page=teach" });
+  await openFile(page, TASK);
+  await says(page.locator(".solution-steps"), /Slow the leader down by/);
+});
+
 test("marking asks for the file of a task, and then marks the open table", async (t) => {
   const { page: student, visit } = await hosted(t, { "week.json": COURSE });
   await visit("?lessons=week.json&challenge=unseat");
@@ -278,6 +284,7 @@ test("the released addresses of Teach lead to the lecturer's material", async (t
   for (const name of ["homework", "copy-lesson", "course"]) {
     await visit(`?page=${name}`);
     await headline(page, /^Your material$/);
+    await page.getByRole("option", { name: "Leader election" }).first().waitFor({ state: "attached" });
   }
   await assertAccessible(page);
   assertQuiet(page);
