@@ -205,18 +205,9 @@ pub async fn load_from(address: &str) -> Result<Course, String> {
 
 /// Returns the text of the collection at `address`, with the lecturer's own files in it. An error is one sentence.
 pub async fn whole_file(address: &str) -> Result<String, String> {
-    Ok(gathered(address, Shipped::Keep).await?.to_string())
-}
-
-/// Returns the collection at `address`, with the shipped files in it, too. An error is one sentence.
-pub async fn file_with_shipped(address: &str) -> Result<Value, String> {
-    gathered(address, Shipped::Replace).await
-}
-
-async fn gathered(address: &str, shipped: Shipped) -> Result<Value, String> {
     let mut file = json::parse(fetch(address).await?.as_bytes())?;
-    gather(&mut file, folder_of(address), shipped).await?;
-    Ok(file)
+    gather(&mut file, folder_of(address), Shipped::Keep).await?;
+    Ok(file.to_string())
 }
 
 /// Reads a file from the visitor's disk for handing it out, with the site's files that it names. An error is one sentence.

@@ -26,6 +26,7 @@ pub mod words {
         "To save a run as a figure, or to embed it in your own notes, choose Share above the run.";
     pub const PRESENT: &str = "Present the slides";
     pub const HAND_OUT_HOMEWORK: &str = "Hand out the homework";
+    pub const FURTHER_TASKS: &str = "Further tasks, which students find under Learn and Build";
     pub const TIMETABLE: &str = "Timetable";
     pub const MATERIAL: &str = "Your material";
     pub const MATERIAL_NOTE: &str =
@@ -47,13 +48,14 @@ pub mod words {
 
     pub const CHALLENGES_NOTE: &str = "You are the network: reach a goal with the faults that the challenge allows.";
 
-    pub fn minutes(minutes: u64) -> String {
-        format!("{minutes} minutes")
+    pub fn homework(questions: usize) -> String {
+        format!(
+            "{questions} exam questions, different for each student. Students hand in one link, which you mark under Marking."
+        )
     }
 
-    /// Returns the title of the course with the homework of a plan.
-    pub fn homework_of(plan: &str) -> String {
-        format!("Homework: {plan}")
+    pub fn minutes(minutes: u64) -> String {
+        format!("{minutes} minutes")
     }
 
     /// Says that a lecturer's file has been opened for marking.

@@ -3,12 +3,11 @@
 use super::Actions;
 use crate::courses::{self, Opened};
 use crate::drafts::{self, Key};
-use crate::places;
 use crate::route::{Destination, Page};
 use crate::state::{Notice, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_presentation::authoring::{Draft, Kind};
+use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::outline::{self, Entry, Outline, StudentsCopy, words};
@@ -53,13 +52,10 @@ impl Actions {
         self.show_course(Opened { text, draft: Some(key) }, part).await
     }
 
-    /// Hands out a ready plan without its slides, as a course of the lecturer's own. An error is one sentence.
+    /// Hands out the homework of a ready plan. That is its practice set: one link, and one mark. An error is one sentence.
     pub async fn hand_out_homework(&self, address: &str) -> Result<(), String> {
-        // The names of shipped challenges would leave students their solutions.
-        let mut draft = Draft::new(Kind::Course, courses::file_with_shipped(address).await?);
-        draft.set("/decks", serde_json::Value::Null);
-        draft.set("/title", places::words::homework_of(draft.title()).into());
-        self.hand_out_draft(keep_course_draft(&draft.text()?)?).await
+        let plan = json::parse(courses::fetch(address).await?.as_bytes())?;
+        self.prepare(&plan[Part::Practice.field()][0].to_string(), None, false).await
     }
 
     /// Shows a part of a collection that has no address. An error is one sentence.

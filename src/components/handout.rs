@@ -10,6 +10,7 @@ use crate::{courses, dom, files, single_file};
 use consensus_engine::learning::class;
 use consensus_engine::scenario::json;
 use consensus_presentation::authoring::{self, Draft, Kind};
+use consensus_presentation::collection::Part;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Sheet, words};
 use consensus_presentation::marks;
 use consensus_presentation::outline::{self, StudentsCopy, course_of};
@@ -125,6 +126,11 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
         };
         html! { <label><input type="radio" name="form" checked={own == chosen} {onchange} /><b>{ name }</b><span class="soft">{ about }</span></label> }
     };
+    let lacks = [Part::Practice, Part::Exercise, Part::Deck].iter().any(|part| !part.items(&material.file).is_empty());
+    let about_form = match chosen {
+        Form::Package => (lacks && source.id().is_none()).then_some(outline::words::PACKAGE_LACKS),
+        _ => (source.assignments.len() > 1).then_some(outline::words::LINK_PER_TASK),
+    };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
     html! {
         <>
@@ -135,6 +141,7 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
             <fieldset class="forms"><legend>{ outline::words::FORM }</legend>{ for FORMS.into_iter().filter(fits).map(choice) }</fieldset>
+            <p id="about-form" role="status"><b>{ about_form }</b></p>
             if has_challenge {
                 <label><input type="checkbox" id="keep-hints" checked={*hints} onchange={dom::bind(&hints, dom::checked)} />{ " " }{ words::KEEP_HINTS }</label>
             }

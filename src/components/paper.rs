@@ -1,4 +1,4 @@
-//! A course on paper: its slides as figures with room for their questions, then its homework.
+//! A course on paper: its slides as figures with room for their questions, then its tasks.
 
 use super::practice;
 use crate::courses::Course;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Returns the page. The answers have a sheet of their own, which is printed only while it is open.
 pub fn page(course: &Course) -> Html {
-    let (mut slides, mut homework, mut answers) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut slides, mut tasks, mut answers) = (Vec::new(), Vec::new(), Vec::new());
     for deck in course.scenarios.iter().chain(&course.decks) {
         slides.push(heading(&deck.title));
         for slide in &deck.slides {
@@ -21,11 +21,11 @@ pub fn page(course: &Course) -> Html {
             answers.extend(answer.filter(|answer| !answer.is_empty()).map(|answer| task(&caption, &answer)));
         }
     }
-    homework.extend(course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary)));
-    homework.extend(course.exercises.iter().map(|exercise| task(&exercise.title, &exercise.summary)));
-    homework.extend(course.listed_challenges().map(|challenge| task(&challenge.title, &challenge.mission)));
+    tasks.extend(course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary)));
+    tasks.extend(course.exercises.iter().map(|exercise| task(&exercise.title, &exercise.summary)));
+    tasks.extend(course.listed_challenges().map(|challenge| task(&challenge.title, &challenge.mission)));
     for set in &course.practice {
-        homework.push(task(&set.title, words::SAMPLE_QUESTIONS));
+        tasks.push(task(&set.title, words::SAMPLE_QUESTIONS));
         // A rare seed has no question.
         let sample = |(number, id): (u64, &&str)| {
             let kind = Kind::find(id)?;
@@ -33,7 +33,7 @@ pub fn page(course: &Course) -> Html {
         };
         let mut kinds = set.questions.clone();
         kinds.dedup();
-        homework.extend((0..).zip(&kinds).filter_map(sample).map(question));
+        tasks.extend((0..).zip(&kinds).filter_map(sample).map(question));
     }
     let print = |_| _ = gloo::utils::window().print();
     html! {
@@ -41,8 +41,8 @@ pub fn page(course: &Course) -> Html {
             <h1>{ &course.title }</h1>
             <p class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></p>
             { for slides }
-            if !homework.is_empty() {
-                <section>{ heading(words::HOMEWORK) }{ for homework }</section>
+            if !tasks.is_empty() {
+                <section>{ heading(words::TASKS) }{ for tasks }</section>
             }
             if !answers.is_empty() {
                 <details><summary>{ words::WITH_ANSWERS }</summary>{ heading(words::ANSWERS) }{ for answers }</details>

@@ -74,9 +74,15 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         let existing = outcome.and_then(|own| words::existing_grade(own.given?, own.earned, own.saved != own.given));
         student(assignment, row, &marks[place], is_undecided(place), points, existing)
     };
+    let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
+    let without_points = (points.is_some() && undecided > 0).then(|| words::SOME_WITHOUT_POINTS.to_owned());
+    let remarks = [words::ids_lacking(&marks), without_points, remark];
     html! {
         <>
-            <p class="lead" role="status">{ words::totals(&marks, (0..marks.len()).filter(|row| is_undecided(*row)).count()) }</p>
+            <p class="lead" role="status">{ words::totals(&marks, undecided) }</p>
+            if submissions.have_several_tasks {
+                <p id="several-tasks"><b>{ sentence(words::SEVERAL_TASKS) }</b></p>
+            }
             <p class="marking">
                 if worksheet.is_ok() {
                     <label>
@@ -100,7 +106,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                 }
                 <button type="button" class="link" id="save-marks" onclick={saver("marks", Some(class::to_csv(table, &marks)))}>{ words::SAVE }</button>
             </p>
-            <div id="worksheet-remarks" aria-live="polite">{ for words::ids_lacking(&marks).iter().chain(&remark).map(|own| note(own)) }</div>
+            <div id="worksheet-remarks" aria-live="polite">{ for remarks.iter().flatten().map(|own| note(own)) }</div>
             <table class="marks">
                 <thead><tr>{ for words::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for (0..marks.len()).map(line) }</tbody>

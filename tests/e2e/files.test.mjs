@@ -80,6 +80,16 @@ test("names keep their letters, unreadable rows stand apart, and the saved marks
     assert.match(csv, /^\uFEFF"Name","ID","Solved","Why not","Notes"\r\n"José","1","yes","",""\r\n"'=1\+1","2","unreadable"/);
   }));
 
+test("marking says so if the links answer several tasks", () =>
+  visit("", async (page) => {
+    const link = (id) => `https://example.org/?challenge=${id}${run}`;
+    await upload(page, `Ada,${link("unseat-a-leader")}\nBo,${link("unseat-a-leader")}\nCy,${link("winner-of-term-4")}\n`);
+    await says(page.locator("#several-tasks"), /^The links answer several tasks, but the marks and points are for this one alone/);
+    await upload(page, `Ada,${link("unseat-a-leader")}\nBo,${run}\n`);
+    await says(page.locator(".lead"), /^2 of 2 have solved it/);
+    assert.equal(await page.locator("#several-tasks").count(), 0);
+  }));
+
 test("a long marking shows its progress and can be cancelled", () =>
   visit("", async (page) => {
     const cancelled = await cancelAtProgress(page);

@@ -68,20 +68,18 @@ test("in the single file, a lecturer gets from the opening screen to the slides,
   assert.deepEqual(await printed(), { question: true, answer: true });
   await page.goBack();
 
-  const download = async (name) => (await Promise.all([page.waitForEvent("download"), button(page, name).click()]))[0];
-  const ownCopy = await download("Hand out the homework");
-  assert.equal(JSON.parse(readFileSync(await ownCopy.path(), "utf8")).decks, undefined);
+  await button(page, "Hand out the homework").click();
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Save for your students").click()]);
   const homework = join(folder, "homework.html");
-  await (await download("Save for your students")).saveAs(homework);
+  await saved.saveAs(homework);
   assertQuiet(page);
 
+  // It is one task, so that each student hands in one link.
   const student = await fromDisk(t, pathToFileURL(homework));
-  await headline(student, /Total order broadcast/);
-  const challenges = plan.challenges[0].challenges.map((id) => read(`challenges/${id}`));
-  for (const { title } of [...challenges, ...plan.practice]) await student.getByRole("listitem").filter({ hasText: title }).waitFor();
+  await student.getByLabel("Your e-mail address").fill("ada@example.org");
   assert.equal(await anchor(student, "Teach").or(student.getByText(plan.decks[0].title)).count(), 0);
-  await student.getByText(challenges[0].title).click();
-  await student.getByText(challenges[0].mission).waitFor();
+  await button(student, "Begin").click();
+  await student.getByText("Question 1 of 8").waitFor();
   assertQuiet(student);
 });
 

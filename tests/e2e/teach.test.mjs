@@ -270,7 +270,7 @@ test("a lecturer presents and prints a course from its editor", async (t) => {
   await says(page.getByRole("navigation", { name: "Slides" }), /Tuesday/);
   await page.goBack();
   await button(page, "Print the handout").click();
-  await says(page.locator(".paper"), /^Week 5.*Tuesday.*Homework.*Unseat/s);
+  await says(page.locator(".paper"), /^Week 5.*Tuesday.*Tasks.*Unseat/s);
   await page.reload();
   await eventually(async () => assert.equal(await page.locator(".paper .slide").count(), 2));
   await page.goBack();

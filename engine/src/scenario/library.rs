@@ -133,7 +133,7 @@ pub struct Group {
 /// The scenarios that a visitor sees first. What to watch in them begins with a short sentence.
 pub const GROUPS: &[Group] = &[
     Group {
-        title: "Rival leaders",
+        title: "Split brain and leader change",
         pictures: &[("raft-two-leaders", 3400), ("raft-figure-8", 148), ("zab-epochs", 3100), ("storm-raft", 2300)],
     },
     Group {

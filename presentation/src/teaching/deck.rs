@@ -52,7 +52,7 @@ pub mod internal {
     /// The labels and sentences of a course on paper.
     pub mod words {
         pub const PRINT: &str = "Print the handout";
-        pub const HOMEWORK: &str = "Homework";
+        pub const TASKS: &str = "Tasks";
         pub const SAMPLE_QUESTIONS: &str = "These are sample questions. The playground gives you your own \
             questions of the same kinds. Where the choices have boxes, select all that apply.";
         pub const ANSWERS: &str = "Answers to the questions on the slides";

@@ -86,6 +86,11 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
         .then(|| preview(places::words::PRESENT, first_deck));
     html! {
         <>
+            <p class="onward">
+                { present }
+                { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
+                { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
+            </p>
             { text_field(&actions, key, words::TITLE, "/title", 100) }
             { typed_field(words::LANGUAGE, language, 35, set_language) }
             <div class="course-editor">
@@ -96,11 +101,6 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 <section aria-label={words::ORDER}>
                     <h2>{ words::ORDER }</h2>
                     { contents::list(&edited) }
-                    <p class="onward">
-                        { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
-                        { present }
-                        { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
-                    </p>
                 </section>
             </div>
         </>

@@ -75,14 +75,16 @@ fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
     });
     let copy = actions
         .on_with(address.clone(), |actions, address| actions.spawn(async move |own| own.edit_copy(&address).await));
+    let line = |to: Destination, title: &str, about: &str| {
+        html! { <li><Link {to}>{ title }</Link>{ " " }<span class="soft">{ about }</span></li> }
+    };
     let mut slides = 0;
     let part = |deck: &Rc<Deck>| {
         let to = Destination::Deck(address.clone(), slides);
         slides += deck.slides.len();
-        html! { <li><Link {to}>{ &deck.title }</Link>{ " " }<span class="soft">{ outline::words::slides(deck.slides.len()) }</span></li> }
+        line(to, &deck.title, &outline::words::slides(deck.slides.len()))
     };
     let parts: Html = course.decks.iter().map(part).collect();
-    let task = |title: &str, about: &str| html! { <li>{ title }{ " " }<span class="soft">{ about }</span></li> };
     html! {
         <section class="lessons plan">
             <h1>{ &course.title }</h1>
@@ -95,10 +97,11 @@ fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
             <h2>{ words::TIMETABLE }</h2>
             <ol>{ parts }</ol>
             <h2>{ homework::words::HOMEWORK }</h2>
+            <p>{ for course.practice.iter().map(|set| words::homework(set.questions.len())) }</p>
+            <h2>{ words::FURTHER_TASKS }</h2>
             <ul>
-                { for course.listed_challenges().map(|own| task(&own.title, own.scenario.protocol.title)) }
-                { for course.practice.iter().map(|set| task(&set.title, &outline::words::questions(0, set.questions.len()))) }
-                { for course.exercises.iter().map(|own| task(&own.title, &own.summary)) }
+                { for course.listed_challenges().map(|own| line(Destination::Challenge(own.id.clone()), &own.title, own.scenario.protocol.title)) }
+                { for course.exercises.iter().map(|own| line(Destination::Workbench(own.key.clone()), &own.title, &own.summary)) }
             </ul>
         </section>
     }

@@ -29,7 +29,7 @@ pub const PREPARE_NOTE: &str = "Give students the handout, and keep your own fil
 pub const STUDENTS_COPY: &str = "This is the students’ copy. It can mark their runs, but only your own file judges a claim that a challenge is impossible.";
 pub const NO_HOMEWORK: &str =
     "This file holds no homework. Open your own copy (JSON), or the HTML file that you saved for your students.";
-pub const SET_NOTE: &str = "Give students this link. Each of them gets other questions.";
+pub const SET_NOTE: &str = "Give students this link. Each of them gets different questions.";
 pub const FINDING: &str = "Replaying your solution on each instance …";
 pub const READY: &str = "Ready to hand out";
 pub const NO_HANDOUT: &str = "This file makes no handout.";

@@ -1,9 +1,10 @@
 //! What a table says about each submission besides its answer: whether it was submitted, and when.
 
 use super::time::{self, Readings, Time};
-use super::words;
+use super::{SAMPLE_LINKS, title_in, words};
+use crate::teaching::homework::Sheet;
 use consensus_engine::InputError;
-use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table};
+use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table, named_challenge};
 
 // These lists are separated by bars.
 
@@ -27,6 +28,8 @@ pub struct Submissions {
     pub(super) rows: Vec<Submission>,
     /// The heading of the column with the times of submission.
     time_column: Option<String>,
+    /// Whether the links answer more than one task.
+    pub have_several_tasks: bool,
 }
 
 #[derive(Clone, PartialEq, Eq)]
@@ -80,7 +83,8 @@ impl Submissions {
             }
         };
         let rows = table.rows.iter().zip(times).map(submission).collect();
-        Submissions { rows, time_column: time_column.map(|column| table.columns[column].clone()) }
+        let time_column = time_column.map(|column| table.columns[column].clone());
+        Submissions { rows, time_column, have_several_tasks: has_several_tasks(table) }
     }
 
     /// Returns whether a deadline can be checked.
@@ -123,8 +127,21 @@ impl Submissions {
     /// Returns what the user of a command should know about the flagged `marks`.
     pub fn notices(&self, marks: &[Mark], deadline: Option<Time>) -> Vec<String> {
         let times = self.time_column.as_ref().map(|column| words::times_taken(column, deadline.is_some()));
-        times.into_iter().chain(words::ids_lacking(marks)).collect()
+        let tasks = self.have_several_tasks.then(|| words::SEVERAL_TASKS.to_owned());
+        times.into_iter().chain(words::ids_lacking(marks)).chain(tasks).collect()
     }
+}
+
+/// Returns whether the links of a table name different tasks. A link to a challenge can have its id, its title, or both.
+fn has_several_tasks(table: &Table) -> bool {
+    let (mut ids, mut titles, mut sets) = (Vec::new(), Vec::new(), Vec::new());
+    for link in table.rows.iter().flat_map(Row::links).filter(|link| link.intact).take(SAMPLE_LINKS) {
+        ids.extend(named_challenge(link));
+        titles.extend(title_in(link));
+        sets.extend(Sheet::from_link(link).and_then(Result::ok).map(|sheet| sheet.set.id.clone()));
+    }
+    let has_both_kinds = !sets.is_empty() && ids.len() + titles.len() > 0;
+    has_both_kinds || [ids, titles, sets].iter().any(|names| names.iter().any(|name| *name != names[0]))
 }
 
 impl Submission {

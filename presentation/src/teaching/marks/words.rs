@@ -37,6 +37,9 @@ pub(super) const NO_TIMES: &str =
 pub const WORKSHEET_NOTE: &str = "Only the empty grades are filled in. Upload the file to Moodle as it is.";
 pub const DECIDE: &str = "These answers need your decision";
 pub const DECISIONS: [&str; 3] = ["Leave the grade empty", "Give full points", "Give 0 points"];
+pub const SEVERAL_TASKS: &str =
+    "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
+pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
 pub const NO_GRADES: &str = "no column “Grade” for points was recognised; download the grading worksheet of an assignment that is graded in points, if necessary in English";
 pub const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";
 pub const NO_LINK_BELONGS: &str = "none of the links belongs to this homework, so no points are filled in; mark with the version that you handed out, with the same setting for personal instances";

@@ -80,6 +80,9 @@ pub mod internal {
     pub const HAND_OUT: &str = "Hand out";
     pub const FORM: &str = "How do students get it?";
     pub const SAVE_FOR_STUDENTS: &str = "Save for your students";
+    pub const LINK_PER_TASK: &str =
+        "Each task has its own link and its own mark. In Moodle, make one assignment for each task.";
+    pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
     pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
 
     /// Says that handing out has saved the lecturer's copy.

@@ -46,7 +46,7 @@ pub const TRIAL_ID: &str = "trial";
 pub const CHANGED: &str =
     "You have changed the challenge since you handed it out. Marking uses the version that you handed out last.";
 
-pub const FAIR: &str = "Your solution meets the goal, and doing nothing does not.";
+pub const FAIR: &str = "Your solution meets the goal. Waiting alone misses it.";
 pub const IMPOSSIBLE: &str =
     "Students win this challenge by claiming that it is impossible. The checker judges the claim.";
 pub const TRYING: &str = "Trying random moves …";
