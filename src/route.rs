@@ -161,7 +161,8 @@ impl Route {
 
 /// The shipped lessons that have gained steps before their released ones: the id, and the numbers of steps then and now. In
 /// their addresses, `step` keeps its released meaning, and `part` counts all steps.
-const EXTENDED: [(&str, usize, usize); 2] = [("paxos", 5, 7), ("the-answer-came-first", 4, 6)];
+const EXTENDED: [(&str, usize, usize); 3] =
+    [("paxos", 5, 7), ("the-answer-came-first", 4, 6), ("same-crash-four-protocols", 5, 6)];
 
 fn is_extended(lesson: &str) -> bool {
     EXTENDED.iter().any(|(id, ..)| *id == lesson)

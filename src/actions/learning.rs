@@ -17,7 +17,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Condition, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
-use consensus_presentation::homework::{student_of, words::CHANGED};
+use consensus_presentation::homework::{student_of, words::internal::CHANGED};
 use consensus_presentation::learning::course::{Attempt, pages};
 use consensus_presentation::learning::help::{Helped, Offer};
 use consensus_presentation::learning::right_answer::RightAnswer;

@@ -99,7 +99,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                     { task(&actions, attempt) }
                 }
                 { homework::owner(&actions, challenge) }
-                { all_challenges() }
+                { all_challenges(&actions) }
             </p>
             if met {
                 <h1 class="right">{ words::SOLVED }</h1>
@@ -221,8 +221,12 @@ fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
     html! { <span lang={actions.language(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
 }
 
-fn all_challenges() -> Html {
-    html! { <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::places::words::ALL_CHALLENGES }</Link> }
+fn all_challenges(actions: &Actions) -> Html {
+    html! {
+        if actions.state().only_task().is_none() {
+            <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::places::words::ALL_CHALLENGES }</Link>
+        }
+    }
 }
 
 /// The head while the page shows the author's solution.
@@ -234,7 +238,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 { task(actions, attempt) }
-                { all_challenges() }
+                { all_challenges(actions) }
             </p>
             <h1>{ words::SOLUTION }</h1>
             if possible {

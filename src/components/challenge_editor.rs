@@ -10,7 +10,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_presentation::authoring::Draft;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
 use consensus_presentation::authoring::internal::{ChallengeFile, Fields, Limits};
-use consensus_presentation::homework::words::ID_FIELD;
+use consensus_presentation::homework::words::internal::ID_FIELD;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -176,7 +176,7 @@ fn solution(&Editing { actions, key, draft }: &Editing<'_>) -> Html {
         html! { <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()} selected={moment.event == takeover}>{ moment.words }</option> }
     };
     let moments = challenge::takeovers(&run, takeover);
-    let steps: Vec<String> = steps.iter().filter_map(|step| words::step_in(step, &run.scenario)).collect();
+    let steps: Vec<String> = steps.iter().filter_map(|step| words::internal::step_in(step, &run.scenario)).collect();
     let onchange = {
         let actions = actions.clone();
         move |event: Event| {

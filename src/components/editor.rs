@@ -39,7 +39,7 @@ fn frame(actions: &Actions, key: Key, draft: &Draft) -> Html {
             <p class="where"><b>{ words::kind(draft.kind) }</b></p>
             <h1>{ draft.title() }</h1>
             <p class="draft-tools">
-                <button type="button" class="button" id="hand-out" onclick={hand_out}>{ outline::words::HAND_OUT }</button>
+                <button type="button" class="button" id="hand-out" onclick={hand_out}>{ outline::words::internal::HAND_OUT }</button>
                 <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()} onclick={undo}>{ words::UNDO }</button>
                 <button type="button" class="tool" id="redo-draft" aria-disabled={(!history.can_redo()).to_string()} onclick={redo}>{ words::REDO }</button>
                 <button type="button" class="tool" id="save-draft" title={words::SAVE_NOTE} onclick={save}>{ words::SAVE }</button>

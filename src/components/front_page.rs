@@ -50,7 +50,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
         <>
             <h1 class="course-title" lang={course.language.clone()}>{ &course.title }</h1>
             if let Some(cause) = &course.fault {
-                <p class="dead-end" role="alert">{ words::stored_copy(cause) }</p>
+                <p class="dead-end" role="alert">{ words::internal::stored_copy(cause) }</p>
             }
             <div class="onward">{ lessons::onward(actions, course) }<span class="soft">{ progress }</span></div>
             <div class="map front-page">

@@ -128,19 +128,19 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
     };
     let lacks = [Part::Practice, Part::Exercise, Part::Deck].iter().any(|part| !part.items(&material.file).is_empty());
     let about_form = match chosen {
-        Form::Package => (lacks && source.id().is_none()).then_some(outline::words::PACKAGE_LACKS),
-        _ => (source.assignments.len() > 1).then_some(outline::words::LINK_PER_TASK),
+        Form::Package => (lacks && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS),
+        _ => (source.assignments.len() > 1).then_some(outline::words::internal::LINK_PER_TASK),
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
     html! {
         <>
             <h1>{ words::READY }</h1>
             if let Some((_, name)) = &material.draft {
-                <p class="lead">{ outline::words::own_copy_saved(name) }</p>
+                <p class="lead">{ outline::words::internal::own_copy_saved(name) }</p>
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
-            <fieldset class="forms"><legend>{ outline::words::FORM }</legend>{ for FORMS.into_iter().filter(fits).map(choice) }</fieldset>
+            <fieldset class="forms"><legend>{ outline::words::internal::FORM }</legend>{ for FORMS.into_iter().filter(fits).map(choice) }</fieldset>
             <p id="about-form" role="status"><b>{ about_form }</b></p>
             if has_challenge {
                 <label><input type="checkbox" id="keep-hints" checked={*hints} onchange={dom::bind(&hints, dom::checked)} />{ " " }{ words::KEEP_HINTS }</label>
@@ -155,11 +155,14 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
                     { share::file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
                 } else {
                     <p class="onward">
-                        <button type="button" class="button" onclick={hand_out}>{ outline::words::SAVE_FOR_STUDENTS }</button>
+                        <button type="button" class="button" onclick={hand_out}>{ outline::words::internal::SAVE_FOR_STUDENTS }</button>
                         <b id="saved" role="status">{ &*status }</b>
                     </p>
                 }
             </div>
+            if source.id().is_none() {
+                <p class="remark">{ outline::words::internal::TITLE_KEEPS_PROGRESS }</p>
+            }
             { for copy.notices().into_iter().map(|notice| html! { <p class="remark">{ notice }</p> }) }
         </>
     }

@@ -87,10 +87,10 @@ fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
     html! {
         <>
             <h1>{ words::PERSONAL }</h1>
-            <p class="lead">{ asked.is_none().then_some(words::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }</p>
+            <p class="lead">{ asked.is_none().then_some(words::internal::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }</p>
             <form class="reason" {onsubmit}>
                 <label>
-                    { words::your_id(asked) }
+                    { words::internal::your_id(asked) }
                     <input type="text" id="student-id" ref={field} required=true autocapitalize="none" spellcheck="false"
                         ~defaultValue={storage::read(STORED_ID).unwrap_or_default()} {oninput} />
                 </label>

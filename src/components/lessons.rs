@@ -2,13 +2,14 @@
 
 use super::file::{OpenBytes, save};
 use super::filter;
+use super::link::Link;
 use crate::actions::Actions;
 use crate::courses::Course;
 use crate::route::{Filter, Page};
 use crate::{learner, places};
 use consensus_engine::learning::class;
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_presentation::homework::words::CHANGED_SINCE;
+use consensus_presentation::homework::words::internal::CHANGED_SINCE;
 use consensus_presentation::learning::words::{self, internal as path_words};
 use consensus_presentation::record::internal::{next_lesson, to_retry};
 use consensus_presentation::{record, topics};
@@ -50,6 +51,10 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
             <div class="onward">
                 { onward(actions, course) }
                 <span class="soft">{ (in_core > 0).then(|| path_words::done(in_core, core.len())) }</span>
+                if in_core == core.len() {
+                    <Link class="link" to={Page::Remember}>{ path_words::REVISE }</Link>
+                    <Link class="link" to={Page::Test}>{ path_words::TEST }</Link>
+                }
             </div>
             <div class="map core-path">{ lists.next() }</div>
             <details class="deeper" {open}>

@@ -49,7 +49,7 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
     let notices = table.notices.iter().filter(|notice| Some(notice.as_str()) != table.roles_notice());
     let cannot_judge =
         assignment.as_ref().and_then(Assignment::challenge).is_some_and(|own| own.handout) && table.has_claims();
-    let doubt = class.doubt(*chosen).or_else(|| cannot_judge.then(|| words::NEEDS_OWN_COPY.to_owned()));
+    let doubt = class.doubt(*chosen).or_else(|| cannot_judge.then(|| words::internal::NEEDS_OWN_COPY.to_owned()));
     html! {
         <>
             <h1>{ assignment.as_ref().map_or(words::TITLE, Assignment::title) }</h1>

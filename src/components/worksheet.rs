@@ -55,33 +55,34 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                 policy.accepted.retain(|other| *other != flag);
                 policy.accepted.extend(dom::checked(event).then_some(flag));
             });
-            boxes.push(checkbox(words::accept(flag), policy.accepted.contains(&flag), onchange));
+            boxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
         }
     }
     if policy.regrade || (0..marks.len()).filter_map(outcome).any(|own| own.given.is_some() && own.earned != own.saved)
     {
         let onchange = change(&policy, |policy, event| policy.regrade = dom::checked(event));
-        boxes.push(checkbox(words::REGRADE, policy.regrade, onchange));
+        boxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
     }
     let saver = |kind: &str, text: Option<String>| {
-        let name = words::file_name(assignment.title(), kind);
+        let name = words::internal::file_name(assignment.title(), kind);
         Callback::from(move |_: MouseEvent| text.iter().for_each(|text| save(&name, text)))
     };
     let filled = points.and_then(|(worksheet, points)| worksheet.fill_by(&marks, points, &policy).ok());
     let line = |place: usize| {
         let (row, outcome) = (&table.rows[place], outcome(place));
         let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
-        let existing = outcome.and_then(|own| words::existing_grade(own.given?, own.earned, own.saved != own.given));
+        let existing =
+            outcome.and_then(|own| words::internal::existing_grade(own.given?, own.earned, own.saved != own.given));
         student(assignment, row, &marks[place], is_undecided(place), points, existing)
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
-    let without_points = (points.is_some() && undecided > 0).then(|| words::SOME_WITHOUT_POINTS.to_owned());
-    let remarks = [words::ids_lacking(&marks), without_points, remark];
+    let without_points = (points.is_some() && undecided > 0).then(|| words::internal::SOME_WITHOUT_POINTS.to_owned());
+    let remarks = [words::internal::ids_lacking(&marks), without_points, remark];
     html! {
         <>
-            <p class="lead" role="status">{ words::totals(&marks, undecided) }</p>
+            <p class="lead" role="status">{ words::internal::totals(&marks, undecided) }</p>
             if submissions.have_several_tasks {
-                <p id="several-tasks"><b>{ sentence(words::SEVERAL_TASKS) }</b></p>
+                <p id="several-tasks"><b>{ sentence(words::internal::SEVERAL_TASKS) }</b></p>
             }
             <p class="marking">
                 if worksheet.is_ok() {
@@ -93,7 +94,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                 }
                 if submissions.have_times() {
                     <label>
-                        { words::DEADLINE }{ " " }
+                        { words::internal::DEADLINE }{ " " }
                         <input id="deadline" class="short" type="datetime-local" oninput={dom::bind(&deadline, dom::value)} />
                     </label>
                 }
@@ -108,7 +109,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             </p>
             <div id="worksheet-remarks" aria-live="polite">{ for remarks.iter().flatten().map(|own| note(own)) }</div>
             <table class="marks">
-                <thead><tr>{ for words::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+                <thead><tr>{ for words::internal::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for (0..marks.len()).map(line) }</tbody>
             </table>
         </>
@@ -143,7 +144,7 @@ fn points_cell(row: usize, name: &str, outcome: Outcome, policy: &UseStateHandle
         policy.decisions.extend(CHOICES[dom::chosen(event)].map(|gives| (row, gives)));
     });
     html! {
-        <select aria-label={words::points_of(name)} {onchange}>{ for CHOICES.into_iter().zip(words::YOUR_DECISION).map(option) }</select>
+        <select aria-label={words::internal::points_of(name)} {onchange}>{ for CHOICES.into_iter().zip(words::internal::YOUR_DECISION).map(option) }</select>
     }
 }
 
@@ -173,7 +174,7 @@ fn student(
                     <p class="soft">{ &row.id }</p>
                 }
             </th>
-            <td class="solved">{ words::verdict(mark) }</td>
+            <td class="solved">{ words::internal::verdict(mark) }</td>
             if let Some(points) = points {
                 <td class="points">{ points }</td>
             }

@@ -65,7 +65,7 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
 
 test("the history offers and prints its visible stretch", async () => {
   const page = await open(stage, { address: link("raft-split-brain", "--at-ms", "3400"), colorScheme: "dark" });
-  await headline(page, /Cut off/);
+  await headline(page, /clients in the minority/);
   assert.match(await printed(page, "stage"), /Split brain: clients in the minority.*at 3\.400 s.*no message passes/);
   await button(page, "Diagram").click();
   assert.match(await printed(page, "history"), /request.*AppendEntries/);

@@ -64,7 +64,8 @@ test("under a heading in reveal.js, the controls are on the slide", async () => 
   for (const [number, run] of (await elements(page).all()).entries()) {
     await page.evaluate((number) => window.Reveal.slide(number), number);
     await button(await frameOf(run), "Play").waitFor();
-    await endsBetween(run.locator("iframe"), 640, 720);
+    // A run that needs less than its slide is centred there.
+    await endsBetween(run.locator("iframe"), 540, 720);
   }
   await page.context().close();
 });

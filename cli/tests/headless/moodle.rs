@@ -138,6 +138,26 @@ fn a_quiz_gets_points_and_the_words_of_a_hyperlink_are_left_open() {
 }
 
 #[test]
+fn each_attempt_at_a_quiz_gets_the_points_of_the_best_one() {
+    let row = |name: &str, status: &str, answer: &str| format!("{name},{name}@example.org,{status},-,{answer}\n");
+    let rows = [
+        row("a", "Finished", &link("a@example.org")),
+        row("a", "In progress", "-"),
+        row("b", "Finished", "click here"),
+        row("b", "In progress", "-"),
+        row("c", "In progress", "-"),
+    ];
+    let table = "Name,Email address,Status,Grade/4.00,Response 1\n".to_owned() + &rows.concat();
+    assert_eq!(points_in(3, &homework(), &table, &[]), ["4.00", "4.00", "", "", "0.00"]);
+}
+
+#[test]
+fn a_draft_that_holds_only_a_file_is_left_open() {
+    let table = worksheet(&[(SUBMITTED, "", "OWN"), ("Draft (not submitted) -  - ", "", "")]);
+    assert_eq!(points(&table, &[]), ["20.00", ""]);
+}
+
+#[test]
 fn ids_that_the_table_lacks_are_explained_and_can_be_accepted_unless_shared() {
     let [own, copied] = ["7001", "7002"].map(link);
     let table = worksheet(&[(SUBMITTED, "", &own), (SUBMITTED, "", &copied), (SUBMITTED, "", &copied)]);

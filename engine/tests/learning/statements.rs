@@ -99,7 +99,7 @@ fn a_comparison_changes_one_thing_at_a_time() {
 
     let crashes: Vec<_> = runs("same-crash-four-protocols", 4).collect();
     assert_eq!(crashes.iter().map(|run| run.protocol.id).collect::<Vec<_>>(), ["raft", "multi-paxos", "vr", "zab"]);
-    let set_up = |run: &Scenario| (run.nodes, run.network.clone(), run.script.last().cloned());
+    let set_up = |run: &Scenario| (run.nodes, run.network, run.script.last().cloned());
     assert!(crashes.iter().all(|run| set_up(run) == set_up(&crashes[0])));
 }
 

@@ -69,6 +69,8 @@ impl SideNote {
             Ability::NoSequencer => "without a sequencer",
             Ability::Apart => "cut off from the rest",
         };
-        (format!("{} of {}", upper(&number(self.have)), number(self.of)), text)
+        // Without the article, the size of a quorum would read as that of the cluster.
+        let article = if matches!(self.ability, Ability::TooFew) { "the " } else { "" };
+        (format!("{} of {article}{}", upper(&number(self.have)), number(self.of)), text)
     }
 }

@@ -92,7 +92,7 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
             </p>
             { text_field(&actions, key, words::TITLE, "/title", 100) }
-            { typed_field(words::LANGUAGE, language, 35, set_language) }
+            { typed_field(words::internal::LANGUAGE, language, 35, set_language) }
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>
                     <h2>{ words::CHOOSE }</h2>

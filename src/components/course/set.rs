@@ -4,7 +4,7 @@ use super::Edited;
 use crate::dom;
 use consensus_engine::learning::practice::MOST_QUESTIONS;
 use consensus_presentation::authoring::internal::{Fields, SetFile};
-use consensus_presentation::homework::words::ID_FIELD;
+use consensus_presentation::homework::words::internal::ID_FIELD;
 use consensus_presentation::outline::{At, count_questions, set_count, words};
 use consensus_presentation::practice::{KINDS, Kind};
 use serde_json::Value;

@@ -4,13 +4,7 @@ pub const HOMEWORK: &str = "Homework";
 pub const ID: &str = "Your student ID";
 pub const PERSONAL: &str = "This homework is personal.";
 pub const ID_NOTE: &str = "The link that you hand in counts only for this ID.";
-pub const ADDRESS_NOTE: &str =
-    "Enter the e-mail address that you use in this course, unless your teacher has asked for another ID.";
-pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
 pub(super) const LISTED_ID: &str = "student ID";
-pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
-pub const CHANGED_SINCE: &str = "Changed: solve it again";
-pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 pub const BEGIN: &str = "Begin";
 pub const CHANGE_ID: &str = "Change the ID";
 pub const CLAIMED: &str = "You claim that it cannot be done.";
@@ -58,11 +52,6 @@ pub const CLAIMS: &str =
 
 pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
 pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
-
-/// Labels the field for the ID that the lecturer has `asked` for.
-pub fn your_id(asked: Option<&str>) -> String {
-    format!("Your {}", asked.unwrap_or("e-mail address"))
-}
 
 /// Says why all students get the same run.
 pub fn shared(cause: &str) -> String {
@@ -156,5 +145,20 @@ pub fn not_on_the_site(path: &str) -> String {
 
 pub fn saved_for_students(name: &str) -> String {
     let saved = format!("Saved for your students as {name}.");
-    if name.ends_with("-scorm.zip") { format!("{saved} {PACKAGE_NOTE}") } else { saved }
+    if name.ends_with("-scorm.zip") { format!("{saved} {}", internal::PACKAGE_NOTE) } else { saved }
+}
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub const ADDRESS_NOTE: &str =
+        "Enter the e-mail address that you use in this course, unless your teacher has asked for another ID.";
+    pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
+    pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
+    pub const CHANGED_SINCE: &str = "Changed: solve it again";
+    pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
+    /// Labels the field for the ID that the lecturer has `asked` for.
+    pub fn your_id(asked: Option<&str>) -> String {
+        format!("Your {}", asked.unwrap_or("e-mail address"))
+    }
 }

@@ -225,6 +225,8 @@ pub mod internal {
     use crate::english::{count, joined, upper};
 
     pub const CORE_PATH: &str = "The core path";
+    pub const REVISE: &str = "Read the one-page summary";
+    pub const TEST: &str = "Test yourself";
     pub const DEEPER: &str = "Going deeper";
     pub const LONG_SUMMARY: &str = "All lessons, with sources";
     pub const ONE_PAGE: &str = ": the core path on one page";

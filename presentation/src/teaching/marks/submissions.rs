@@ -68,7 +68,10 @@ impl Submissions {
             let status = cell(row, status_column);
             let has_text = Row::has_submission(row) && (!has_names || row.links().next().is_some());
             let is_submitted = match status_column {
-                Some(_) => state(row).is_some_and(|own| submitted.contains(&own) || own.starts_with("Submitted")),
+                Some(_) => state(row).is_some_and(|own| {
+                    let is_saved_draft = has(own, UNSUBMITTED) && readings != [None; 2];
+                    submitted.contains(&own) || own.starts_with("Submitted") || is_saved_draft
+                }),
                 None => readings != [None; 2],
             };
             Submission {
@@ -127,8 +130,8 @@ impl Submissions {
     /// Returns what the user of a command should know about the flagged `marks`.
     pub fn notices(&self, marks: &[Mark], deadline: Option<Time>) -> Vec<String> {
         let times = self.time_column.as_ref().map(|column| words::times_taken(column, deadline.is_some()));
-        let tasks = self.have_several_tasks.then(|| words::SEVERAL_TASKS.to_owned());
-        times.into_iter().chain(words::ids_lacking(marks)).chain(tasks).collect()
+        let tasks = self.have_several_tasks.then(|| words::internal::SEVERAL_TASKS.to_owned());
+        times.into_iter().chain(words::internal::ids_lacking(marks)).chain(tasks).collect()
     }
 }
 

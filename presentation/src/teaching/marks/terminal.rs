@@ -40,7 +40,7 @@ pub fn table(assignment: &Assignment, table: &Table, marks: &[Mark]) -> String {
     for status in rare.into_iter().filter(|status| count(*status) > 0) {
         text += &format!(", {} {}", count(status), status.word());
     }
-    if words::ids_lacking(marks).is_some() && count(Status::OtherId) > 0 {
+    if words::internal::ids_lacking(marks).is_some() && count(Status::OtherId) > 0 {
         text += " (right, but the IDs could not be checked)";
     }
     let flagged = marks.iter().filter(|mark| !rare.contains(&mark.status) && mark.is_undecided(&[])).count();

@@ -10,8 +10,6 @@ pub const MOODLE: &str = "In Moodle, let students hand in their link as “Onlin
 pub const CHALLENGE: &str = "Challenge";
 pub const NO_CHOICE: &str = "Choose a challenge";
 pub const CHOOSE: &str = "The links do not show which challenge this is. Choose it, or open its file.";
-pub const NEEDS_OWN_COPY: &str =
-    "This is the students’ copy, which cannot judge the claim that a challenge is impossible. Open your own copy.";
 pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Remarks"];
 pub const ROLES: &str = "The columns of your table";
 pub const NO_COLUMN: &str = "Choose a column";
@@ -22,11 +20,8 @@ pub const CANCEL: &str = "Cancel";
 pub const SAVE: &str = "Save as a table (CSV)";
 pub const POINTS: &str = "Points for a right answer";
 pub const SAVE_WORKSHEET: &str = "Save with points";
-pub const DEADLINE: &str = "Deadline";
-pub const REGRADE: &str = "Replace existing grades";
-pub const YOUR_DECISION: [&str; 3] = ["Decide …", "Give the points", "Give 0 points"];
 pub(super) const UPLOAD_WORKSHEET: &str = "upload the saved file to Moodle as it is";
-pub(super) const IMPORT_QUIZ: &str = "a quiz takes no upload, so import the saved file in Moodle under Grades → Import → CSV file, and match the students by e-mail address";
+pub(super) const IMPORT_QUIZ: &str = "a quiz takes no upload, so import the saved file in Moodle under Grades → Import → CSV file, and match the students by e-mail address; each student gets the points of their best attempt";
 pub(super) const SET_CHANGED: &str = "the questions have changed since this link was made";
 pub(super) const ONLY_TEXT: &str =
     "the answer is text without a link; Moodle exports only the words of a hyperlink, so look at the submission there";
@@ -37,9 +32,6 @@ pub(super) const NO_TIMES: &str =
 pub const WORKSHEET_NOTE: &str = "Only the empty grades are filled in. Upload the file to Moodle as it is.";
 pub const DECIDE: &str = "These answers need your decision";
 pub const DECISIONS: [&str; 3] = ["Leave the grade empty", "Give full points", "Give 0 points"];
-pub const SEVERAL_TASKS: &str =
-    "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
-pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
 pub const NO_GRADES: &str = "no column “Grade” for points was recognised; download the grading worksheet of an assignment that is graded in points, if necessary in English";
 pub const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";
 pub const NO_LINK_BELONGS: &str = "none of the links belongs to this homework, so no points are filled in; mark with the version that you handed out, with the same setting for personal instances";
@@ -106,83 +98,6 @@ pub fn marked(done: usize, all: usize) -> String {
 /// Says how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
     totals(marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
-}
-
-/// Says how many have solved the challenge, and that the lecturer has to decide on `undecided` answers.
-pub fn totals(marks: &[Mark], undecided: usize) -> String {
-    let with = |status| marks.iter().filter(|mark| mark.status == status).count();
-    let mut text = match (with(Status::Met), with(Status::OtherId)) {
-        (0, right @ 1..) => format!("{right} of {} have solved it, but their IDs could not be checked.", marks.len()),
-        (met, _) => format!("{met} of {} have solved it.", marks.len()),
-    };
-    if undecided > 0 {
-        text += &format!(" Decide on {}.", count(undecided, "answer"));
-    }
-    text
-}
-
-/// Says why no link can be matched to its student, if that is so.
-pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
-    let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
-    marks.iter().all(|mark| mark.status != Status::Met && mark.score.is_none()).then(|| {
-        format!(
-            "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
-             these answers unchecked"
-        )
-    })
-}
-
-/// Labels the choice to count all answers with one of [`Flag::ACCEPTABLE`].
-pub fn accept(flag: Flag) -> &'static str {
-    match flag {
-        Flag::Late => "Count late answers",
-        Flag::Draft => "Count drafts",
-        _ => "Count unknown IDs",
-    }
-}
-
-/// Labels the choice of the points for a student.
-pub fn points_of(name: &str) -> String {
-    format!("Points for {name}")
-}
-
-/// Says what becomes of a grade that the worksheet has, if that is not obvious.
-pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
-    match earned {
-        None => Some(format!("the existing grade is {given}")),
-        Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
-        Some(earned) => {
-            (earned != given).then(|| format!("the existing grade stays, although this answer earns {earned}"))
-        }
-    }
-}
-
-/// Returns the headings of the table of marks.
-pub fn headings(has_points: bool) -> impl Iterator<Item = &'static str> {
-    let [name, solved, remarks] = COLUMNS;
-    [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
-}
-
-/// Answers "Is it solved?", with all that qualifies the answer.
-pub fn verdict(mark: &Mark) -> String {
-    let has = |flag| mark.flags.contains(&flag);
-    let mut text = match mark.status {
-        _ if has(Flag::NoLink) => "no link",
-        _ if has(Flag::Changed) => "other version",
-        status => status.word(),
-    }
-    .to_owned();
-    text.extend(mark.score.map(|own| format!(", {}", score(own))));
-    text.extend(
-        [Flag::Draft, Flag::Late].into_iter().filter(|flag| has(*flag)).map(|flag| format!(", {}", flag.name())),
-    );
-    text
-}
-
-/// Names a saved table after the `title` of its task.
-pub fn file_name(title: &str, kind: &str) -> String {
-    let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
 }
 
 pub(super) fn not_submitted(status: &str) -> String {
@@ -373,4 +288,97 @@ pub(super) fn equal_links(names: &str) -> String {
     format!(
         "{names} handed in a link that another student has, too; all get the points, because only a personal link shows who made it"
     )
+}
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    use super::*;
+
+    pub const NEEDS_OWN_COPY: &str =
+        "This is the students’ copy, which cannot judge the claim that a challenge is impossible. Open your own copy.";
+    pub const DEADLINE: &str = "Deadline";
+    pub const REGRADE: &str = "Replace existing grades";
+    pub const YOUR_DECISION: [&str; 3] = ["Decide …", "Give the points", "Give 0 points"];
+    pub const SEVERAL_TASKS: &str =
+        "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
+    pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
+    /// Says how many have solved the challenge, and that the lecturer has to decide on `undecided` answers.
+    pub fn totals(marks: &[Mark], undecided: usize) -> String {
+        let with = |status| marks.iter().filter(|mark| mark.status == status).count();
+        let mut text = match (with(Status::Met), with(Status::OtherId)) {
+            (0, right @ 1..) => {
+                format!("{right} of {} have solved it, but their IDs could not be checked.", marks.len())
+            }
+            (met, _) => format!("{met} of {} have solved it.", marks.len()),
+        };
+        if undecided > 0 {
+            text += &format!(" Decide on {}.", count(undecided, "answer"));
+        }
+        text
+    }
+
+    /// Says why no link can be matched to its student, if that is so.
+    pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
+        let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
+        marks.iter().all(|mark| mark.status != Status::Met && mark.score.is_none()).then(|| {
+        format!(
+            "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
+             these answers unchecked"
+        )
+    })
+    }
+
+    /// Labels the choice to count all answers with one of [`Flag::ACCEPTABLE`].
+    pub fn accept(flag: Flag) -> &'static str {
+        match flag {
+            Flag::Late => "Count late answers",
+            Flag::Draft => "Count drafts",
+            _ => "Count unknown IDs",
+        }
+    }
+
+    /// Labels the choice of the points for a student.
+    pub fn points_of(name: &str) -> String {
+        format!("Points for {name}")
+    }
+
+    /// Says what becomes of a grade that the worksheet has, if that is not obvious.
+    pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
+        match earned {
+            None => Some(format!("the existing grade is {given}")),
+            Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
+            Some(earned) => {
+                (earned != given).then(|| format!("the existing grade stays, although this answer earns {earned}"))
+            }
+        }
+    }
+
+    /// Returns the headings of the table of marks.
+    pub fn headings(has_points: bool) -> impl Iterator<Item = &'static str> {
+        let [name, solved, remarks] = COLUMNS;
+        [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
+    }
+
+    /// Answers "Is it solved?", with all that qualifies the answer.
+    pub fn verdict(mark: &Mark) -> String {
+        let has = |flag| mark.flags.contains(&flag);
+        let mut text = match mark.status {
+            _ if has(Flag::NoLink) => "no link",
+            _ if has(Flag::Changed) => "other version",
+            status => status.word(),
+        }
+        .to_owned();
+        text.extend(mark.score.map(|own| format!(", {}", score(own))));
+        text.extend(
+            [Flag::Draft, Flag::Late].into_iter().filter(|flag| has(*flag)).map(|flag| format!(", {}", flag.name())),
+        );
+        text
+    }
+
+    /// Names a saved table after the `title` of its task.
+    pub fn file_name(title: &str, kind: &str) -> String {
+        let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+        format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
+    }
 }

@@ -78,6 +78,8 @@ pub struct Worksheet {
 struct GradeCell {
     /// The name of the student.
     name: String,
+    /// The e-mail address by which the gradebook matches the rows of a quiz. It is empty in a worksheet.
+    address: String,
     /// The place in the text.
     span: Range<usize>,
     given: Option<Points>,
@@ -173,8 +175,11 @@ impl Worksheet {
             if !matches!(maximum, "" | "-") && Points::parse(maximum).is_none() {
                 unread_maximum.get_or_insert_with(|| maximum.to_owned());
             }
+            let is_address = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
+            let address = (0..record.cells.len()).map(|at| record.cell(text, at)).find(is_address);
             grades.push(GradeCell {
                 name: row.name.clone(),
+                address: address.filter(|_| quiz_maximum.is_some()).unwrap_or_default().to_lowercase(),
                 span: record.cells[grade].clone(),
                 given: Points::parse(given),
                 maximum: Points::parse(maximum),
@@ -245,19 +250,32 @@ impl Worksheet {
     }
 
     fn filled(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
-        let (mut text, mut copied, mut outcomes) = (String::new(), 0, Vec::new());
-        for (row, (cell, mark)) in self.grades.iter().zip(marks).enumerate() {
-            let outcome = self.outcome(row, mark, points, policy);
+        let rows = marks.iter().take(self.grades.len()).enumerate();
+        let outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
+        let (mut text, mut copied) = (String::new(), 0);
+        for (cell, saved) in self.grades.iter().zip(self.best_attempts(&outcomes)) {
             // The gradebook refuses a file with words in place of a grade.
-            if outcome.saved != cell.given || self.is_quiz && cell.given.is_none() {
+            if saved != cell.given || self.is_quiz && cell.given.is_none() {
                 text += &self.text[copied..cell.span.start];
-                let number = outcome.saved.map(|saved| saved.to_string()).unwrap_or_default();
+                let number = saved.map(|saved| saved.to_string()).unwrap_or_default();
                 text += &if cell.has_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
                 copied = cell.span.end;
             }
-            outcomes.push(outcome);
         }
         Filled { text: text + &self.text[copied..], notices: self.notices(marks, &outcomes, policy) }
+    }
+
+    /// Returns the grade to save in each row. All attempts of a student at a quiz get that of the best one, because the
+    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points.
+    fn best_attempts(&self, outcomes: &[Outcome]) -> Vec<Option<Points>> {
+        let rank = |saved: Option<Points>| (saved.unwrap_or(Points(0)), saved.is_none());
+        let mut best: IndexMap<&str, Option<Points>> = IndexMap::new();
+        let rows = || self.grades.iter().zip(outcomes).map(|(cell, outcome)| (cell.address.as_str(), outcome.saved));
+        for (address, saved) in rows().filter(|(address, _)| !address.is_empty()) {
+            let own = best.entry(address).or_insert(saved);
+            *own = std::cmp::max_by_key(*own, saved, |saved| rank(*saved));
+        }
+        rows().map(|(address, saved)| best.get(address).copied().unwrap_or(saved)).collect()
     }
 
     fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {

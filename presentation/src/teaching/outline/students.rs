@@ -83,7 +83,7 @@ impl StudentsCopy {
         let lessons = has_own(Part::Lesson).then(|| homework::words::LESSONS_STAY.to_owned());
         let shipped = Part::Challenge.items(&self.file).iter().any(|item| item.is_string());
         let shipped = shipped.then(|| words::SHIPPED_STAY.to_owned());
-        let slides = has_own(Part::Deck).then(|| words::SLIDES_STAY.to_owned());
+        let slides = has_own(Part::Deck).then(|| words::internal::SLIDES_STAY.to_owned());
         self.handouts.iter().flat_map(Handout::notices).chain(lessons).chain(shipped).chain(slides).collect()
     }
 }

@@ -70,9 +70,6 @@ pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
 pub const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
 pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
 
-#[doc(hidden)]
-pub use internal::*;
-
 /// What the page needs. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
@@ -83,6 +80,7 @@ pub mod internal {
     pub const LINK_PER_TASK: &str =
         "Each task has its own link and its own mark. In Moodle, make one assignment for each task.";
     pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
+    pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one that no other course has, and keep it.";
     pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
 
     /// Says that handing out has saved the lecturer's copy.

@@ -154,10 +154,6 @@ pub fn step(step: &Step) -> String {
 
 /// Describes a move of the solution as students are told it. The move may name a role, such as the leader.
 #[doc(hidden)]
-pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
-    instruction(&step.verb, scenario).map(|what| timed(step, what))
-}
-
 fn timed(step: &Step, what: String) -> String {
     step.at_us.map(|at| format!("{}: {what}", english::short_seconds(at))).unwrap_or(what)
 }
@@ -248,4 +244,12 @@ pub(super) fn texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFile) -> [
     let fits = !moves.is_empty() && with_moves.chars().count() <= TEXTS[1].most;
     let texts = [statement.clone(), if fits { with_moves } else { format!("{task}.") }, format!("{statement}.")];
     std::array::from_fn(|place| texts[place].chars().take(TEXTS[place].most).collect())
+}
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
+        instruction(&step.verb, scenario).map(|what| timed(step, what))
+    }
 }
