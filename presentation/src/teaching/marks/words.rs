@@ -97,7 +97,7 @@ pub fn marked(done: usize, all: usize) -> String {
 
 /// Says how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
-    totals(marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
+    internal::totals(marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
 }
 
 pub(super) fn not_submitted(status: &str) -> String {

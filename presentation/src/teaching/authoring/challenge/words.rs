@@ -249,6 +249,8 @@ pub(super) fn texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFile) -> [
 /// What the page needs. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    use super::*;
+
     pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
         instruction(&step.verb, scenario).map(|what| timed(step, what))
     }
