@@ -53,7 +53,7 @@ test("a link in a frame opens its run at its event, and nodes have their details
   const link = new URL(await there.getByLabel("Link").inputValue()).hash;
   const { event, hash } = await moment(there);
   // What the dialog offers for course notes shows the same run.
-  const html = await there.getByLabel("HTML").inputValue();
+  const html = await there.getByLabel("as a plain HTML frame").inputValue();
   assert(html.startsWith(`<iframe src="${stage.host.url}?view=embed${link}"`), html);
   await there.context().close();
   pages["/link.html"] = frame(link);

@@ -13,7 +13,7 @@ const temporary = mkdtempSync(join(tmpdir(), "hosting-"));
 /** Another build, in which the first group of lessons has another title. */
 const NEXT = join(temporary, "next");
 const COLLECTION = "lessons/collection.json";
-const GROUP = JSON.parse(readFileSync(join(DIST, COLLECTION), "utf8")).groups[0].title;
+const GROUP = JSON.parse(readFileSync(join(DIST, COLLECTION), "utf8")).groups[1].title;
 const buildOf = (folder) => JSON.parse(readFileSync(join(folder, "files.json"), "utf8")).build;
 const retitle = (folder, title) =>
   writeFileSync(join(folder, COLLECTION), readFileSync(join(DIST, COLLECTION), "utf8").replace(`"${GROUP}"`, `"${title}"`));
@@ -69,6 +69,7 @@ test("after one visit the page works offline, also after a new deployment, and h
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await page.goto(`${site.host.url}?offline`);
   await choose(page, "Lessons");
+  await page.getByText("Going deeper").click();
   await page.getByText("Of the next build").waitFor();
   await page.locator("[data-lesson]").first().click();
   await page.locator("#next-step").waitFor();
@@ -86,6 +87,7 @@ test("a lesson that the host's owner edits after the first visit is also the one
   await eventually(async () => assert((await page.evaluate(copy, COLLECTION)).includes("Edited")));
   await site.host.close();
   await choose(page, "Lessons");
+  await page.getByText("Going deeper").click();
   await page.getByText("Edited", { exact: true }).waitFor();
 });
 
