@@ -95,7 +95,7 @@ fn each_slide_prints_a_figure_and_each_question_has_an_answer() {
         let mut questions = 0;
         for slide in Part::Deck.items(&plan).into_iter().flat_map(slides) {
             let PrintedSlide { caption, figure, answer, .. } = PrintedSlide::of(&slide, Request::default());
-            assert!(figure.starts_with("<svg"), "{caption}");
+            assert!(figure.starts_with("<svg") && !figure.contains("The correct rule"), "{caption}");
             assert_ne!(answer.as_deref(), Some(""), "{caption}");
             questions += usize::from(answer.is_some());
         }

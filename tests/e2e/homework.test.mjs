@@ -235,11 +235,11 @@ test("a worksheet is saved with points, as the command line prints it", async ()
   const page = await prepare(stage, file);
   await upload(page, table("", ""));
   assert.equal((await download(page, "Save with points")).toString(), table("10.00", "0.00"));
-  await page.getByLabel("Points for a right answer").fill("12");
+  await page.getByLabel("Full points").fill("12");
   await says(page.locator("#worksheet-remarks"), /more than the maximum grade/);
   assert(await page.locator("#save-worksheet").isDisabled());
   await assertAccessible(page);
-  await page.getByLabel("Points for a right answer").fill("4");
+  await page.getByLabel("Full points").fill("4");
   const printed = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4");
   assert.equal((await download(page, "Save with points")).toString(), printed);
   assertQuiet(page);

@@ -124,6 +124,8 @@ pub struct Figure<'a> {
     shown: u64,
     request: Request,
     options: Options,
+    /// Whether it names the rule that a broken variant skips.
+    pub(crate) names_rule: bool,
     /// The places of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
@@ -171,7 +173,8 @@ impl<'a> Figure<'a> {
         let untraced = world.trace().events.len() < world.events() as usize;
         let (Request { from, to, .. }, options) = (request.clone(), options.clone());
         let (range, drawn) = Default::default();
-        let mut figure = Figure { given: session, replayed: None, shown, request, options, kinds, range, drawn };
+        let mut figure =
+            Figure { given: session, replayed: None, shown, request, options, names_rule: true, kinds, range, drawn };
         if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
             (figure.replayed, figure.shown) = (Some(replayed), shown);
@@ -209,7 +212,7 @@ impl<'a> Figure<'a> {
                 Some(_) => words::moment_of(session.world(), self.shown, self.title()),
                 None => self.title().to_owned(),
             };
-            (sheet.finish(session.world(), &title), advice)
+            (sheet.finish(session.world(), &title, self.names_rule), advice)
         })
     }
 

@@ -68,8 +68,8 @@ impl Sheet {
         f64::from(self.height) * 160.0 / PER_160_MM as f64
     }
 
-    /// Returns the SVG document.
-    pub fn finish(self, world: &World, title: &str) -> String {
+    /// Returns the SVG document. With `names_rule`, it names the rule that a broken variant skips.
+    pub fn finish(self, world: &World, title: &str, names_rule: bool) -> String {
         let scenario = world.scenario();
         let caption = if self.bare { String::new() } else { format!("{}, {}.", words::run(scenario), self.when) };
         let (margin, width, [heading, body, bold]) = match self.width_mm {
@@ -79,7 +79,7 @@ impl Sheet {
         let mut page = Page { svg: Svg::default(), margin, y: margin, width, said: String::new() };
         page.paragraph(title, heading, INK);
         page.paragraph(&caption, body, SOFT);
-        let rule = if self.bare { None } else { missing_rule(scenario) };
+        let rule = if self.bare || !names_rule { None } else { missing_rule(scenario) };
         page.paragraph(&rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default(), body, INK);
         page.svg.0 += &format!("<g transform=\"translate({margin} {})\">\n{}</g>\n", page.y + 6, self.svg.0);
         page.said += &self.description;

@@ -61,7 +61,7 @@ impl SideNote {
     /// Returns its title and the words below it.
     pub fn words(self) -> (String, &'static str) {
         let text = match self.ability {
-            Ability::TooFew => "that a quorum needs",
+            Ability::TooFew => return (format!("{} up, {} needed", self.have, self.of), "no quorum"),
             Ability::Quorum => "a quorum",
             Ability::CanElect => "a quorum, without a leader",
             Ability::NoQuorum => "no quorum",
@@ -69,8 +69,6 @@ impl SideNote {
             Ability::NoSequencer => "without a sequencer",
             Ability::Apart => "cut off from the rest",
         };
-        // Without the article, the size of a quorum would read as that of the cluster.
-        let article = if matches!(self.ability, Ability::TooFew) { "the " } else { "" };
-        (format!("{} of {article}{}", upper(&number(self.have)), number(self.of)), text)
+        (format!("{} of {}", upper(&number(self.have)), number(self.of)), text)
     }
 }

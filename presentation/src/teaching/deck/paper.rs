@@ -64,5 +64,8 @@ fn figure(run: &Run, request: Request) -> Result<String, String> {
             (session, Moment::Event(events))
         }
     };
-    Ok(Figure::of(&session, 0, &Request { to: request.to.or(Some(beginning)), ..request })?.svg())
+    let mut figure = Figure::of(&session, 0, &Request { to: request.to.or(Some(beginning)), ..request })?;
+    // The rule is often the answer to the slide's question.
+    figure.names_rule = false;
+    Ok(figure.svg())
 }
