@@ -1,10 +1,11 @@
 // Makes the manual of the site from `docs/`.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, serialize } from "parse5";
 import { MANUAL } from "../../www/scripts/loader/names.mjs";
 import { bundle } from "../bundles.mjs";
 import { find } from "../dom.mjs";
+import { filesIn } from "../folder.mjs";
 import { relink } from "./links.mjs";
 import { chapters, findMdbook, ROOT } from "./mdbook.mjs";
 import { addMovedAnchors, movedPages } from "./moved.mjs";
@@ -43,7 +44,7 @@ export async function manual() {
     addMovedAnchors(page, name);
     files.set(MANUAL + name, serialize(page));
   }
-  const folder = join(ROOT, "docs/pictures");
-  const pictures = readdirSync(folder).map((name) => /** @type {[string, Buffer]} */ ([`${MANUAL}pictures/${name}`, readFileSync(join(folder, name))]));
-  return { files, pictures: new Map(pictures), sections: searched };
+  const pictures = new Map();
+  for (const [name, bytes] of filesIn(join(ROOT, "docs/pictures"))) pictures.set(`${MANUAL}pictures/${name}`, bytes);
+  return { files, pictures, sections: searched };
 }
