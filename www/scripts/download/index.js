@@ -1,6 +1,6 @@
 // Saves the single file, with or without a course, and finds the course in a saved file.
 import { file } from "../files.js";
-import { COURSE, courseOf, withCourse } from "../loader/course.mjs";
+import { COURSE, courseOf, decodeText, withCourse } from "../loader/course.mjs";
 import { withHome } from "../loader/home.mjs";
 import { SINGLE_FILE } from "../loader/names.mjs";
 import { WORKER, pageIn, zipFolder } from "./folder.js";
@@ -40,7 +40,7 @@ export function courseIn(bytes) {
   const isZip = String.fromCharCode(...bytes.subarray(0, 2)) === "PK";
   try {
     const packaged = isZip && IN_PACKAGE.exec(pageIn(bytes, "playground.html"))?.[1];
-    if (packaged) return new TextDecoder().decode(Uint8Array.from(atob(packaged), (byte) => byte.charCodeAt(0)));
+    if (packaged) return decodeText(packaged);
     return courseOf(isZip ? pageIn(bytes) : new TextDecoder().decode(bytes));
   } catch {
     return undefined;

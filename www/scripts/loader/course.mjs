@@ -48,7 +48,7 @@ export const withoutCourse = (html) =>
  */
 export function courseOf(html) {
   const base64 = html.match(`<script data-course="" type="text/plain" data-file="${COURSE}">([A-Za-z0-9+/]*={0,2})</script>`)?.[1];
-  return base64 && new TextDecoder().decode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)));
+  return base64 && decodeText(base64);
 }
 
 /**
@@ -66,3 +66,9 @@ const escaped = (text) => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCo
 
 /** @param {string} text */
 const encode = (text) => btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(""));
+
+/**
+ * Returns the text of a file that a page holds in Base64.
+ * @param {string} base64
+ */
+export const decodeText = (base64) => new TextDecoder().decode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)));
