@@ -13,14 +13,16 @@ pub fn top(actions: &Actions, state: &State) -> Html {
     let present = Place::of(state);
     let place = |place: Place| {
         let id = format!("place-{}", place.title().to_lowercase());
-        html! { <Link class="tab" {id} to={place.route()} current={present == Some(place)}>{ place.title() }</Link> }
+        html! { <Link key={place.title()} class="tab" {id} to={place.route()} current={present == Some(place)}>{ place.title() }</Link> }
     };
     let searches = matches!(state.screen, Screen::Page(Page::Search(_)));
     // The handout of one task has no menus.
     let has_menus =
         present == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_)) || state.only_task().is_none();
+    // A lecturer's course decides which places there are, and its title where they stand. A link must not move under the pointer.
+    let has_places = has_menus && (state.course.is_some() || !crate::courses::is_own());
     let places =
-        Place::ALL.into_iter().filter(|own| has_menus && (present == Some(*own) || is_offered(state, &own.route())));
+        Place::ALL.into_iter().filter(|own| has_places && (present == Some(*own) || is_offered(state, &own.route())));
     html! {
         <header>
             <div class="top">
@@ -56,11 +58,11 @@ fn tabs(actions: &Actions, state: &State, present: &Feature) -> Html {
     let own = features().into_iter().filter(|feature| feature.is_tab && feature.place == present.place);
     let own = own.filter(|feature| teaches || feature.title == present.title || is_offered(state, &feature.route));
     let tab = |Feature { title, about, route, .. }: Feature| {
-        html! { <Link class="tab" title={about} to={route} current={title == present.title}>{ title }</Link> }
+        html! { <Link key={title} class="tab" title={about} to={route} current={title == present.title}>{ title }</Link> }
     };
     html! {
         <nav class="tabs" aria-label={present.place.title()}>
-            { for own.map(tab) }
+            <>{ for own.map(tab) }</>
             if teaches && crate::address::manual("").is_some() {
                 { link::manual("plans.html", "", "tab", html! { words::MANUAL }) }
             }

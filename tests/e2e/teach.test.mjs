@@ -199,6 +199,18 @@ test("a course offers Practice only if it has a practice set, and never Teach", 
   assertQuiet(page);
 });
 
+test("the header shows no place before the course has loaded, and a focused tab stays what it is", async (t) => {
+  const page = await open(t, { url: "about:blank" });
+  const requested = new Promise((hold) => page.route("**/week.json*", hold));
+  await page.goto(`${stage.host.url}?lessons=week.json`);
+  const request = await requested;
+  await hasMenus(page, ["Course"]);
+  await anchor(page, "Course").focus();
+  await request.fulfill({ json: COURSE });
+  await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Challenges", "Glossary", "Summary"]);
+  assert.equal(await page.locator(":focus").innerText(), "Course");
+});
+
 test("after a typo in a hosted course, a returning student keeps the stored copy", async (t) => {
   /** @type {Record<string, object | string>} */
   const files = { "week.json": { ...COURSE, practice: ["quiz"] }, "quiz.json": SET };
