@@ -123,7 +123,8 @@ test("a link to a comparison opens the comparison", async () => {
   await press(page, "c");
   await choose(page, "Compare with other protocols");
   await button(page, "three kinds of network").click();
-  const result = /stall/;
+  // The comparison of protocols stalls, too, and its headline can outlast the click.
+  const result = /^Raft .* network/;
   const there = await headline(page, result);
   await button(page, "Share").click();
   const address = new URL(await page.getByLabel("Link").inputValue()).hash;
