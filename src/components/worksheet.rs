@@ -1,6 +1,6 @@
 //! The marks of a class in one table, with the lecturer's decisions and the points of a worksheet.
 
-use super::file::save;
+use crate::download::save;
 use crate::route::{Destination, Route};
 use crate::{address, courses, dom};
 use consensus_engine::InputError;
@@ -43,7 +43,8 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         Err(error) => Some(error.to_string()),
     };
     let points = points.ok();
-    let outcome = |row: usize| points.map(|(worksheet, points)| worksheet.outcome(row, &marks[row], points, &policy));
+    let outcomes = points.map(|(worksheet, points)| worksheet.outcomes(&marks, points, &policy)).unwrap_or_default();
+    let outcome = |row: usize| outcomes.get(row).copied();
     let is_undecided = |row: usize| {
         outcome(row).map_or(marks[row].is_undecided(&[]), |outcome| outcome.is_open && outcome.earned.is_none())
     };
@@ -58,8 +59,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             boxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
         }
     }
-    if policy.regrade || (0..marks.len()).filter_map(outcome).any(|own| own.given.is_some() && own.earned != own.saved)
-    {
+    if policy.regrade || outcomes.iter().any(|row| row.given.is_some() && row.earned != row.own) {
         let onchange = change(&policy, |policy, event| policy.regrade = dom::checked(event));
         boxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
     }
@@ -71,9 +71,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let line = |place: usize| {
         let (row, outcome) = (&table.rows[place], outcome(place));
         let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
-        let existing =
-            outcome.and_then(|own| words::internal::existing_grade(own.given?, own.earned, own.saved != own.given));
-        student(assignment, row, &marks[place], is_undecided(place), points, existing)
+        student(assignment, row, &marks[place], is_undecided(place), points, outcome.and_then(why_these_points))
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
     let without_points = (points.is_some() && undecided > 0).then(|| words::internal::SOME_WITHOUT_POINTS.to_owned());
@@ -128,6 +126,14 @@ fn change(policy: &UseStateHandle<Policy>, edit: impl Fn(&mut Policy, &Event) + 
 
 fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
     html! { <label><input type="checkbox" {checked} {onchange} />{ " " }{ label }</label> }
+}
+
+/// Says why the points of a row are not simply those that its answer earns.
+fn why_these_points(Outcome { given, earned, own, saved, .. }: Outcome) -> Option<String> {
+    if saved != own {
+        return Some(words::internal::OTHER_ATTEMPT.to_owned());
+    }
+    words::internal::existing_grade(given?, earned, own != given)
 }
 
 /// Returns the points of a row, or the list with which the lecturer gives or denies them.

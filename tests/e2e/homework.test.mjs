@@ -291,6 +291,20 @@ test("drafts, late answers and existing grades are settled on the page as on the
   await page.context().close();
 });
 
+test("each attempt at a quiz shows the points that are saved for it", async () => {
+  const file = JSON.stringify(CHALLENGE);
+  const link = headless("grade", saved("file.json", file), "--solution", "--student", "ada@example.org").trim();
+  const table = (first, second) =>
+    `Name,Email address,Status,Grade/4.00,Response 1\nAda,ada@example.org,Finished,${first},${link}\nAda,ada@example.org,In progress,${second},-\n`;
+  const page = await prepare(stage, file);
+  await upload(page, table("-", "-"));
+  assert.equal((await download(page, "Save with points")).toString(), table("4.00", "4.00"));
+  assert.deepEqual(await page.locator("tbody .points").allTextContents(), ["4.00", "4.00"]);
+  const remarks = await page.locator("tbody tr").allTextContents();
+  assert.deepEqual(remarks.map((row) => row.includes("Another attempt")), [false, true]);
+  await page.context().close();
+});
+
 test("a challenge, a personal handout and a practice set from a file survive a reload", async () => {
   const handout = headless("handout", saved("file.json", JSON.stringify(CHALLENGE)));
   for (const [file, id, shown] of [

@@ -343,6 +343,9 @@ pub mod internal {
         format!("Points for {name}")
     }
 
+    /// Stands beside an attempt at a quiz whose own points are not the saved ones.
+    pub const OTHER_ATTEMPT: &str = "another attempt of this student decides the points";
+
     /// Says what becomes of a grade that the worksheet has, if that is not obvious.
     pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
         match earned {

@@ -129,7 +129,9 @@ pub struct Outcome {
     pub given: Option<Points>,
     /// The points that the answer earns, unless the lecturer has yet to decide.
     pub earned: Option<Points>,
-    /// The grade that is saved.
+    /// The grade of this row by itself.
+    pub own: Option<Points>,
+    /// The grade that is saved: the row's own, or in a quiz that of the student's best attempt.
     pub saved: Option<Points>,
     /// Whether the row is for the lecturer to decide, even if that has been done.
     pub is_open: bool,
@@ -216,9 +218,25 @@ impl Worksheet {
         rows.filter(|row| self.outcome(*row, &marks[*row], Points(0), &Policy::default()).is_open).collect()
     }
 
-    /// Returns what becomes of the grade of a row. A grade that is there stays, unless a resubmission earns more or the
-    /// lecturer wants it replaced.
-    pub fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
+    /// Returns what becomes of the grade of each row. All attempts of a student at a quiz get that of the best one, because the
+    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points.
+    pub fn outcomes(&self, marks: &[Mark], points: Points, policy: &Policy) -> Vec<Outcome> {
+        let rows = marks.iter().take(self.grades.len()).enumerate();
+        let mut outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
+        let mut best: IndexMap<&str, Option<Points>> = IndexMap::new();
+        for (cell, outcome) in self.grades.iter().zip(&outcomes).filter(|(cell, _)| !cell.address.is_empty()) {
+            let best = best.entry(&cell.address).or_insert(outcome.own);
+            *best = std::cmp::max_by_key(*best, outcome.own, |grade| (grade.unwrap_or(Points(0)), grade.is_none()));
+        }
+        for (cell, outcome) in self.grades.iter().zip(&mut outcomes) {
+            outcome.saved = best.get(cell.address.as_str()).copied().unwrap_or(outcome.own);
+        }
+        outcomes
+    }
+
+    /// Returns what becomes of a row by itself. A grade that is there stays, unless a resubmission earns more or the lecturer
+    /// wants it replaced.
+    fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
         let GradeCell { given, has_submission, is_resubmitted, .. } = self.grades[row];
         let is_undecided = mark.is_undecided(&policy.accepted) || mark.status == Status::Missing && has_submission;
         let is_open = is_undecided && (given.is_none() || is_resubmitted || policy.regrade);
@@ -229,7 +247,8 @@ impl Worksheet {
             None => (!is_undecided).then_some(worth),
         };
         let replaces = is_open || policy.regrade && has_submission || is_resubmitted && earned > given;
-        Outcome { given, earned, saved: if replaces { earned.or(given) } else { given.or(earned) }, is_open }
+        let own = if replaces { earned.or(given) } else { given.or(earned) };
+        Outcome { given, earned, own, saved: own, is_open }
     }
 
     /// Returns the file with the share of `points` that each of the `marks` earns. Refuses the marks that [`check_links`]
@@ -250,10 +269,9 @@ impl Worksheet {
     }
 
     fn filled(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
-        let rows = marks.iter().take(self.grades.len()).enumerate();
-        let outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
+        let outcomes = self.outcomes(marks, points, policy);
         let (mut text, mut copied) = (String::new(), 0);
-        for (cell, saved) in self.grades.iter().zip(self.best_attempts(&outcomes)) {
+        for (cell, &Outcome { saved, .. }) in self.grades.iter().zip(&outcomes) {
             // The gradebook refuses a file with words in place of a grade.
             if saved != cell.given || self.is_quiz && cell.given.is_none() {
                 text += &self.text[copied..cell.span.start];
@@ -263,19 +281,6 @@ impl Worksheet {
             }
         }
         Filled { text: text + &self.text[copied..], notices: self.notices(marks, &outcomes, policy) }
-    }
-
-    /// Returns the grade to save in each row. All attempts of a student at a quiz get that of the best one, because the
-    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points.
-    fn best_attempts(&self, outcomes: &[Outcome]) -> Vec<Option<Points>> {
-        let rank = |saved: Option<Points>| (saved.unwrap_or(Points(0)), saved.is_none());
-        let mut best: IndexMap<&str, Option<Points>> = IndexMap::new();
-        let rows = || self.grades.iter().zip(outcomes).map(|(cell, outcome)| (cell.address.as_str(), outcome.saved));
-        for (address, saved) in rows().filter(|(address, _)| !address.is_empty()) {
-            let own = best.entry(address).or_insert(saved);
-            *own = std::cmp::max_by_key(*own, saved, |saved| rank(*saved));
-        }
-        rows().map(|(address, saved)| best.get(address).copied().unwrap_or(saved)).collect()
     }
 
     fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {
@@ -293,8 +298,8 @@ impl Worksheet {
         }
         about(&|mark, outcome| is_new(outcome) && mark.status == Status::Missing, &words::nothing_handed_in);
         about(&|mark, outcome| is_new(outcome) && mark.is_foreign, &words::foreign_links);
-        about(&|_, outcome| outcome.earned.is_some() && outcome.earned != outcome.saved, &words::grades_kept);
-        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
+        about(&|_, outcome| outcome.earned.is_some() && outcome.earned != outcome.own, &words::grades_kept);
+        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.own, &words::grades_replaced);
         notices.extend(words::names(&mut self.with_equal_links(marks)).map(|names| words::equal_links(&names)));
         notices.extend(self.is_quiz.then(|| words::IMPORT_QUIZ.to_owned()));
         notices
