@@ -1,9 +1,9 @@
 //! The dialog that makes a figure of the run: its choices, a preview, and the files.
 
 use super::dialog::Dialog;
-use super::file;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
+use crate::download;
 use crate::state::Overlay;
 use consensus_engine::protocol::MessageKind;
 use consensus_engine::scenario::bounds;
@@ -153,9 +153,11 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         let onclick = move |_| {
             let name = choices.file_name(&actions);
             let saved = match format {
-                0 => svg.as_ref().map(|(svg, _)| file::save(&format!("{name}.svg"), svg)).map_err(String::clone),
+                0 => svg.as_ref().map(|(svg, _)| download::save(&format!("{name}.svg"), svg)).map_err(String::clone),
                 1 => super::png::save(&format!("{name}.png"), &preview).ok_or_else(|| words::NO_PNG.to_owned()),
-                _ => choices.make(&actions, |own| own.mermaid()).map(|text| file::save(&format!("{name}.mmd"), &text)),
+                _ => choices
+                    .make(&actions, |own| own.mermaid())
+                    .map(|text| download::save(&format!("{name}.mmd"), &text)),
             };
             refusal.set(saved.err());
         };

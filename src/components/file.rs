@@ -1,4 +1,4 @@
-//! Opens and saves the visitor's files.
+//! Opens the visitor's files.
 
 use crate::actions::{Actions, use_actions};
 use crate::places;
@@ -9,8 +9,6 @@ use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
-
-pub use crate::download::{save, save_blob};
 
 /// Returns the lecturer's button, which takes every kind of file.
 pub fn open_button(actions: &Actions, class: &'static str) -> Html {

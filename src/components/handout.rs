@@ -1,9 +1,10 @@
 //! The screen on which a lecturer hands out any material, in the form that suits the class.
 
-use super::file::{OpenBytes, save};
+use super::file::OpenBytes;
 use super::link::Link;
 use super::share;
 use crate::actions::{Actions, use_actions};
+use crate::download::save;
 use crate::route::{Page, Route};
 use crate::state::{Form, Material};
 use crate::{courses, dom, files, single_file};

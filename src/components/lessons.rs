@@ -1,10 +1,11 @@
 //! The lessons and the challenges, with what the visitor has done so far.
 
-use super::file::{OpenBytes, save};
+use super::file::OpenBytes;
 use super::filter;
 use super::link::Link;
 use crate::actions::Actions;
 use crate::courses::Course;
+use crate::download::save;
 use crate::route::{Filter, Page};
 use crate::{learner, places};
 use consensus_engine::learning::class;

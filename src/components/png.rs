@@ -1,6 +1,6 @@
 //! Saves an image of the page as a PNG file.
 
-use super::file;
+use crate::download;
 use consensus_presentation::figure::png_scale;
 use gloo::utils::document;
 use wasm_bindgen::prelude::*;
@@ -32,7 +32,7 @@ pub fn save(name: &str, image: &NodeRef) -> Option<()> {
     let name = name.to_owned();
     let done = Closure::once_into_js(move |blob: JsValue| {
         if let Some(blob) = blob.dyn_ref::<Blob>() {
-            file::save_blob(&name, blob);
+            download::save_blob(&name, blob);
         }
     });
     canvas.to_blob(done.unchecked_ref()).ok()

@@ -1,8 +1,8 @@
 //! The column with the code: the task and its hints, and the visitor's draft or the program of a link.
 
 use crate::actions::use_actions;
-use crate::components::file::save;
 use crate::components::link::Link;
+use crate::download::save;
 use crate::route::{Destination, Page};
 use crate::state::Overlay;
 use crate::workbench::model::{Note, Workbench};
