@@ -1,11 +1,11 @@
-//! The report in about 40 lines, for people: one line for each node, and numbers in place of lists.
+//! The report in about 25 lines, for people: one line for each node, and numbers in place of lists.
 
 use super::{NodeReport, Report};
 use crate::scenario::json;
 use serde_json::{Map, Value, json};
 
 impl Report {
-    /// Returns the report in about 40 lines.
+    /// Returns the report in about 25 lines.
     pub fn brief_json(&self) -> String {
         let mut fields = Map::new();
         let mut put = |name: &str, value: Value| fields.insert(name.to_owned(), value);
