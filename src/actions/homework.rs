@@ -103,6 +103,14 @@ impl Actions {
         self.remember();
     }
 
+    /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one yet.
+    pub fn sheet(&self) -> Option<Sheet> {
+        match &self.state().screen {
+            Screen::Sheet(sheet) => Some(sheet.clone()),
+            _ => None,
+        }
+    }
+
     fn set_sheet(&self, mut sheet: Sheet) {
         sheet.student = sheet.student.or_else(address::student);
         self.set_screen(Screen::Sheet(sheet));

@@ -113,6 +113,8 @@ impl Actions {
 
     /// Goes on after a step, and to the list of lessons after the last one.
     pub fn next_step(&self, lesson: Rc<Lesson>, step: usize) {
+        // A quick click can come before the effect that notes this.
+        self.note_pass();
         // A frame shows each step to each reader.
         let record = if address::embedded() { Record::default() } else { learner::record() };
         if let Some(next) = next_page(&record, &lesson, step) {
@@ -120,6 +122,13 @@ impl Actions {
         }
         self.end_lesson(&lesson);
         self.go(Page::Lessons);
+    }
+
+    /// Notes it in the record if the learner has passed the present page of a lesson.
+    fn note_pass(&self) {
+        if let Some((id, step)) = passed(&self.state()) {
+            learner::update(|record| pass(record, &id, &[step]));
+        }
     }
 
     /// Notes and reports that the learner leaves a lesson at its end, whether it is done or not.
@@ -365,13 +374,15 @@ impl Actions {
     }
 }
 
-/// Returns whether the learner has passed the present page of a lesson.
-fn passes(progress: &LessonProgress, held: &[bool]) -> bool {
-    match progress.exercise() {
+/// Returns the id of the present lesson and its present page, if the learner has passed that page.
+fn passed(state: &State) -> Option<(String, usize)> {
+    let progress = state.lesson()?;
+    let passes = match progress.exercise() {
         Exercise::Question(_) => progress.feedback.as_ref().is_some_and(|reply| reply.right),
-        Exercise::Tasks { .. } => progress.finished(held) && !progress.helped.watching,
+        Exercise::Tasks { .. } => progress.finished(&state.view.held) && !progress.helped.watching,
         Exercise::Read | Exercise::Challenges(_) => !address::embedded(),
-    }
+    };
+    passes.then(|| (progress.lesson.id.clone(), progress.step))
 }
 
 /// Lets time run once a question is answered, notes passed steps, and judges the lesson or the challenge when what it awaits has come.
@@ -387,11 +398,9 @@ pub fn use_activity(actions: &Actions, state: &State) {
             }
         }
     });
-    let passed = state.lesson().filter(|progress| passes(progress, &state.view.held));
-    use_effect_with(passed.map(|progress| (progress.lesson.id.clone(), progress.step)), |passed| {
-        if let Some((id, step)) = passed {
-            learner::update(|record| pass(record, id, &[*step]));
-        }
+    use_effect_with(passed(state), {
+        let actions = actions.clone();
+        move |_| actions.note_pass()
     });
     // A challenge is judged again after each intervention, and where the run ends.
     let all = !state.view.held.is_empty() && state.view.held.iter().all(|held| *held);

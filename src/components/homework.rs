@@ -116,21 +116,25 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     let heading = use_node_ref();
     // The focus leads a screen reader, and the window of a phone, to the new question.
     let go = |to: usize| {
-        let (place, heading, sheet) = (place.setter(), heading.clone(), sheet.clone());
+        let (place, heading, actions) = (place.setter(), heading.clone(), actions.clone());
         Callback::from(move |_: MouseEvent| {
             place.set(to);
             dom::focus(heading.cast());
-            if to == all {
+            if let Some(sheet) = actions.sheet().filter(|_| to == all) {
                 let (right, set) = (all - sheet.wrong().len(), &sheet.set);
                 let score = json!({"right": right, "of": all, "pass": set.pass});
                 results::announce(&json!({"kind": "practice-set", "id": set.id, "link": sheet.link(), "score": score}));
             }
         })
     };
-    let choice = |text: &str, selected: bool, answer: Option<u64>| {
-        let mut sheet = sheet.clone();
-        sheet.answers[number] = answer;
-        let onclick = actions.on_with(sheet, Actions::fill_in);
+    let choice = |text: &str, selected: bool, bit: u64, toggles: bool| {
+        let actions = actions.clone();
+        let onclick = move |_| {
+            let Some(mut sheet) = actions.sheet() else { return };
+            let Some(answer) = sheet.answers.get_mut(number) else { return };
+            *answer = if toggles { Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0) } else { Some(bit) };
+            actions.fill_in(sheet);
+        };
         html! { <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li> }
     };
     let answered = sheet.answers.iter().flatten().count();
@@ -141,10 +145,9 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
             let mut choices = Vec::new();
             for (place, text) in question.choices.iter().enumerate() {
                 let bit = 1 << place;
-                let answer = if question.several { bits ^ bit } else { bit };
-                choices.push(choice(text, bits & bit != 0, Some(answer).filter(|answer| *answer != 0)));
+                choices.push(choice(text, bits & bit != 0, bit, question.several));
             }
-            choices.extend(question.several.then(|| choice(words::NONE_OF_THEM, given == Some(0), Some(0))));
+            choices.extend(question.several.then(|| choice(words::NONE_OF_THEM, given == Some(0), 0, false)));
             html! {
                 <>
                     <p class="lead"><Explained text={question.given.clone()} /></p>

@@ -50,11 +50,13 @@ pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
             </fieldset>
         }
     };
-    let sets = sets(&groups);
-    let whole = sets.len() < 2;
-    let apply = move |_| {
-        actions.close();
-        actions.perform(Verb::Partition { groups: sets.clone() });
+    let whole = sets(&groups).len() < 2;
+    let apply = {
+        let groups = groups.clone();
+        move |_| {
+            actions.close();
+            actions.perform(Verb::Partition { groups: sets(&groups) });
+        }
     };
     html! {
         <Dialog title={words::PARTITION}>

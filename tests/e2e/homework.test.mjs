@@ -108,6 +108,18 @@ test("a practice set keeps its answers over a reload and the back button, and is
   }
 });
 
+test("a practice set keeps a choice that the page has not rendered when the next one comes", async () => {
+  const lecturer = await prepare(stage, JSON.stringify({ ...SET, questions: ["fifo-deliver"], pass: 1 }));
+  await chooseForm(lecturer, "Link");
+  const page = await open(stage, { url: await lecturer.locator(".copy input").first().inputValue() });
+  await begin(page, "s1");
+  await page.locator(".answers.several").waitFor();
+  await page.locator(".answers button").evaluateAll((choices) => choices.slice(0, 2).forEach((choice) => choice.click()));
+  await page.locator(".answers [aria-pressed=true]").first().waitFor();
+  assert.equal(await page.locator(".answers [aria-pressed=true]").count(), 2);
+  for (const own of [page, lecturer]) await own.context().close();
+});
+
 test("a hosted handout asks for the ID at its address, and a reload keeps the instance", async () => {
   const collection = { version: 1, title: "Week", challenges: [{ title: "Homework", challenges: [CHALLENGE] }] };
   const handout = headless("handout", saved("week.json", JSON.stringify(collection)));
