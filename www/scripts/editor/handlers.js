@@ -1,8 +1,8 @@
 // Finds the handlers of a protocol in its source, without running it.
 import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
 
-/** The time that the parser may take for a long program, ms. */
-const PARSE_MS = 50;
+/** The time that the parser may take, ms. It needs far less, but a busy machine must not leave a handler unlit. */
+const PARSE_MS = 2000;
 
 /**
  * Returns the first and the last line of a handler, or nothing if the source does not spell it out.
