@@ -6,6 +6,7 @@ import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
+import { noteDueTimers, paceActions } from "./pace.mjs";
 import { serve } from "./server.mjs";
 
 export { serve };
@@ -74,28 +75,13 @@ export async function open({ host, browser }, { address = "", url, first, ...opt
   await context.addInitScript(noteDueTimers);
   if (first) await context.addInitScript(first);
   const page = await context.newPage();
+  paceActions(page);
   page.complaints = listen(page);
   await page.goto(url ?? host.url + address);
   // The text that stands in for the program has a heading, too.
   if (!url) await page.locator("[data-event], [role=alert], body:not(:has([data-playground])) h1").first().waitFor({ state: "attached" });
   await drawn(page);
   return page;
-}
-
-/**
- * Runs in the page before its scripts, and keeps the timers without a delay in `window.dueTimers`. Yew goes on in such a timer
- * when it has worked for 16 ms, so a slow machine needs more frames for the same change.
- */
-function noteDueTimers() {
-  const { setTimeout, clearTimeout } = window;
-  const due = (window.dueTimers = new Set());
-  window.setTimeout = (act, delay, ...more) => {
-    if (delay !== 0) return setTimeout(act, delay, ...more);
-    const id = setTimeout(() => (due.delete(id), act(...more)), 0);
-    due.add(id);
-    return id;
-  };
-  window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
 }
 
 /** Waits until `predicate`, a function that runs in the page, holds for `arg`. */

@@ -1,0 +1,47 @@
+// Keeps a test from getting ahead of the page. Yew goes on in a timer when it has worked for 16 ms, so on a busy machine an
+// action can return before its result is rendered. A person looks before the next action, and so does a test.
+
+/** Runs in the page before its scripts, and keeps the timers without a delay in `window.dueTimers`. */
+export function noteDueTimers() {
+  const { setTimeout, clearTimeout } = window;
+  const due = (window.dueTimers = new Set());
+  window.setTimeout = (act, delay, ...more) => {
+    if (delay !== 0) return setTimeout(act, delay, ...more);
+    const id = setTimeout(() => (due.delete(id), act(...more)), 0);
+    due.add(id);
+    return id;
+  };
+  window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
+  // A long search never runs out of timers.
+  window.catchUp = async () => {
+    for (let turn = 0; due.size > 0 && turn < 10; turn += 1) await new Promise((done) => setTimeout(done, 0));
+  };
+}
+
+/** Waits until the page and its frames have run their due timers. A frame that the action has taken away has none. */
+function caughtUp(page) {
+  const loaded = page.frames().filter((frame) => frame.url() !== "");
+  return Promise.allSettled(loaded.map((frame) => frame.evaluate(() => window.catchUp?.())));
+}
+
+const paced = new WeakSet();
+
+function pace(target, names, pageOf) {
+  if (paced.has(target)) return;
+  paced.add(target);
+  for (const name of names) {
+    const act = target[name];
+    target[name] = async function (...words) {
+      const result = await act.apply(this, words);
+      await caughtUp(pageOf(this));
+      return result;
+    };
+  }
+}
+
+/** Makes each click, choice and key on a page return only when the page has caught up with it. */
+export function paceActions(page) {
+  const locators = Object.getPrototypeOf(page.locator("html"));
+  pace(locators, ["click", "tap", "check", "uncheck", "fill", "press", "selectOption", "setInputFiles"], (own) => own.page());
+  pace(page.keyboard, ["press", "insertText", "type"], () => page);
+}
