@@ -31,6 +31,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let (deadline, policy) = (use_state(String::new), use_state(Policy::default));
     let mut marks = marks.to_vec();
     submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
+    let marks: Rc<[Mark]> = marks.into();
 
     let points = worksheet.as_ref().map_err(Clone::clone).and_then(|worksheet| {
         check_links(&marks)?;
@@ -63,11 +64,22 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         let onchange = change(&policy, |policy, event| policy.regrade = dom::checked(event));
         boxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
     }
-    let saver = |kind: &str, text: Option<String>| {
-        let name = words::internal::file_name(assignment.title(), kind);
-        Callback::from(move |_: MouseEvent| text.iter().for_each(|text| save(&name, text)))
+    let file_name = |kind| words::internal::file_name(assignment.title(), kind);
+    let save_points = {
+        let (name, read, marks, policy) = (file_name("points"), read.clone(), marks.clone(), policy.clone());
+        let points = points.map(|(_, points)| points);
+        move |_| {
+            if let (Ok(worksheet), Some(points)) = (&read.1, points)
+                && let Ok(filled) = worksheet.fill_by(&marks, points, &policy)
+            {
+                save(&name, &filled.text);
+            }
+        }
     };
-    let filled = points.and_then(|(worksheet, points)| worksheet.fill_by(&marks, points, &policy).ok());
+    let save_marks = {
+        let (name, table, marks) = (file_name("marks"), table.clone(), marks.clone());
+        move |_| save(&name, &class::to_csv(&table, &marks))
+    };
     let line = |place: usize| {
         let (row, outcome) = (&table.rows[place], outcome(place));
         let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
@@ -78,7 +90,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let remarks = [words::internal::ids_lacking(&marks), without_points, remark];
     html! {
         <>
-            <p class="lead" role="status">{ words::internal::totals(&marks, undecided) }</p>
+            <p class="lead" role="status">{ words::internal::totals(Some(table), &marks, undecided) }</p>
             if submissions.have_several_tasks {
                 <p id="several-tasks"><b>{ sentence(words::internal::SEVERAL_TASKS) }</b></p>
             }
@@ -100,10 +112,10 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             </p>
             <p class="marking">
                 if worksheet.is_ok() {
-                    <button type="button" class="button" id="save-worksheet" disabled={filled.is_none()}
-                        onclick={saver("points", filled.map(|filled| filled.text))}>{ words::SAVE_WORKSHEET }</button>
+                    <button type="button" class="button" id="save-worksheet" disabled={points.is_none()}
+                        onclick={save_points}>{ words::SAVE_WORKSHEET }</button>
                 }
-                <button type="button" class="link" id="save-marks" onclick={saver("marks", Some(class::to_csv(table, &marks)))}>{ words::SAVE }</button>
+                <button type="button" class="link" id="save-marks" onclick={save_marks}>{ words::SAVE }</button>
             </p>
             <div id="worksheet-remarks" aria-live="polite">{ for remarks.iter().flatten().map(|own| note(own)) }</div>
             <table class="marks">

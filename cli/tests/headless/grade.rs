@@ -28,7 +28,7 @@ fn a_grade_is_json_and_an_exit_code() {
     assert_eq!((code, &grade["met"]), (3, &Value::Bool(false)));
     assert_eq!(
         grade["reasons"][0]["sentence"],
-        "The run does not belong to the challenge “Unseat a leader”: protocol differs."
+        "The run does not belong to the challenge “Unseat a leader”: the field “protocol” differs."
     );
     let (code, output, error) = outcome(&["grade", &path, "#v2.damaged"]);
     assert_eq!((code, output.as_str()), (2, ""));
@@ -56,7 +56,7 @@ fn a_class_of_two_hundred_becomes_a_table() {
     assert!(rows[1].starts_with("Ada 0     yes              1  (the same moves as “Ada 1”, "), "{}", rows[1]);
     assert_eq!(
         rows[2],
-        "line 2    no               0  The run does not belong to the challenge “Unseat a leader”: protocol differs."
+        "line 2    no               0  The run does not belong to the challenge “Unseat a leader”: the field “protocol” differs."
     );
     assert!(rows[201].starts_with("Grace     no               -  there is no link to a run"), "{}", rows[201]);
     assert_eq!(rows[202], "100 of 201 met");

@@ -184,7 +184,7 @@ fn a_link_with_another_id_written_into_it_has_the_wrong_seed() {
     let (mut run, _) = link::decode(&solution(&path, "ada")).unwrap();
     run.scenario = instance(&full, &Student::new("bob").unwrap(), run.scenario.seed).scenario;
     let marks = marks(&path, "edited.csv", format!("bob,{}\n", link::encode(&run).unwrap()));
-    assert!(reason(&marks[0]).ends_with("seed differs."), "{}", marks[0]);
+    assert!(reason(&marks[0]).ends_with("the field “seed” differs."), "{}", marks[0]);
 }
 
 #[test]
@@ -268,6 +268,7 @@ fn a_practice_set_is_scored_for_its_student() {
     let rows = marks(&path, "set.csv", &table);
     assert_eq!(statuses(&rows), ["met", "not-met", "met", "not-met", "not-met", "not-met", "not-met", "unreadable"]);
     assert_eq!(reason(&rows[1]), "A pass takes 2 right answers. Wrong or unanswered: questions 1 and 2.");
+    assert_eq!(rows[0]["notes"], json!(["wrong or unanswered: question 1"]));
     let (_, csv, _) = outcome(&["grade", &path, "--submissions", &file("set.csv", &table), "--csv"]);
     let points: Vec<&str> = csv.lines().map(|line| line.split(',').nth(1).unwrap().trim_matches('"')).collect();
     assert_eq!(points, ["Right answers", "2", "1", "3", "", "", "", "", ""]);

@@ -149,6 +149,27 @@ fn each_attempt_at_a_quiz_gets_the_points_of_the_best_one() {
     ];
     let table = "Name,Email address,Status,Grade/4.00,Response 1\n".to_owned() + &rows.concat();
     assert_eq!(points_in(3, &homework(), &table, &[]), ["4.00", "4.00", "", "", "0.00"]);
+    let (_, printed, _) = outcome(&["grade", &homework(), "--submissions", &file("attempts.csv", &table)]);
+    assert!(printed.contains("\n1 of 3 met (5 rows)"), "{printed}");
+}
+
+#[test]
+fn a_student_who_never_started_is_not_said_to_lack_a_link() {
+    let table = format!("Name,Last accessed on,Response 0\nAda,2026-12-27 07:55,{}\nBo,-,\n", link("a@example.org"));
+    let (_, printed, _) = outcome(&["grade", &homework(), "--submissions", &file("not-started.csv", table)]);
+    assert!(printed.contains("the table shows no submission"), "{printed}");
+}
+
+#[test]
+fn the_total_joins_rows_by_their_id_and_never_by_a_name_alone() {
+    let total = |name: &str, table: &str| {
+        let table = file(name, table.replace("LINK", &link("a@example.org")));
+        outcome(&["grade", &homework(), "--submissions", &table]).1.lines().last().unwrap().to_owned()
+    };
+    let spellings = total("spellings.csv", "Name,Email address,Link\nAda,A@example.org,LINK\nAda,a@example.org,-\n");
+    assert!(spellings.starts_with("1 of 1 met (2 rows)"), "{spellings}");
+    let namesakes = total("namesakes.csv", "Name,Link\nWei,LINK\nWei,-\n");
+    assert!(namesakes.contains(" of 2 met"), "{namesakes}");
 }
 
 #[test]

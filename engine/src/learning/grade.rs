@@ -133,7 +133,7 @@ pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, Strin
     claim.examine(&challenge.scenario, threads).map(Grade::from)
 }
 
-/// Returns the field in which the scenario of a recording differs from that of the challenge. Texts for people and the
+/// Names the field in which the scenario of a recording differs from that of the challenge. Texts for people and the
 /// opening moment do not count, and the run can go on for longer.
 fn difference(wanted: &Scenario, given: &Scenario) -> Option<String> {
     let mut given = Scenario {
@@ -150,7 +150,8 @@ fn difference(wanted: &Scenario, given: &Scenario) -> Option<String> {
     }
     let (wanted, given) = (wanted.to_value(), given.to_value());
     let fields = wanted.as_object().into_iter().chain(given.as_object()).flat_map(|fields| fields.keys());
-    fields.into_iter().find(|field| wanted.get(field) != given.get(field)).cloned().or(Some("a setting".to_owned()))
+    let field = fields.into_iter().find(|field| wanted.get(field) != given.get(field));
+    Some(field.map_or("a setting".to_owned(), |field| format!("the field “{field}”")))
 }
 
 /// Returns the first intervention that the challenge does not allow.

@@ -39,7 +39,7 @@ fn a_run_of_another_scenario_does_not_count() {
     let challenge = challenge("unseat-a-leader");
     let mut recording = challenge.solved().expect("a solution");
     recording.scenario.seed += 1;
-    let expected = "The run does not belong to the challenge “Unseat a leader”: seed differs.".to_owned();
+    let expected = "The run does not belong to the challenge “Unseat a leader”: the field “seed” differs.".to_owned();
     assert_eq!(reasons(&challenge, &recording), [(expected, false)]);
 }
 
@@ -52,7 +52,7 @@ fn texts_and_a_later_end_do_not_matter() {
     recording.scenario.stop.at_us = recording.scenario.stop.at_us.map(|at| at + 1000);
     assert_eq!(reasons(&challenge, &recording), []);
     recording.scenario.stop.at_us = Some(4_000_000);
-    let expected = "The run does not belong to the challenge “Unseat a leader”: stop differs.".to_owned();
+    let expected = "The run does not belong to the challenge “Unseat a leader”: the field “stop” differs.".to_owned();
     assert_eq!(reasons(&challenge, &recording), [(expected, false)]);
 }
 

@@ -93,6 +93,8 @@ fn mark_sheet(set: &PracticeSet, link: &Found) -> (Mark, bool) {
             let mut mark = Mark::graded(Ok(Grade { met: true, reasons: Vec::new(), interventions: 0 }));
             if score.right < set.pass {
                 refuse(&mut mark, words::too_few(set.pass, &wrong));
+            } else if !wrong.is_empty() {
+                mark.notes.push(words::wrong_answers(&wrong));
             }
             (mark.score, mark.student) = (Some(score), Some(student.id().to_owned()));
             (mark, true)

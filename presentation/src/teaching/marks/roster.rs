@@ -4,7 +4,7 @@
 use super::spelling::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
 use consensus_engine::internal::Arrange;
-use consensus_engine::learning::class::Table;
+use consensus_engine::learning::class::{Mark, Status, Table};
 use indexmap::IndexMap;
 
 /// Of the usual headings for a student, those of an ID have the word "ID" or one of these. Names and groups have none.
@@ -117,6 +117,20 @@ impl Roster {
         let is_one_student = rows.iter().skip(1).all(|row| same_id(self.id(rows[0]), self.id(*row)));
         if is_one_student { rows } else { Vec::new() }
     }
+}
+
+/// Returns the best status of each student. Rows with the same name, and the same ID in a column for IDs, are attempts of
+/// one student. Without such an ID they could be namesakes, so each counts by itself.
+pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
+    let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
+    let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
+    for (place, row) in table.rows.iter().enumerate().take(marks.len()) {
+        let id = columns.iter().filter_map(|column| row.cells.get(*column)).find(|text| is_an_id(text));
+        let key = id.map_or(place.to_string(), |id| format!("{}\n{id}", row.name).to_lowercase());
+        attempts.entry(key).or_default().push(place);
+    }
+    let rank = |status: &Status| (*status == Status::Met, *status == Status::OtherId);
+    attempts.values().filter_map(|places| places.iter().map(|place| marks[*place].status).max_by_key(rank)).collect()
 }
 
 /// Returns whether the heading of one of [`Table::columns`] asks for an ID of the student, and of no other person.

@@ -110,6 +110,10 @@ impl Submissions {
         for (own, mark) in self.rows.iter().zip(marks) {
             if mark.status == Status::Missing {
                 if !own.exists {
+                    // Only a platform's table lists the students who have done nothing.
+                    if self.have_times() {
+                        mark.grade = Err(words::NO_SUBMISSION.to_owned());
+                    }
                     continue;
                 }
                 mark.flags.push(Flag::NoLink);

@@ -1,5 +1,6 @@
 //! Marks as lines for a terminal. Names and sentences can hold a student's words, which must stay text.
 
+use super::roster::standings;
 use super::words;
 use crate::teaching::homework::Assignment;
 use consensus_engine::learning::class::{Mark, Status, Table};
@@ -35,7 +36,11 @@ pub fn table(assignment: &Assignment, table: &Table, marks: &[Mark]) -> String {
         text += &line(widths, &row.name, mark.status.word(), &format!("{number:>13}  {}", remarks.trim_start()));
     }
     let count = |status| marks.iter().filter(|mark| mark.status == status).count();
-    text += &format!("{} of {} met", count(Status::Met), marks.len());
+    let students = standings(table, marks);
+    text += &format!("{} of {} met", students.iter().filter(|own| **own == Status::Met).count(), students.len());
+    if students.len() < marks.len() {
+        text += &format!(" ({} rows)", marks.len());
+    }
     let rare = [Status::Unreadable, Status::Inconclusive, Status::OtherId];
     for status in rare.into_iter().filter(|status| count(*status) > 0) {
         text += &format!(", {} {}", count(status), status.word());

@@ -1,5 +1,6 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
+use super::roster::standings;
 use crate::english::{joined, upper};
 use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
 use consensus_engine::scenario::Scenario;
@@ -27,6 +28,7 @@ pub(super) const ONLY_TEXT: &str =
     "the answer is text without a link; Moodle exports only the words of a hyperlink, so look at the submission there";
 pub(super) const ONLY_A_FILE: &str =
     "the student has submitted, but the table has no link; look for a file or a comment on your platform";
+pub(super) const NO_SUBMISSION: &str = "the table shows no submission";
 pub(super) const NO_TIMES: &str =
     "the table has no column with the times of submission, so the deadline cannot be checked";
 pub const WORKSHEET_NOTE: &str = "Only the empty grades are filled in. Upload the file to Moodle as it is.";
@@ -97,7 +99,7 @@ pub fn marked(done: usize, all: usize) -> String {
 
 /// Says how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
-    internal::totals(marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
+    internal::totals(None, marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
 }
 
 pub(super) fn not_submitted(status: &str) -> String {
@@ -163,9 +165,14 @@ pub fn score_for(counted: Score, id: &str) -> String {
 
 /// Says why a practice set is not met. The numbers of the `wrong` answers count from 0.
 pub fn too_few(pass: usize, wrong: &[usize]) -> String {
+    format!("A pass takes {}. {}.", count(pass, "right answer"), upper(&wrong_answers(wrong)))
+}
+
+/// Lists the `wrong` answers, whose numbers count from 0.
+pub(super) fn wrong_answers(wrong: &[usize]) -> String {
     let numbers: Vec<String> = wrong.iter().map(|number| (number + 1).to_string()).collect();
     let questions = if wrong.len() == 1 { "question" } else { "questions" };
-    format!("A pass takes {}. Wrong or unanswered: {questions} {}.", count(pass, "right answer"), joined(&numbers))
+    format!("wrong or unanswered: {questions} {}", joined(&numbers))
 }
 
 /// Says that a link has the answers to other questions.
@@ -303,15 +310,22 @@ pub mod internal {
     pub const SEVERAL_TASKS: &str =
         "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
     pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
-    /// Says how many have solved the challenge, and that the lecturer has to decide on `undecided` answers.
-    pub fn totals(marks: &[Mark], undecided: usize) -> String {
-        let with = |status| marks.iter().filter(|mark| mark.status == status).count();
+
+    /// Says how many students have solved the challenge, and that the lecturer has to decide on `undecided` answers.
+    /// Without the `table`, each mark counts as a student.
+    pub fn totals(table: Option<&Table>, marks: &[Mark], undecided: usize) -> String {
+        let students =
+            table.map_or_else(|| marks.iter().map(|mark| mark.status).collect(), |own| standings(own, marks));
+        let with = |status| students.iter().filter(|own| **own == status).count();
         let mut text = match (with(Status::Met), with(Status::OtherId)) {
             (0, right @ 1..) => {
-                format!("{right} of {} have solved it, but their IDs could not be checked.", marks.len())
+                format!("{right} of {} have solved it, but their IDs could not be checked.", students.len())
             }
-            (met, _) => format!("{met} of {} have solved it.", marks.len()),
+            (met, _) => format!("{met} of {} have solved it.", students.len()),
         };
+        if students.len() < marks.len() {
+            text += " A student with several attempts counts once.";
+        }
         if undecided > 0 {
             text += &format!(" Decide on {}.", count(undecided, "answer"));
         }
