@@ -3,6 +3,7 @@
 use super::symbols::{Mark, count_of, mark, value};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::english;
+use consensus_presentation::protocols::paxos::attempts::internal::shows_decision;
 use consensus_presentation::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use consensus_presentation::protocols::paxos::words;
 use yew::prelude::*;
@@ -78,7 +79,7 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
                         }
                     </span>
                 }
-                <span class={classes!("accept", frame)}>{ accepted(acceptor, attempt, attempts.detailed) }</span>
+                <span class={classes!("accept", frame)}>{ accepted(acceptor, attempt, attempts) }</span>
             </>
         }
     };
@@ -91,8 +92,8 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
     columns(attempts, "", cell, folded)
 }
 
-fn accepted(acceptor: &Acceptor, attempt: &Attempt, detailed: bool) -> Html {
-    let decided = acceptor.knows && attempt.chosen;
+fn accepted(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Html {
+    let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
     let look = if decided { "confirmed" } else { "waiting" };
     match (&acceptor.accepted, &attempt.proposes) {
         (Some(accepted), _) => value(accepted, look),

@@ -11,6 +11,7 @@ use crate::protocols::ben_or::votes::{Reason, Votes};
 use crate::protocols::broadcast::orders::Orders;
 use crate::protocols::floodset::known_values::Knowledge;
 use crate::protocols::logs::Look;
+use crate::protocols::paxos::attempts::internal::shows_decision;
 use crate::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use crate::protocols::words::DECIDES;
 use crate::protocols::work::{Chip, OpenWork};
@@ -54,8 +55,8 @@ pub fn attempts(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
                 _ => Symbol::Empty,
             });
         }
-        table.column(said::ACCEPTED, &|node| acceptance(acceptor(node), attempt, attempts.detailed));
-        attempt.acceptors.iter().for_each(|acceptor| explain(sheet, &acceptance(acceptor, attempt, attempts.detailed)));
+        table.column(said::ACCEPTED, &|node| acceptance(acceptor(node), attempt, attempts));
+        attempt.acceptors.iter().for_each(|acceptor| explain(sheet, &acceptance(acceptor, attempt, attempts)));
         if attempt.proposes.is_some() && (attempts.detailed || attempt.chosen) {
             let (title, sentence) = said::outcome(attempt, attempts);
             sheet.notes.push(format!("{}: {}", said::title(attempt), format!("{title} {sentence}").trim_start()));
@@ -89,8 +90,8 @@ fn proposal(attempt: &Attempt, detailed: bool) -> String {
     format!("{} {verb} {}", attempt.proposer, shortened(&value.text))
 }
 
-fn acceptance(acceptor: &Acceptor, attempt: &Attempt, detailed: bool) -> Symbol {
-    let decided = acceptor.knows && attempt.chosen;
+fn acceptance(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Symbol {
+    let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
     match &acceptor.accepted {
         Some(value) => {
             let cell = Cell::value(value, if decided { Look::Confirmed } else { Look::Waiting });

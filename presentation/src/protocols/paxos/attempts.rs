@@ -130,6 +130,18 @@ pub struct Attempts {
     pub possible: Vec<Label>,
 }
 
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    use super::{Acceptor, Attempt, Attempts};
+
+    /// Returns whether the column of a ballot shows that an acceptor has decided. A decision stands under the ballots that
+    /// have chosen the value. A broken variant can decide without one; then it stands where the node has accepted the value.
+    pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
+        acceptor.knows && (attempt.chosen || acceptor.accepted.is_some() && attempts.chosen().is_none())
+    }
+}
+
 /// How many of the last attempts are shown when earlier ones are folded.
 const LAST: usize = 2;
 
@@ -369,6 +381,20 @@ mod tests {
         let frames: Vec<_> = second.acceptors.iter().map(|acceptor| acceptor.frame).collect();
         assert_eq!(frames, [None, None, Some((true, false)), Some((false, false)), Some((false, true))]);
         assert!(attempts.know.is_empty(), "no node knows it yet");
+    }
+
+    #[test]
+    fn a_decision_without_a_quorum_is_shown() {
+        let mut scenario: serde_json::Value = serde_json::from_str(REPEATED).unwrap();
+        scenario["variant"] = "decide-on-one".into();
+        scenario["script"].as_array_mut().unwrap().truncate(4);
+        let mut session = Session::new(Scenario::from_json(&scenario.to_string()).unwrap()).unwrap();
+        session.run();
+        let attempts = attempts(&session, &mut Past::default());
+        let ballot = attempts.shown().next().unwrap();
+        assert!(internal::shows_decision(&ballot.acceptors[0], ballot, &attempts));
+        let (_, sentence) = crate::protocols::paxos::words::outcome(ballot, &attempts);
+        assert_eq!(sentence, "Accepted by one of five; a quorum is three. One node has decided it.");
     }
 
     #[test]

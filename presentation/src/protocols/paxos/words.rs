@@ -1,5 +1,6 @@
 //! The messages, the variables and the picture of Paxos in words.
 
+use super::attempts::internal::shows_decision;
 use super::attempts::{Acceptor, Attempt, Attempts};
 use crate::english::{count, number, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
@@ -120,13 +121,15 @@ pub fn has(acceptor: &Acceptor) -> String {
 /// Says how far a ballot has come: a title if its value is chosen, and a sentence.
 pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     let accepted = format!("Accepted by {} of {}", number(attempt.accepted), number(attempt.acceptors.len()));
-    let Attempt { proposes: Some(value), chosen: true, .. } = attempt else {
-        return (String::new(), format!("{accepted}; a quorum is {}.", number(attempts.need)));
-    };
-    let decided = match attempt.acceptors.iter().filter(|acceptor| acceptor.knows).count() {
+    let deciders = attempt.acceptors.iter().filter(|acceptor| shows_decision(acceptor, attempt, attempts)).count();
+    let decided = match deciders {
         0 => "No node has decided it yet.".to_owned(),
         all if all == attempt.acceptors.len() => "Every node has decided it.".to_owned(),
         some => format!("{} decided it.", upper(&count(some, "node has", "nodes have"))),
+    };
+    let Attempt { proposes: Some(value), chosen: true, .. } = attempt else {
+        let short = format!("{accepted}; a quorum is {}.", number(attempts.need));
+        return (String::new(), if deciders == 0 { short } else { format!("{short} {decided}") });
     };
     (format!("{} is chosen.", upper(&value.text)), format!("{accepted} in one ballot. {decided}"))
 }
