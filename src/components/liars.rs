@@ -7,11 +7,13 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_presentation::setup::liars;
 use yew::prelude::*;
 
-/// Returns the button that makes the leader lie or, once there is a liar, opens the dialog. Most protocols have none.
+/// Returns the button that makes the leader lie or, once there is a liar, opens the dialog. Most protocols have none,
+/// and neither has a lesson without a liar.
 pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Option<Html> {
     let scenario = actions.playback.scenario();
-    liars::are_possible(&scenario).then(|| html! {
-        if scenario.setup().has_liars() {
+    let has_liars = scenario.setup().has_liars();
+    (liars::are_possible(&scenario) && (has_liars || actions.state().lesson().is_none())).then(|| html! {
+        if has_liars {
             <button type="button" {id} {class} aria-haspopup="dialog"
                 onclick={actions.on(|actions| actions.open(Overlay::Faces))}>{ liars::TITLE }</button>
         } else {

@@ -119,3 +119,9 @@ test("the history marks the liar, and its address keeps the logical clocks", asy
   await says(page.getByRole("heading", { level: 1 }), /vector clock/i);
   assertQuiet(page);
 });
+
+test("a lesson without a Byzantine node does not offer to make one", async (t) => {
+  const page = await visit(t, "lesson=slow-or-dead&step=4");
+  await button(page, "Slow down").waitFor();
+  assert.equal(await page.getByRole("button", { name: /equivocate/ }).count(), 0);
+});
