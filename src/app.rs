@@ -14,7 +14,8 @@ use crate::state::{
 use crate::{address, dom, panic_panel, places, storage};
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Scenario, library};
+use consensus_engine::scenario::library;
+use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
 use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::goal::RunUntil;
@@ -218,7 +219,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
                     changed={actions.can_undo(state) || state.making.is_some()} {embed} rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand}
                     field={if takes_commands { command::field(actions, None) } else { html! {} }} />
                 { lookahead::line(&state.lookahead) }
-                { broken_rule(&state.scenario) }
+                { broken_rule(actions, state) }
             </>
         },
     };
@@ -327,14 +328,21 @@ fn use_goal_notice(actions: &Actions, run_until: Option<RunUntil>, problem: Prob
     });
 }
 
-/// Returns the rule that a broken variant omits, and its source.
-fn broken_rule(scenario: &Scenario) -> Html {
+/// Returns the rule that a broken variant omits, and its source. The rule often answers the question of a slide, so a
+/// narrated slide names it only at its last stop, or once a guarantee is violated.
+fn broken_rule(actions: &Actions, state: &State) -> Html {
+    let scenario = &state.scenario;
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
         return html! {};
     };
+    let is_withheld = state.view.headline.broken.is_none() && actions.playback.query(may_still_ask);
     html! {
         <p class="left-out" id="variant" aria-label={labels::RULE_LEFT_OUT}>
-            <b>{ labels::LEFT_OUT }</b>{ variant.rule }{ " " }<cite>{ variant.source }</cite>
+            if is_withheld {
+                <b>{ BROKEN_VARIANT }</b>
+            } else {
+                <b>{ labels::LEFT_OUT }</b>{ variant.rule }{ " " }<cite>{ variant.source }</cite>
+            }
         </p>
     }
 }

@@ -86,10 +86,17 @@ impl Course {
         self.listed_challenges().chain(&self.offered)
     }
 
-    /// Returns the language of the lesson or the challenge with this id, if it is the lecturer's own.
+    /// Returns the language of the lesson, the challenge or the practice set with this id, if it is the lecturer's own.
     pub fn language_of(&self, id: &str) -> Option<String> {
-        let is_listed = self.all_lessons().any(|own| own.id == id) || self.listed_challenges().any(|own| own.id == id);
+        let is_listed = self.all_lessons().any(|own| own.id == id)
+            || self.listed_challenges().any(|own| own.id == id)
+            || self.practice.iter().any(|own| own.id == id);
         self.language.clone().filter(|_| is_listed && !self.shipped.iter().any(|name| name == id))
+    }
+
+    /// Returns the language of an exercise, if it is the lecturer's own.
+    pub fn language_of_exercise(&self, exercise: &ListedExercise) -> Option<String> {
+        self.language.clone().filter(|_| exercise.file.is_some())
     }
 
     /// Returns the route of its only item, where the learner has left it, or `None` if it has several.
@@ -220,17 +227,18 @@ pub async fn source(text: &str) -> Result<Source, String> {
 pub async fn read(text: &str, source: &str) -> Result<Course, String> {
     let title = Collection::from_json(text)?.title;
     let mut file = json::parse(text.as_bytes())?;
-    let scenarios = read_deck(text, source).await?.map(|deck| if source.is_empty() { numbered(deck, 0) } else { deck });
+    let scenarios =
+        read_deck(text, source).await?.map(|deck| if source.is_empty() { in_course(deck, 0, &None) } else { deck });
     file[Part::Scenario.field()] = Value::Null;
     let shipped = gather(&mut file, folder_of(source), Shipped::Replace).await?;
-    let mut decks = Vec::new();
+    let (language, mut decks) = (language_in(&file), Vec::new());
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
-        decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| numbered(deck, number)));
+        decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| in_course(deck, number, &language)));
     }
     let set = |item| PracticeSet::read(item).map(Rc::new);
     let mut course = Course {
         title,
-        language: file["language"].as_str().map(str::to_owned),
+        language,
         shipped,
         fault: None,
         lessons: groups(&file, Part::Lesson, Lesson::from_json)?,
@@ -247,9 +255,15 @@ pub async fn read(text: &str, source: &str) -> Result<Course, String> {
     Ok(course)
 }
 
-/// Gives a deck its address in the course.
-fn numbered(mut deck: Rc<Deck>, number: usize) -> Rc<Deck> {
-    Rc::get_mut(&mut deck).expect("a deck that has just been read").source = format!("{IN_COURSE}{number}");
+fn language_in(collection: &Value) -> Option<String> {
+    collection["language"].as_str().map(str::to_owned)
+}
+
+/// Gives a deck its address in the course, and the `language` of the course unless it declares its own.
+fn in_course(mut deck: Rc<Deck>, number: usize, language: &Option<String>) -> Rc<Deck> {
+    let own = Rc::get_mut(&mut deck).expect("a deck that has just been read");
+    own.source = format!("{IN_COURSE}{number}");
+    own.language = own.language.take().or(language.clone());
     deck
 }
 
@@ -322,12 +336,12 @@ async fn whole_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
     if let Some(deck) = read_deck(text, address).await? {
         return Ok(deck);
     }
-    let Course { title, decks, .. } = read(text, address).await?;
+    let Course { title, decks, language, .. } = read(text, address).await?;
     let slides: Vec<Slide> = decks.iter().flat_map(|deck| deck.slides.iter().cloned()).collect();
     if slides.is_empty() {
         return Err(deck::words::NO_SCENARIOS.to_owned());
     }
-    Ok(Rc::new(Deck { title, slides, source: address.to_owned() }))
+    Ok(Rc::new(Deck { title, slides, source: address.to_owned(), language }))
 }
 
 /// Reads the deck of a collection, and loads the files that it names. `source` is the address of the collection, and empty
@@ -346,5 +360,6 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
             }
         });
     }
-    Ok(Some(Rc::new(Deck { title, slides, source: source.to_owned() })))
+    let language = language_in(&json::parse(collection.as_bytes())?);
+    Ok(Some(Rc::new(Deck { title, slides, source: source.to_owned(), language })))
 }

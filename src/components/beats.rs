@@ -43,12 +43,13 @@ pub fn trail(actions: &Actions) -> Html {
 
 /// Returns the present beat, or the caption of a slide at its beginning, for a screen that has no headline.
 pub fn line(actions: &Actions) -> Html {
+    let [title_lang, text_lang] = actions.slide_languages();
     actions.playback.query(|player| {
         let (title, text) = match (player.told().last(), player.narration()) {
             (Some(beat), _) => (beat.title(), beat.details().to_owned()),
             (None, Some(slide)) if player.shows_caption() => (slide.caption.clone(), slide.text.clone()),
             _ => return html! {},
         };
-        html! { <p class="beat" id="beat"><b>{ title }</b>{ " " }{ text }</p> }
+        html! { <p class="beat" id="beat"><b lang={title_lang}>{ title }</b>{ " " }<span lang={text_lang}>{ text }</span></p> }
     })
 }

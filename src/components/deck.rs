@@ -22,9 +22,9 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
     html! {
         <nav class="deck" aria-label={words::LABEL}>
             if let Some(caption) = caption {
-                <b class="slide-caption">{ caption }</b>
+                <b class="slide-caption" lang={place.deck.language.clone()}>{ caption }</b>
             } else {
-                <b>{ &place.deck.title }</b>
+                <b lang={place.deck.language.clone()}>{ &place.deck.title }</b>
             }
             { turn(words::PREVIOUS, "‹", actions.turned(place, -1, Entry::Beginning)) }
             <span aria-live="polite">{ words::place(place.slide, place.deck.slides.len()) }</span>

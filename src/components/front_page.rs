@@ -32,17 +32,19 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
     ]);
     let lessons = course.lessons.iter().zip(lessons::lesson_lists(actions, course));
     let challenges = course.challenges.iter().map(|(title, all)| (title, lessons::challenge_list(actions, all)));
+    let section = |part, title: &str, list| section(part, title, course.language.clone(), list);
     let scenarios = |deck: &Rc<Deck>| {
         let runs = (0..deck.slides.len()).map(|slide| scenario(actions, deck, slide));
         section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::opener(actions, deck) }</> })
     };
     let exercise = |exercise: &ListedExercise| {
         let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::go);
-        item("{}", &exercise.title, &exercise.summary, passed(exercise), open)
+        let lang = course.language_of_exercise(exercise);
+        item("{}", (&exercise.title, lang), (&exercise.summary, None), passed(exercise), open)
     };
     let deck = |deck: &Rc<Deck>| {
         let open = actions.on_with(deck.clone(), Actions::open_deck);
-        item("▭", &deck.title, &words::slides(deck.slides.len()), false, open)
+        item("▭", (&deck.title, deck.language.clone()), (&words::slides(deck.slides.len()), None), false, open)
     };
     let list =
         |part, items: Vec<Html>| (!items.is_empty()).then(|| section(part, "", html! { <ul>{ for items }</ul> }));
@@ -87,20 +89,31 @@ fn tally(done: impl Iterator<Item = bool>) -> [usize; 2] {
 }
 
 /// Returns the items of one kind, under the lecturer's `title` if they have one.
-fn section(part: Part, title: &str, list: Html) -> Html {
+fn section(part: Part, title: &str, lang: Option<String>, list: Html) -> Html {
     let kind = words::heading(part);
-    let title = if title.is_empty() { kind } else { title };
-    html! { <div><h2>{ title }if title != kind { { " " }<span class="soft">{ kind }</span> }</h2>{ list }</div> }
+    html! {
+        <div>
+            if title.is_empty() || title == kind {
+                <h2>{ kind }</h2>
+            } else {
+                <h2 {lang}>{ title }{ " " }<span class="soft" lang="en">{ kind }</span></h2>
+            }
+            { list }
+        </div>
+    }
 }
 
-fn item(symbol: &'static str, title: &str, about: &str, done: bool, onclick: Callback<MouseEvent>) -> Html {
+/// A text, and its language if the lecturer has declared one.
+type Text<'a> = (&'a str, Option<String>);
+
+fn item(symbol: &'static str, title: Text, about: Text, done: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <li>
             <button type="button" {onclick}>
                 <i class={classes!("stop", done.then_some("done"))} aria-hidden="true">{ if done { "✓" } else { symbol } }</i>
                 <span>
-                    <b>{ title }</b>
-                    <span class="soft">{ about }</span>
+                    <b lang={title.1}>{ title.0 }</b>
+                    <span class="soft" lang={about.1}>{ about.0 }</span>
                     if done {
                         <span class="hidden">{ DONE }</span>
                     }
@@ -114,19 +127,21 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     let Slide { run, narration } = &deck.slides[slide];
     if let Some(narration) = narration {
         let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::go);
-        return item("▷", &narration.caption, &narration.text, false, open);
+        let lang = || deck.language.clone();
+        return item("▷", (&narration.caption, lang()), (&narration.text, lang()), false, open);
     }
     let (title, about) = words::run(run);
     let open = match run.clone() {
         Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::go),
         Run::Scenario(scenario) => actions.on_with(*scenario, Actions::try_start),
     };
-    item("▷", &title, &about, false, open)
+    item("▷", (&title, None), (&about, None), false, open)
 }
 
 fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
     let sheet = courses::kept_sheet(set);
     let [answered, all] = tally(sheet.answers.iter().map(Option::is_some));
     let route = courses::sheet_route(set);
-    item("?", &set.title, &words::questions(answered, all), answered == all, actions.on_with(route, Actions::go))
+    let title = (set.title.as_str(), actions.language(&set.id));
+    item("?", title, (&words::questions(answered, all), None), answered == all, actions.on_with(route, Actions::go))
 }

@@ -133,6 +133,10 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
         _ => (source.assignments.len() > 1).then_some(outline::words::internal::LINK_PER_TASK),
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
+    let pass_marks = source.assignments.iter().filter_map(|assignment| match assignment {
+        Assignment::Practice(set) => Some(words::internal::pass_mark(&set.title, set.pass, set.questions.len())),
+        Assignment::Challenge(_) => None,
+    });
     html! {
         <>
             <h1>{ words::READY }</h1>
@@ -164,7 +168,7 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
             if source.id().is_none() {
                 <p class="remark">{ outline::words::internal::TITLE_KEEPS_PROGRESS }</p>
             }
-            { for copy.notices().into_iter().map(|notice| html! { <p class="remark">{ notice }</p> }) }
+            { for pass_marks.chain(copy.notices()).map(|notice| html! { <p class="remark">{ notice }</p> }) }
         </>
     }
 }

@@ -104,10 +104,11 @@ pub fn Headline(
     let lie = if offers_crash || has_liars { super::liars::button(&actions, "lie-tool", "tool") } else { None };
     // While the run plays, the link leads to where it was last stopped.
     let in_full = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
+    let [title_lang, lead_lang] = actions.slide_languages();
     html! {
         <section class="headline" aria-label={words::LABEL}>
-            <h1><Explained text={headline.title.clone()} /></h1>
-            <p class="lead">
+            <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
+            <p class="lead" lang={lead_lang.filter(|_| chosen.is_none())}>
                 if let Some(sentence) = &chosen {
                     <b>{ sentence }</b>
                 } else {

@@ -19,14 +19,18 @@ const STORED_ID: &str = "student";
 
 /// Returns the screen on which a personal challenge asks for the ID.
 pub fn identify(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
-    let (actions, own) = (actions.clone(), challenge.clone());
+    let (lang, actions, own) = (actions.language(&challenge.id), actions.clone(), challenge.clone());
     let asked = challenge.personal.as_ref().and_then(|personal| personal.student_id.as_deref());
-    frame(&challenge.title, ask_for_id(asked, Callback::from(move |student| actions.begin_as(own.clone(), student))))
+    frame(
+        &challenge.title,
+        lang,
+        ask_for_id(asked, Callback::from(move |student| actions.begin_as(own.clone(), student))),
+    )
 }
 
 /// Returns the screen of a practice set.
 pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
-    let (actions, set) = (actions.clone(), sheet.set.clone());
+    let (lang, actions, set) = (actions.language(&sheet.set.id), actions.clone(), sheet.set.clone());
     let content = match sheet.student {
         None => ask_for_id(
             sheet.set.student_id.as_deref(),
@@ -34,13 +38,13 @@ pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
         ),
         Some(_) => html! { <Questions key={Sheet::new(set, sheet.student.clone()).link()} sheet={sheet.clone()} /> },
     };
-    frame(&sheet.set.title, content)
+    frame(&sheet.set.title, lang, content)
 }
 
-fn frame(title: &str, content: Html) -> Html {
+fn frame(title: &str, lang: Option<String>, content: Html) -> Html {
     html! {
         <section class="practice homework" aria-label={words::HOMEWORK}>
-            <p class="where"><b>{ words::HOMEWORK }</b><span>{ title }</span></p>
+            <p class="where"><b>{ words::HOMEWORK }</b><span {lang}>{ title }</span></p>
             { content }
         </section>
     }
@@ -100,6 +104,13 @@ fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
     }
 }
 
+/// What a click on a choice does to the answer, which has one bit for each choice.
+#[derive(Clone, Copy)]
+enum Click {
+    Sets(u64),
+    Toggles(u64),
+}
+
 #[derive(PartialEq, Properties)]
 struct QuestionsProps {
     sheet: Sheet,
@@ -127,12 +138,15 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
             }
         })
     };
-    let choice = |text: &str, selected: bool, bit: u64, toggles: bool| {
+    let choice = |text: &str, selected: bool, click: Click| {
         let actions = actions.clone();
         let onclick = move |_| {
             let Some(mut sheet) = actions.sheet() else { return };
             let Some(answer) = sheet.answers.get_mut(number) else { return };
-            *answer = if toggles { Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0) } else { Some(bit) };
+            *answer = match click {
+                Click::Sets(bits) => Some(bits),
+                Click::Toggles(bit) => Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0),
+            };
             actions.fill_in(sheet);
         };
         html! { <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li> }
@@ -145,9 +159,10 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
             let mut choices = Vec::new();
             for (place, text) in question.choices.iter().enumerate() {
                 let bit = 1 << place;
-                choices.push(choice(text, bits & bit != 0, bit, question.several));
+                let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
+                choices.push(choice(text, bits & bit != 0, click));
             }
-            choices.extend(question.several.then(|| choice(words::NONE_OF_THEM, given == Some(0), 0, false)));
+            choices.extend(question.several.then(|| choice(words::NONE_OF_THEM, given == Some(0), Click::Sets(0))));
             html! {
                 <>
                     <p class="lead"><Explained text={question.given.clone()} /></p>

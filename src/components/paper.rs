@@ -13,19 +13,35 @@ use yew::prelude::*;
 pub fn page(course: &Course) -> Html {
     let (mut slides, mut tasks, mut answers) = (Vec::new(), Vec::new(), Vec::new());
     for deck in course.scenarios.iter().chain(&course.decks) {
-        slides.push(heading(&deck.title));
+        slides.push(html! { <h2 lang={deck.language.clone()}>{ &deck.title }</h2> });
         for slide in &deck.slides {
             let PrintedSlide { caption, text, figure, answer } = PrintedSlide::of(slide, view(&slide.run));
             let class = if answer.is_some() { "slide asks" } else { "slide" };
-            slides.push(entry(class, &caption, &text, Html::from_html_unchecked(figure.into())));
-            answers.extend(answer.filter(|answer| !answer.is_empty()).map(|answer| task(&caption, &answer)));
+            let lang = deck.language.clone().filter(|_| slide.narration.is_some());
+            slides.push(entry(class, &caption, &text, lang.clone(), Html::from_html_unchecked(figure.into())));
+            answers.extend(answer.filter(|answer| !answer.is_empty()).map(|answer| task(&caption, &answer, lang)));
         }
     }
-    tasks.extend(course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary)));
-    tasks.extend(course.exercises.iter().map(|exercise| task(&exercise.title, &exercise.summary)));
-    tasks.extend(course.listed_challenges().map(|challenge| task(&challenge.title, &challenge.mission)));
+    tasks.extend(
+        course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary, course.language_of(&lesson.id))),
+    );
+    tasks.extend(
+        course
+            .exercises
+            .iter()
+            .map(|exercise| task(&exercise.title, &exercise.summary, course.language_of_exercise(exercise))),
+    );
+    tasks.extend(
+        course
+            .listed_challenges()
+            .map(|challenge| task(&challenge.title, &challenge.mission, course.language_of(&challenge.id))),
+    );
     for set in &course.practice {
-        tasks.push(task(&set.title, words::SAMPLE_QUESTIONS));
+        tasks.push(html! {
+            <article class="task">
+                <h3 lang={course.language_of(&set.id)}>{ &set.title }</h3><p>{ words::SAMPLE_QUESTIONS }</p>
+            </article>
+        });
         // A rare seed has no question.
         let sample = |(number, id): (u64, &&str)| {
             let kind = Kind::find(id)?;
@@ -38,7 +54,7 @@ pub fn page(course: &Course) -> Html {
     let print = |_| _ = gloo::utils::window().print();
     html! {
         <div class="paper">
-            <h1>{ &course.title }</h1>
+            <h1 lang={course.language.clone()}>{ &course.title }</h1>
             <p class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></p>
             { for slides }
             if !tasks.is_empty() {
@@ -63,12 +79,12 @@ fn heading(title: &str) -> Html {
     html! { <h2>{ title }</h2> }
 }
 
-fn entry(class: &'static str, title: &str, text: &str, picture: Html) -> Html {
-    html! { <article {class}><h3>{ title }</h3><p>{ text }</p><div>{ picture }</div></article> }
+fn entry(class: &'static str, title: &str, text: &str, lang: Option<String>, picture: Html) -> Html {
+    html! { <article {class}><hgroup {lang}><h3>{ title }</h3><p>{ text }</p></hgroup><div>{ picture }</div></article> }
 }
 
-fn task(title: &str, text: &str) -> Html {
-    entry("task", title, text, Html::default())
+fn task(title: &str, text: &str, lang: Option<String>) -> Html {
+    entry("task", title, text, lang, Html::default())
 }
 
 fn question(question: Question) -> Html {
@@ -78,6 +94,7 @@ fn question(question: Question) -> Html {
         class,
         &question.ask,
         &question.given,
+        None,
         html! { <>{ practice::table(&question.table) }<ul>{ for choices }</ul></> },
     )
 }

@@ -314,6 +314,13 @@ test("each attempt at a quiz shows the points that are saved for it", async () =
   assert.deepEqual(await page.locator("tbody .points").allTextContents(), ["4.00", "4.00"]);
   const remarks = await page.locator("tbody tr").allTextContents();
   assert.deepEqual(remarks.map((row) => row.includes("Another attempt")), [false, true]);
+  await says(page.locator(".lead"), /^1 of 1 have solved it\. A student with several attempts counts once/);
+  await page.context().close();
+});
+
+test("handing out a practice set states its pass mark", async () => {
+  const page = await prepare(stage, JSON.stringify(SET));
+  await page.getByText("To pass “Week 5”, 2 of 3 answers must be right.").waitFor();
   await page.context().close();
 });
 

@@ -110,3 +110,41 @@ test("a slide offers to change its run, but not to open another one", async (t) 
   await page.getByRole("button", { name: /^See two orders/ }).waitFor();
   assertQuiet(page);
 });
+
+test("a slide names the rule that its variant skips only once a guarantee is violated", async (t) => {
+  const all = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
+  const place = all.findIndex((slide) => slide.caption === "Why a majority");
+  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/paxos-and-raft.json&slide=${place + 1}` });
+  t.after(() => page.context().close());
+  await says(page.locator("#variant"), /^This variant skips a rule\.$/);
+  await press(page, "PageDown");
+  await says(page.locator("#variant"), /The correct rule is: .*majority/);
+  assertQuiet(page);
+});
+
+test("a slide whose variant violates nothing names the rule at its last stop", async (t) => {
+  const place = slides.findIndex((slide) => slide.caption === "Best-effort broadcast");
+  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
+  t.after(() => page.context().close());
+  for (const { text } of slides[place].stops) {
+    await says(page.locator("#variant"), /^This variant skips a rule\.$/);
+    await press(page, "PageDown");
+    await page.locator(".lead", { hasText: text }).waitFor();
+  }
+  await says(page.locator("#variant"), /The correct rule is/);
+});
+
+test("the smallest text in the figures of a handout prints at 5.5 pt or more on A4", async (t) => {
+  const A4_TEXT = { width: 718, height: 1047 };
+  const page = await lib.open(stage, { viewport: A4_TEXT, address: "?page=print&plan=models-and-faults" });
+  t.after(() => page.context().close());
+  await page.locator(".paper").waitFor();
+  await page.emulateMedia({ media: "print" });
+  const points = await page.locator(".slide > div > svg").evaluateAll((figures) =>
+    figures.flatMap((figure) => {
+      const scale = figure.getBoundingClientRect().width / figure.viewBox.baseVal.width;
+      return [...figure.querySelectorAll("text")].map((text) => 0.75 * scale * parseFloat(getComputedStyle(text).fontSize));
+    }),
+  );
+  assert.ok(points.length > 0 && Math.min(...points) >= 5.5, `${Math.min(...points)} pt`);
+});

@@ -251,6 +251,31 @@ test("two courses on one origin have their own records, and both inherit the one
   assertQuiet(page);
 });
 
+test("a course's headings, practice sets, slides and handout have its language", async (t) => {
+  const [slide] = shipped("courses/total-order.json").decks[0].scenarios;
+  const course = { ...COURSE, language: "de", practice: [SET], decks: [{ ...DECK, scenarios: [slide, "paxos-duel"] }] };
+  const { page, visit } = await hosted(t, { "week.json": course });
+  const isIn = (language, ...texts) =>
+    Promise.all(texts.map((text) => page.locator(`main :lang(${language})`).and(page.getByText(text)).first().waitFor()));
+  await visit("?lessons=week.json");
+  await isIn("de", /^Time/, "Tuesday");
+  await isIn("en", "2 slides");
+  await page.locator("li b:lang(de)", { hasText: SET.title }).click();
+  await page.locator(".homework .where :lang(de)", { hasText: SET.title }).waitFor();
+
+  await visit("?lessons=week.json&deck=course:1");
+  await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
+  await lib.press(page, "PageDown");
+  await page.locator(".lead:lang(de)", { hasText: slide.stops[0].text }).waitFor();
+  await page.locator("h1:lang(en)").waitFor();
+  await button(page, "Next slide").click();
+  await page.locator(".lead:lang(en)").waitFor();
+
+  await visit("?lessons=week.json&page=print");
+  await isIn("de", "Tuesday", slide.caption, "Runden");
+  await isIn("en", "These are sample questions");
+});
+
 test("a course's own texts have its language, and all others stay English", async (t) => {
   const course = { ...COURSE, language: "de", groups: [{ title: "Zeit", lessons: [LESSON, "slow-or-dead"] }] };
   const { page, visit } = await hosted(t, { "week.json": course });

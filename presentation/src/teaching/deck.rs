@@ -44,14 +44,28 @@ pub enum Entry {
 #[doc(hidden)]
 pub mod internal {
     use super::Entry;
+    use crate::player::Player;
     use consensus_engine::learning::internal::Slide;
     use std::rc::Rc;
 
     pub use super::paper::PrintedSlide;
 
+    /// Returns whether a narrated slide has yet to reach its last stop, or has none.
+    pub fn may_still_ask(player: &Player) -> bool {
+        let events = player.session().world().events();
+        player.narration().is_some_and(|narration| narration.stops.last().is_none_or(|stop| events < stop.event))
+    }
+
+    /// Returns whether the title and the text that the page shows are the words of the slide's author.
+    pub fn own_words(player: &Player) -> [bool; 2] {
+        let is_caption = player.shows_caption();
+        [is_caption, is_caption || player.told().last().is_some_and(|beat| beat.own_words)]
+    }
+
     /// The labels and sentences of a course on paper.
     pub mod words {
         pub const PRINT: &str = "Print the handout";
+        pub const BROKEN_VARIANT: &str = "This variant skips a rule.";
         pub const TASKS: &str = "Tasks";
         pub const SAMPLE_QUESTIONS: &str = "These are sample questions. The playground gives you your own \
             questions of the same kinds. Where the choices have boxes, select all that apply.";
@@ -67,6 +81,8 @@ pub mod internal {
         pub slides: Vec<Slide>,
         /// The address of the collection. It is empty for a file that the visitor has opened.
         pub source: String,
+        /// The language of its title and its narration, if its collection declares one.
+        pub language: Option<String>,
     }
 
     /// The slide that is shown.

@@ -157,6 +157,12 @@ pub mod internal {
     pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
     pub const CHANGED_SINCE: &str = "Changed: solve it again";
     pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
+
+    /// States the pass mark of a practice set with `all` questions.
+    pub fn pass_mark(title: &str, pass: usize, all: usize) -> String {
+        format!("To pass “{title}”, {pass} of {all} answers must be right. Points are the share of right answers.")
+    }
+
     /// Labels the field for the ID that the lecturer has `asked` for.
     pub fn your_id(asked: Option<&str>) -> String {
         format!("Your {}", asked.unwrap_or("e-mail address"))
