@@ -136,9 +136,10 @@ pub mod internal {
     use super::{Acceptor, Attempt, Attempts};
 
     /// Returns whether the column of a ballot shows that an acceptor has decided. A decision stands under the ballots that
-    /// have chosen the value. A broken variant can decide without one; then it stands where the node has accepted the value.
+    /// have chosen the value. A broken variant can decide without one; then it stands under those that propose it.
     pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
-        acceptor.knows && (attempt.chosen || acceptor.accepted.is_some() && attempts.chosen().is_none())
+        let is_chosen = || attempts.shown().any(|other| other.chosen && other.proposes == attempt.proposes);
+        acceptor.knows && (attempt.chosen || !is_chosen())
     }
 }
 
@@ -337,6 +338,7 @@ mod tests {
     use super::*;
     use consensus_engine::scenario::{Scenario, library};
     use consensus_engine::session::Session;
+    use serde_json::json;
 
     fn attempts(session: &Session, past: &mut Past) -> Attempts {
         past.follow(session);
@@ -385,16 +387,26 @@ mod tests {
 
     #[test]
     fn a_decision_without_a_quorum_is_shown() {
-        let mut scenario: serde_json::Value = serde_json::from_str(REPEATED).unwrap();
-        scenario["variant"] = "decide-on-one".into();
-        scenario["script"].as_array_mut().unwrap().truncate(4);
-        let mut session = Session::new(Scenario::from_json(&scenario.to_string()).unwrap()).unwrap();
-        session.run();
-        let attempts = attempts(&session, &mut Past::default());
-        let ballot = attempts.shown().next().unwrap();
-        assert!(internal::shows_decision(&ballot.acceptors[0], ballot, &attempts));
-        let (_, sentence) = crate::protocols::paxos::words::outcome(ballot, &attempts);
-        assert_eq!(sentence, "Accepted by one of five; a quorum is three. One node has decided it.");
+        let first_outcome = |later_steps: Vec<serde_json::Value>| {
+            let mut scenario: serde_json::Value = serde_json::from_str(REPEATED).unwrap();
+            scenario["variant"] = "decide-on-one".into();
+            scenario["script"].as_array_mut().unwrap().splice(4.., later_steps);
+            let mut session = Session::new(Scenario::from_json(&scenario.to_string()).unwrap()).unwrap();
+            session.run();
+            let attempts = attempts(&session, &mut Past::default());
+            crate::protocols::paxos::words::outcome(attempts.shown().next().unwrap(), &attempts).1
+        };
+        let deliver = |pattern| json!({"do": "deliver", "match": pattern, "count": "all"});
+        let short = "Accepted by one of five; a quorum is three.";
+        let all_learn = vec![deliver(json!({"kind": "Accepted"}))];
+        assert_eq!(first_outcome(all_learn), format!("{short} Every node has decided it."));
+
+        let mut blue_is_chosen = vec![json!({"do": "propose", "node": 4, "value": "blue"})];
+        for kind in ["Prepare", "Accept"] {
+            blue_is_chosen.extend([2, 3].map(|to| deliver(json!({"kind": kind, "from": 4, "to": to}))));
+            blue_is_chosen.extend((kind == "Prepare").then(|| deliver(json!({"kind": "Promise", "to": 4}))));
+        }
+        assert_eq!(first_outcome(blue_is_chosen), format!("{short} One node has decided it."));
     }
 
     #[test]
