@@ -155,9 +155,12 @@ fn each_attempt_at_a_quiz_gets_the_points_of_the_best_one() {
 
 #[test]
 fn a_student_who_never_started_is_not_said_to_lack_a_link() {
-    let table = format!("Name,Last accessed on,Response 0\nAda,2026-12-27 07:55,{}\nBo,-,\n", link("a@example.org"));
+    let table = format!(
+        "Name,Last accessed on,Response 0\nAda,2026-12-27 07:55,{}\nBo,-,\nCy,2026-12-27 08:00,\n",
+        link("a@example.org")
+    );
     let (_, printed, _) = outcome(&["grade", &homework(), "--submissions", &file("not-started.csv", table)]);
-    assert!(printed.contains("the table shows no submission"), "{printed}");
+    assert_eq!(printed.matches("the table shows no submission").count(), 1, "{printed}");
 }
 
 #[test]
@@ -166,10 +169,12 @@ fn the_total_joins_rows_by_their_id_and_never_by_a_name_alone() {
         let table = file(name, table.replace("LINK", &link("a@example.org")));
         outcome(&["grade", &homework(), "--submissions", &table]).1.lines().last().unwrap().to_owned()
     };
-    let spellings = total("spellings.csv", "Name,Email address,Link\nAda,A@example.org,LINK\nAda,a@example.org,-\n");
+    let spellings = total("spellings.csv", "Name,Email address,Link\nAda L,A@example.org,LINK\nAda,a@example.org,-\n");
     assert!(spellings.starts_with("1 of 1 met (2 rows)"), "{spellings}");
     let namesakes = total("namesakes.csv", "Name,Link\nWei,LINK\nWei,-\n");
     assert!(namesakes.contains(" of 2 met"), "{namesakes}");
+    let table = "Name,ID number,Email address,Link\nWei,n/a,a@example.org,LINK\nWei,n/a,b@example.org,-\n";
+    assert_eq!(total("addresses.csv", table), "1 of 2 met");
 }
 
 #[test]

@@ -119,15 +119,20 @@ impl Roster {
     }
 }
 
-/// Returns the best status of each student. Rows with the same name, and the same ID in a column for IDs, are attempts of
-/// one student. Without such an ID they could be namesakes, so each counts by itself.
+/// Returns the best status of each student. Rows are attempts of one student if they have the same e-mail address, or
+/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself.
 pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
     let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
     for (place, row) in table.rows.iter().enumerate().take(marks.len()) {
-        let id = columns.iter().filter_map(|column| row.cells.get(*column)).find(|text| is_an_id(text));
-        let key = id.map_or(place.to_string(), |id| format!("{}\n{id}", row.name).to_lowercase());
-        attempts.entry(key).or_default().push(place);
+        let cells = columns.iter().filter_map(|column| row.cells.get(*column)).map(String::as_str);
+        let ids: Vec<&str> = cells.filter(|text| is_an_id(text)).collect();
+        let key = match ids.iter().find(|id| id.contains('@')) {
+            Some(address) => (*address).to_owned(),
+            None if ids.is_empty() => place.to_string(),
+            None => format!("{}\n{}", row.name, ids.join("\n")),
+        };
+        attempts.entry(key.to_lowercase()).or_default().push(place);
     }
     let rank = |status: &Status| (*status == Status::Met, *status == Status::OtherId);
     attempts.values().filter_map(|places| places.iter().map(|place| marks[*place].status).max_by_key(rank)).collect()

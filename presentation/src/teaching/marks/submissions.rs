@@ -111,7 +111,7 @@ impl Submissions {
             if mark.status == Status::Missing {
                 if !own.exists {
                     // Only a platform's table lists the students who have done nothing.
-                    if self.have_times() {
+                    if self.have_times() && own.readings == [None; 2] {
                         mark.grade = Err(words::NO_SUBMISSION.to_owned());
                     }
                     continue;
