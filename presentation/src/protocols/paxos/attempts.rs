@@ -391,7 +391,7 @@ mod tests {
             let mut scenario: serde_json::Value = serde_json::from_str(REPEATED).unwrap();
             scenario["variant"] = "decide-on-one".into();
             scenario["script"].as_array_mut().unwrap().splice(4.., later_steps);
-            let mut session = Session::new(Scenario::from_json(&scenario.to_string()).unwrap()).unwrap();
+            let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
             session.run();
             let attempts = attempts(&session, &mut Past::default());
             crate::protocols::paxos::words::outcome(attempts.shown().next().unwrap(), &attempts).1
