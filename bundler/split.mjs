@@ -14,7 +14,7 @@ const LATER = {
     command::(chart|cost|journey|progress|states|suggestions|words)
     protocols::(paxos|multi_paxos|zab|vr|floodset|ben_or|broadcast|lamport|floodset_log|ben_or_log|pbft)`,
   playground: `app::dialog checker js workbench courses::(?!kept|store) download drafts learner canvas::spacetime
-    actions::(challenge|course(?!.*slide_languages)|deck|files|homework|learning::versions|practice|steps)
+    actions::(challenge|course|deck|files|homework|learning::versions|practice|steps)
     components::(algorithm|attempts|branches|challenge|challenge_editor|check|claim|clients|compare|cost_chart|course|details|draft_field|drafts|editor|events|figure|file|filter|front_page|handout|homework|inspector|judging|known_values|lesson|lessons|licences|map|marks|message_log|messages|more|orders|pages::page|pan_zoom|paper|partition|png|practice|properties|remember|scenarios|search|settings|share|spacetime|steps|teach|terms|test|votes|workbench|worksheet)`,
   workbench: "\\w+",
 };

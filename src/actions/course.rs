@@ -9,7 +9,6 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::own_words;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::outline::{self, Entry, Outline, StudentsCopy, words};
 use std::rc::Rc;
@@ -45,12 +44,6 @@ impl Actions {
     /// Returns the language that the course declares for the lesson, the challenge or the practice set with this id.
     pub fn language(&self, id: &str) -> Option<String> {
         self.state().course.as_ref()?.as_ref().ok()?.language_of(id)
-    }
-
-    /// Returns the languages of the headline's title and text, where these are the words of a slide that declares one.
-    pub fn slide_languages(&self) -> [Option<String>; 2] {
-        let Screen::Slide(place) = &self.state().screen else { return [None, None] };
-        self.playback.query(own_words).map(|is_own| place.deck.language.clone().filter(|_| is_own))
     }
 
     /// Shows a part of the draft of a course as students get it. An error is one sentence.

@@ -43,7 +43,7 @@ pub fn trail(actions: &Actions) -> Html {
 
 /// Returns the present beat, or the caption of a slide at its beginning, for a screen that has no headline.
 pub fn line(actions: &Actions) -> Html {
-    let [title_lang, text_lang] = actions.slide_languages();
+    let [title_lang, text_lang] = super::deck::languages(actions);
     actions.playback.query(|player| {
         let (title, text) = match (player.told().last(), player.narration()) {
             (Some(beat), _) => (beat.title(), beat.details().to_owned()),

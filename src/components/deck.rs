@@ -2,10 +2,17 @@
 
 use crate::actions::Actions;
 use crate::route::Pane;
-use consensus_presentation::deck::internal::{Deck, Place};
+use crate::state::Screen;
+use consensus_presentation::deck::internal::{Deck, Place, own_words};
 use consensus_presentation::deck::{Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// Returns the languages of the headline's title and text, where these are the words of a slide that declares one.
+pub fn languages(actions: &Actions) -> [Option<String>; 2] {
+    let Screen::Slide(place) = &actions.state().screen else { return [None, None] };
+    actions.playback.query(own_words).map(|is_own| place.deck.language.clone().filter(|_| is_own))
+}
 
 /// Returns the line above the headline.
 pub fn line(actions: &Actions, place: &Place) -> Html {

@@ -104,7 +104,7 @@ pub fn Headline(
     let lie = if offers_crash || has_liars { super::liars::button(&actions, "lie-tool", "tool") } else { None };
     // While the run plays, the link leads to where it was last stopped.
     let in_full = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
-    let [title_lang, lead_lang] = actions.slide_languages();
+    let [title_lang, lead_lang] = super::deck::languages(&actions);
     html! {
         <section class="headline" aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>

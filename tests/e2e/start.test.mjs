@@ -61,11 +61,15 @@ test("the first part plays the opening run and its election, and a click waits f
 });
 
 test("a link to a run of the opening protocol plays with the first part, and any other address waits for the rest", async (t) => {
-  const source = await open(stage, { address: "?scenario=raft-split-brain", reducedMotion: "reduce" });
-  await until(source, () => location.hash.startsWith("#v2."));
-  const { hash } = new URL(source.url());
-  await source.context().close();
-  for (const address of [hash, `?view=embed${hash}`, "?scenario=raft-split-brain", "?protocol=raft"]) {
+  const linkTo = async (address) => {
+    const source = await open(stage, { address, reducedMotion: "reduce" });
+    await until(source, () => location.hash.startsWith("#v2."));
+    const { hash } = new URL(source.url());
+    await source.context().close();
+    return hash;
+  };
+  const [hash, variant] = [await linkTo("?scenario=raft-split-brain"), await linkTo("?scenario=raft-no-pre-vote")];
+  for (const address of [hash, variant, `?view=embed${hash}`, "?scenario=raft-split-brain", "?protocol=raft"]) {
     const page = await without(t, "rest.wasm", address);
     const first = await event(page);
     if (address.includes("#")) await button(page, "Play").click();
