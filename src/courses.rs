@@ -227,11 +227,11 @@ pub async fn source(text: &str) -> Result<Source, String> {
 pub async fn read(text: &str, source: &str) -> Result<Course, String> {
     let title = Collection::from_json(text)?.title;
     let mut file = json::parse(text.as_bytes())?;
-    let scenarios =
-        read_deck(text, source).await?.map(|deck| if source.is_empty() { in_course(deck, 0, &None) } else { deck });
+    let (language, mut decks) = (language_in(&file), Vec::new());
+    let scenarios = read_deck(text, source).await?;
+    let scenarios = scenarios.map(|deck| if source.is_empty() { in_course(deck, 0, &language) } else { deck });
     file[Part::Scenario.field()] = Value::Null;
     let shipped = gather(&mut file, folder_of(source), Shipped::Replace).await?;
-    let (language, mut decks) = (language_in(&file), Vec::new());
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
         decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| in_course(deck, number, &language)));
     }
