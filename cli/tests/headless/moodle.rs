@@ -175,6 +175,9 @@ fn the_total_joins_rows_by_their_id_and_never_by_a_name_alone() {
     assert!(namesakes.contains(" of 2 met"), "{namesakes}");
     let table = "Name,ID number,Email address,Link\nWei,n/a,a@example.org,LINK\nWei,n/a,b@example.org,-\n";
     assert_eq!(total("addresses.csv", table), "1 of 2 met");
+    let table = "Name,メールアドレス,Link\nAda,a@example.org,LINK\nAda,a@example.org,-\nBo,a@example.org,-\n";
+    let unknown_heading = total("unknown-heading.csv", table);
+    assert!(unknown_heading.contains(" of 2 met (3 rows)"), "{unknown_heading}");
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use super::spelling::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
 use consensus_engine::internal::Arrange;
-use consensus_engine::learning::class::{Mark, Status, Table};
+use consensus_engine::learning::class::{Mark, Row, Status, Table};
 use indexmap::IndexMap;
 
 /// Of the usual headings for a student, those of an ID have the word "ID" or one of these. Names and groups have none.
@@ -78,14 +78,12 @@ impl Cells {
 
 impl Roster {
     pub fn of(table: &Table) -> Roster {
-        let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
         let (mut main, mut others) = (Cells::default(), Cells::default());
-        for (place, row) in table.rows.iter().enumerate() {
+        for (place, (row, ids)) in with_own_ids(table).enumerate() {
             let has_address = row.cells.iter().any(|cell| cell.contains('@'));
-            let cell = |id: &String| Cell { row: place, id: id.clone(), has_address };
+            let cell = |id: &str| Cell { row: place, id: id.to_owned(), has_address };
             main.add(cell(&row.id));
-            let ids = columns.iter().filter_map(|column| row.cells.get(*column)).filter(|text| is_an_id(text));
-            ids.for_each(|id| others.add(cell(id)));
+            ids.into_iter().for_each(|id| others.add(cell(id)));
         }
         Roster { main, others }
     }
@@ -120,22 +118,32 @@ impl Roster {
 }
 
 /// Returns the best status of each student. Rows are attempts of one student if they have the same e-mail address, or
-/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself.
+/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself. An address under an
+/// unknown heading can be a tutor's, so it counts only together with the name.
 pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
-    let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
-    for (place, row) in table.rows.iter().enumerate().take(marks.len()) {
-        let cells = columns.iter().filter_map(|column| row.cells.get(*column)).map(String::as_str);
-        let ids: Vec<&str> = cells.filter(|text| is_an_id(text)).collect();
+    for (place, (row, ids)) in with_own_ids(table).enumerate().take(marks.len()) {
         let key = match ids.iter().find(|id| id.contains('@')) {
             Some(address) => (*address).to_owned(),
-            None if ids.is_empty() => place.to_string(),
+            None if ids.is_empty() => match row.cells.iter().find(|cell| cell.contains('@') && is_an_id(cell)) {
+                Some(address) => format!("{}\n{address}", row.name),
+                None => place.to_string(),
+            },
             None => format!("{}\n{}", row.name, ids.join("\n")),
         };
         attempts.entry(key.to_lowercase()).or_default().push(place);
     }
     let rank = |status: &Status| (*status == Status::Met, *status == Status::OtherId);
     attempts.values().filter_map(|places| places.iter().map(|place| marks[*place].status).max_by_key(rank)).collect()
+}
+
+/// Returns each row with the IDs that are its student's own.
+fn with_own_ids(table: &Table) -> impl Iterator<Item = (&Row, Vec<&str>)> {
+    let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
+    table.rows.iter().map(move |row| {
+        let cells = columns.iter().filter_map(|column| row.cells.get(*column));
+        (row, cells.map(String::as_str).filter(|text| is_an_id(text)).collect())
+    })
 }
 
 /// Returns whether the heading of one of [`Table::columns`] asks for an ID of the student, and of no other person.
