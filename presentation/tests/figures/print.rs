@@ -233,6 +233,17 @@ fn lines(svg: &str, width: &str) -> Vec<[f64; 4]> {
 }
 
 #[test]
+fn the_commit_line_does_not_cross_the_title_of_the_columns() {
+    let svg = crate::svg(&finished("pbft-normal-case"), &Request::default());
+    let document = Document::parse(&svg).unwrap();
+    let title = document.descendants().find(|text| text.has_tag_name("text") && text.text() == Some("Sequence number"));
+    let number = |name| title.unwrap().attribute(name).unwrap().parse::<f64>().unwrap();
+    let (left, baseline) = (number("x"), number("y"));
+    let pieces: Vec<_> = lines(&svg, "2.5").into_iter().filter(|[x, _, end, _]| x == end && *x > left).collect();
+    assert!(!pieces.is_empty() && pieces.iter().all(|[_, top, _, bottom]| !(*top..*bottom).contains(&baseline)));
+}
+
+#[test]
 fn what_changes_among_repetitions_changes_at_their_break() {
     let svg = draw(&finished("paxos-duel"), &steps(), &Options::default()).0;
     let slash = lines(&svg, "1.2")[0];

@@ -11,6 +11,7 @@ use crate::text::{BODY, SMALL};
 
 /// The height of a line of words.
 const LINE: i32 = 20;
+const COMMIT_PEN: Pen = Pen(INK, 2.5, SOLID);
 
 fn commit_lines<'a>(board: &'a Board, table: &Table) -> &'a [CommitLine] {
     if table.has_commit_lines { &board.commit_lines } else { &[] }
@@ -45,7 +46,12 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
     for line in commit_lines(board, table) {
         let (x, y) = (table.columns[line.after].x - GAP / 2, height(line.area.y));
         let label = line.labelled.map(|side| logs::line_label(logs, side)).unwrap_or_default();
-        sheet.svg.line((x, y + 2), (x, line.area.bottom() as i32 - 2), Pen(INK, 2.5, SOLID));
+        let mut from = y + 2;
+        if let Some((above, below)) = table.title_across(x, board.rows[0].area.y as i32).filter(|gap| from < gap.0) {
+            sheet.svg.line((x, from), (x, above), COMMIT_PEN);
+            from = below;
+        }
+        sheet.svg.line((x, from), (x, line.area.bottom() as i32 - 2), COMMIT_PEN);
         sheet.svg.text((x + 7, y + LINE / 2), &label, BODY, INK);
         sheet.width = sheet.width.max(x + 7 + BODY.width(&label));
     }

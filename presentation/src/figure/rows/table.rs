@@ -87,6 +87,15 @@ impl Table {
         HEADING * self.heading_lines().count() as i32
     }
 
+    /// Returns the heights between which a group's title stands at `x`, if the headings end at `bottom`.
+    pub fn title_across(&self, x: i32, bottom: i32) -> Option<(i32, i32)> {
+        let reaches = |column: &Column| {
+            column.group.as_ref().is_some_and(|[title, _]| (column.x..column.x + BOLD.width(title)).contains(&x))
+        };
+        let top = bottom - self.heading_height();
+        self.columns.iter().any(reaches).then_some((top, top + HEADING))
+    }
+
     /// Draws the headings above the height `bottom`.
     pub fn headings(&self, svg: &mut Svg, bottom: i32) {
         for (place, line) in (0..).zip(self.heading_lines()) {
