@@ -108,6 +108,19 @@ fn a_dead_end_names_its_cause() {
 }
 
 #[test]
+fn a_further_move_does_not_hide_a_dead_end() {
+    let settle = json!({"do": "settle"});
+    let heartbeat = json!({"do": "fire", "node": 0, "timer": "Heartbeat"});
+    for (id, steps, cause) in [
+        ("why-consensus", json!([settle, {"do": "crash", "node": 0}]), "A node decided before the crash."),
+        ("confirmed-and-then-removed", json!([settle, heartbeat, settle, heartbeat]), "no old message is left"),
+    ] {
+        let said = after(id, steps, 0).unwrap_or_default();
+        assert!(said.contains(cause), "{id}: {said}");
+    }
+}
+
+#[test]
 fn every_solution_plays_to_its_goal_without_a_dead_end() {
     let mut played = 0;
     for (id, course) in courses() {
