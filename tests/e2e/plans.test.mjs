@@ -111,13 +111,15 @@ test("a slide offers to change its run, but not to open another one", async (t) 
   assertQuiet(page);
 });
 
-test("a slide names the rule that its variant skips only once a guarantee is violated", async (t) => {
+test("a slide without stops names the rule that its variant skips once a guarantee is violated", async (t) => {
   const all = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
-  const place = all.findIndex((slide) => slide.caption === "Why a majority");
-  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/paxos-and-raft.json&slide=${place + 1}` });
+  const { link, caption } = all.find((slide) => slide.caption === "Why a majority");
+  const page = await lib.open(stage, { ...PROJECTOR, url: "about:blank" });
   t.after(() => page.context().close());
+  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Quorums", scenarios: [{ link, caption }] } }));
+  await page.goto(`${stage.host.url}?deck=own.json`);
   await says(page.locator("#variant"), /^This variant skips a rule\.$/);
-  await press(page, "PageDown");
+  await button(page, "Play").click();
   await says(page.locator("#variant"), /The correct rule is: .*majority/);
   assertQuiet(page);
 });

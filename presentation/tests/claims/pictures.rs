@@ -10,11 +10,14 @@ use consensus_presentation::colour::Label;
 use consensus_presentation::protocols::ben_or::votes::{Reason, Votes};
 use consensus_presentation::protocols::broadcast::orders::Orders;
 use consensus_presentation::protocols::floodset::known_values::Knowledge;
-use consensus_presentation::protocols::paxos::attempts::Attempts;
+use consensus_presentation::protocols::paxos::attempts::{Attempts, internal::shows_decision};
 use consensus_presentation::protocols::picture::Picture;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(moment: &Moment<'_>) -> Checked {
+    if let (Picture::Attempts(attempts), "correct") = (&*moment.view.picture, moment.world.scenario().variant) {
+        decided_if_chosen(attempts)?;
+    }
     match &*moment.view.picture {
         _ if moment.view.cluster.perspective.is_some() || moment.has_broken_rules() => Ok(()),
         Picture::Lists => Ok(()),
@@ -88,6 +91,15 @@ fn ballots(attempts: &Attempts, moment: &Moment<'_>) -> Checked {
             }
         }
         ensure!(proposed.is_none() || attempt.heard() == heard, "the proposer of ballot {ballot} heard {heard:?}");
+    }
+    Ok(())
+}
+
+/// Neither one node's view nor folded ballots may suggest that correct Paxos decides without a quorum.
+fn decided_if_chosen(attempts: &Attempts) -> Checked {
+    for attempt in attempts.shown().filter(|attempt| !attempt.chosen) {
+        let shown = attempt.acceptors.iter().any(|acceptor| shows_decision(acceptor, attempt, attempts));
+        ensure!(!shown, "ballot {} shows a decision without a quorum", attempt.ballot);
     }
     Ok(())
 }
