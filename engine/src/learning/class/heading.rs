@@ -1,16 +1,16 @@
 //! Tells the heading of a table from titles above it and from students without a link.
 
-use super::cell::is_time;
-use super::cell::{Answer, Cell};
+use super::cell::{Answer, Cell, is_email_address, is_time};
 use super::meaning::Words;
 
 /// A heading below a link is looked for in this many rows.
 const TITLE_ROWS: usize = 10;
 
-/// Returns the number of cells that are common headings.
+/// Returns the number of cells that are common headings. What follows an e-mail address is a student's answer, even if
+/// it reads "my solution".
 fn common_headings(cells: &[Cell]) -> usize {
     let is_common = |cell: &&Cell| !cell.has_link() && !cell.text.contains('@') && Words::of(&cell.text).are_common();
-    cells.iter().filter(is_common).count()
+    cells.iter().take_while(|cell| !is_email_address(&cell.text)).filter(is_common).count()
 }
 
 fn filled(cells: &[Cell]) -> usize {

@@ -118,17 +118,13 @@ impl Roster {
 }
 
 /// Returns the best status of each student. Rows are attempts of one student if they have the same e-mail address, or
-/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself. An address under an
-/// unknown heading can be a tutor's, so it counts only together with the name.
+/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself.
 pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
     for (place, (row, ids)) in with_own_ids(table).enumerate().take(marks.len()) {
-        let key = match ids.iter().find(|id| id.contains('@')) {
-            Some(address) => (*address).to_owned(),
-            None if ids.is_empty() => match row.cells.iter().find(|cell| cell.contains('@') && is_an_id(cell)) {
-                Some(address) => format!("{}\n{address}", row.name),
-                None => place.to_string(),
-            },
+        let key = match ids.iter().copied().chain([row.id.as_str()]).find(|id| id.contains('@')) {
+            Some(address) => address.to_owned(),
+            None if ids.is_empty() => place.to_string(),
             None => format!("{}\n{}", row.name, ids.join("\n")),
         };
         attempts.entry(key.to_lowercase()).or_default().push(place);
