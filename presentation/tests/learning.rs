@@ -113,11 +113,28 @@ fn a_further_move_does_not_hide_a_dead_end() {
     let heartbeat = json!({"do": "fire", "node": 0, "timer": "Heartbeat"});
     for (id, steps, cause) in [
         ("why-consensus", json!([settle, {"do": "crash", "node": 0}]), "A node decided before the crash."),
-        ("confirmed-and-then-removed", json!([settle, heartbeat, settle, heartbeat]), "no old message is left"),
+        ("confirmed-and-then-removed", json!([settle, heartbeat]), "no message can remove it"),
     ] {
         let said = after(id, steps, 0).unwrap_or_default();
         assert!(said.contains(cause), "{id}: {said}");
     }
+}
+
+#[test]
+fn followers_that_have_removed_a_committed_entry_are_no_dead_end() {
+    let both = |step: &dyn Fn(u8) -> Value| [step(1), step(2)];
+    let entries = |to, skip| json!({"kind": "AppendEntries", "from": 0, "to": to, "skip": skip});
+    let steps = [
+        both(&|to| json!({"do": "duplicate", "match": entries(to, 0)})),
+        both(&|to| json!({"do": "deliver", "match": entries(to, 0), "count": 2})),
+        [
+            json!({"do": "deliver", "match": {"kind": "AppendEntriesResponse"}, "count": "all"}),
+            json!({"do": "fire", "node": 0, "timer": "Heartbeat"}),
+        ],
+        both(&|to| json!({"do": "deliver", "match": entries(to, 1)})),
+    ];
+    let steps = steps.into_iter().flatten().chain([json!({"do": "settle"})]).collect();
+    assert_eq!(after("confirmed-and-then-removed", steps, 0), None);
 }
 
 #[test]
