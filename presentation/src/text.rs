@@ -25,7 +25,7 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
         ' '..='~' => u32::from(advances[letter as usize - 32]),
         '\u{a0}' => u32::from(advances[0]),
         '“' | '”' | '’' | '·' => 66,
-        '→' | '×' => 84,
+        '→' | '←' | '×' => 84,
         '●' | '○' => 88,
         _ => 110,
     };

@@ -117,6 +117,14 @@ fn the_note_of_a_side_stands_above_its_rows_as_on_the_stage() {
 }
 
 #[test]
+fn the_words_around_the_rows_fit_what_is_drawn() {
+    let too_few = words(&svg(&shipped("raft-no-quorum", 3000), &Request::default()));
+    assert!(too_few.contains("needed: no quorum") && too_few.contains("← Committed up to here"), "{too_few}");
+    let in_view_0 = words(&svg(&shipped("pbft-no-commit-round", 10), &Request::default()));
+    assert!(in_view_0.contains("PREPARE for it") && !in_view_0.contains("written in view 0"), "{in_view_0}");
+}
+
+#[test]
 fn each_family_has_its_picture() {
     let cases = [
         ("raft-split-brain", 4500, &["old leader", "Two of five: no quorum", "no message passes", "not committed"][..]),

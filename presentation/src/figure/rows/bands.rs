@@ -39,7 +39,9 @@ pub fn rise(board: &Board, table: &Table) -> i32 {
 pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: i32) {
     let height = |y: f64| y as i32 - if y < board.rows[0].area.y { rise } else { 0 };
     for note in side_notes(board) {
-        let words: String = note.lines.iter().flat_map(|(bold, regular)| [&**bold, regular]).collect();
+        // Here the title is not bold, so it always needs a colon.
+        let with_colon = |(title, rest): &(String, String)| format!("{}:{rest}", title.trim_end_matches(':'));
+        let words: String = note.lines.iter().map(with_colon).collect();
         sheet.svg.text((note.area.x as i32, height(note.area.middle().y)), &words, BODY, INK);
         sheet.width = sheet.width.max(note.area.right() as i32);
     }

@@ -44,7 +44,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     if cells().any(|cell| cell.differs) {
         sheet.explain(Symbol::Cell(Cell { frame: Some(ALARM), ..sample.clone() }), words::DIFFERS);
     }
-    if numbered {
+    if numbered && newest > 0 {
         let meaning = format!("written in {}", stage::epoch(cluster.epoch_word, newest));
         sheet.explain(Symbol::Cell(Cell { corner: newest.to_string(), ..sample.clone() }), &meaning);
     }
@@ -53,7 +53,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
 }
 
-/// Returns the words at the commit line of a side.
+/// Returns the words at the commit line of a side. They stand above what is not committed, so they begin with an arrow.
 pub fn line_label(logs: &Logs, side: usize) -> String {
-    format!("{} {}", stage::CONFIRMED.0, stage::committed_place(&logs.lines[side], logs.earlier))
+    format!("← {} {}", stage::CONFIRMED.0, stage::committed_place(&logs.lines[side], logs.earlier))
 }

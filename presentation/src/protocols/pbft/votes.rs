@@ -11,9 +11,9 @@ use consensus_engine::simulation::World;
 
 const TITLE: &str = "Votes";
 const KEY: &str =
-    "A replica executes its next accepted command once it holds a quorum of PREPARE (P) for it, then of COMMIT (C).";
+    "A replica executes its next accepted command once it holds a quorum of PREPARE for it, then of COMMIT.";
 const KEY_WITHOUT_COMMIT: &str =
-    "In this variant, a replica executes its next accepted command once it holds a quorum of PREPARE (P) for it.";
+    "In this variant, a replica executes its next accepted command once it holds a quorum of PREPARE for it.";
 const STAGE_KEY: &str =
     "A seat fills when that replica’s vote has arrived. A command needs a quorum of PREPARE (P), then of COMMIT (C).";
 const STAGE_KEY_WITHOUT_COMMIT: &str =
