@@ -24,6 +24,7 @@ use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::{NodeId, SettingValue};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Verb, library};
+use consensus_engine::simulation::EndReason;
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
 use consensus_presentation::internal::command;
@@ -38,6 +39,7 @@ use yew::prelude::*;
 
 /// The delay that *Slow down* adds to each message of a node, µs.
 pub const SLOW_US: u64 = 200_000;
+const NO_EFFECT: &str = "That has no effect at this moment.";
 
 /// The actions of the page. The root provides them to all components.
 #[derive(Clone)]
@@ -203,8 +205,12 @@ impl Actions {
         if done && self.playback.read(|session, _| session.world().network().manual()) {
             if dom::reduced_motion() { self.playback.change(Player::rest) } else { self.playback.play() }
         }
-        let refused = (!done).then(|| Notice::Refused(labels::ENDED.to_owned()));
-        self.notice(refused);
+        let has_ended = self.playback.read(|session, _| {
+            let world = session.world();
+            world.ended() == Some(&EndReason::Events) || world.failure().is_some()
+        });
+        let why = if has_ended { labels::ENDED } else { NO_EFFECT };
+        self.notice((!done).then(|| Notice::Refused(why.to_owned())));
     }
 
     /// Does what the headline suggests.

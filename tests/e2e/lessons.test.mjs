@@ -360,6 +360,13 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   for (const each of [page, begun, damaged]) assertQuiet(each);
 });
 
+test("a move without an effect does not claim that the run has ended", async () => {
+  const page = await openPage({ address: "?challenge=confirmed-and-then-removed" });
+  await button(page, "Deliver everything").evaluate((own) => [own.click(), own.click()]);
+  await refused(page, /^That has no effect/);
+  await says(page.locator(".dead-end"), /no message can remove it/);
+});
+
 test("after a mistake, a challenge goes back to where it can still be won", async () => {
   const page = await openPage({ address: "?challenge=winner-of-term-4" });
   const back = button(page, "Can I still win?");
