@@ -116,7 +116,7 @@ test("a slide without stops names the rule that its variant skips once a guarant
   const { link, caption } = all.find((slide) => slide.caption === "Why a majority");
   const page = await lib.open(stage, { ...PROJECTOR, url: "about:blank" });
   t.after(() => page.context().close());
-  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Quorums", scenarios: [{ link, caption }] } }));
+  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Quorums", scenarios: [{ link, caption, stops: [] }] } }));
   await page.goto(`${stage.host.url}?deck=own.json`);
   await says(page.locator("#variant"), /^This variant skips a rule\.$/);
   await button(page, "Play").click();
