@@ -175,20 +175,25 @@ fn the_total_joins_rows_by_their_id_and_never_by_a_name_alone() {
     assert!(namesakes.contains(" of 2 met"), "{namesakes}");
     let table = "Name,ID number,Email address,Link\nWei,n/a,a@example.org,LINK\nWei,n/a,b@example.org,-\n";
     assert_eq!(total("addresses.csv", table), "1 of 2 met");
-    let table = "Name,Tutor email,Link\nWei,t@example.org,LINK\nWei,t@example.org,-\n";
+    let table = "Name,TA email,Link\nAda,t@example.org,LINK\nBo,t@example.org,-\n";
     assert!(total("tutor.csv", table).contains(" of 2 met"));
 }
 
 #[test]
-fn a_quiz_with_unknown_headings_keeps_its_first_student_and_joins_attempts() {
+fn an_answer_that_reads_like_a_heading_does_not_cost_the_first_student_a_row() {
     let table = format!(
         "姓,メールアドレス,継続時間,評点/4.00,解答 1\nBo,b@example.org,3 秒,-,my solution\n\
          Ada,a@example.org,4 秒,-,{}\nAda,a@example.org,9 秒,-,-\n",
         link("a@example.org")
     );
-    let (_, printed, _) = outcome(&["grade", &homework(), "--submissions", &file("unknown-headings.csv", &table)]);
-    assert!(printed.contains("\n1 of 2 met (3 rows)"), "{printed}");
     assert_eq!(points_in(3, &homework(), &table, &[]), ["", "4.00", "4.00"]);
+    for (name, above) in
+        [("numbers.csv", "姓,学籍,解答 1\nBo,1001002"), ("owner.csv", "t@example.org,Name,Link\nBo,Bo")]
+    {
+        let table = format!("{above},my solution\nAda,1001001,{}\n", link("1001001"));
+        let (_, printed, _) = outcome(&["grade", &homework(), "--submissions", &file(name, table)]);
+        assert!(printed.contains(" of 2 met"), "{name}: {printed}");
+    }
 }
 
 #[test]

@@ -5,12 +5,19 @@ use super::meaning::Words;
 
 /// A heading below a link is looked for in this many rows.
 const TITLE_ROWS: usize = 10;
+/// A larger number is no year, which a heading could have.
+const LAST_YEAR: u64 = 9999;
 
-/// Returns the number of cells that are common headings. What follows an e-mail address is a student's answer, even if
-/// it reads "my solution".
+/// Returns the number of cells that are common headings. A single one after an e-mail address or a student number is
+/// that student's answer, such as "my solution".
 fn common_headings(cells: &[Cell]) -> usize {
     let is_common = |cell: &&Cell| !cell.has_link() && !cell.text.contains('@') && Words::of(&cell.text).are_common();
-    cells.iter().take_while(|cell| !is_email_address(&cell.text)).filter(is_common).count()
+    let is_of_a_student =
+        |cell: &Cell| is_email_address(&cell.text) || cell.text.parse::<u64>().is_ok_and(|number| number > LAST_YEAR);
+    match cells.iter().filter(is_common).count() {
+        1 => cells.iter().take_while(|cell| !is_of_a_student(cell)).filter(is_common).count(),
+        count => count,
+    }
 }
 
 fn filled(cells: &[Cell]) -> usize {

@@ -118,12 +118,13 @@ impl Roster {
 }
 
 /// Returns the best status of each student. Rows are attempts of one student if they have the same e-mail address, or
-/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself.
+/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself. An address under an
+/// unknown heading can be a tutor's, and joins nothing.
 pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
     for (place, (row, ids)) in with_own_ids(table).enumerate().take(marks.len()) {
-        let key = match ids.iter().copied().chain([row.id.as_str()]).find(|id| id.contains('@')) {
-            Some(address) => address.to_owned(),
+        let key = match ids.iter().find(|id| id.contains('@')) {
+            Some(address) => (*address).to_owned(),
             None if ids.is_empty() => place.to_string(),
             None => format!("{}\n{}", row.name, ids.join("\n")),
         };
