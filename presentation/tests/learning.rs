@@ -113,7 +113,7 @@ fn a_further_move_does_not_hide_a_dead_end() {
     let heartbeat = json!({"do": "fire", "node": 0, "timer": "Heartbeat"});
     for (id, steps, cause) in [
         ("why-consensus", json!([settle, {"do": "crash", "node": 0}]), "A node decided before the crash."),
-        ("confirmed-and-then-removed", json!([settle, heartbeat]), "no message can remove it"),
+        ("confirmed-and-then-removed", json!([settle, heartbeat]), "a majority will keep it"),
     ] {
         let said = after(id, steps, 0).unwrap_or_default();
         assert!(said.contains(cause), "{id}: {said}");

@@ -364,7 +364,7 @@ test("a move without an effect does not claim that the run has ended", async () 
   const page = await openPage({ address: "?challenge=confirmed-and-then-removed" });
   await button(page, "Deliver everything").evaluate((own) => [own.click(), own.click()]);
   await refused(page, /^That has no effect/);
-  await says(page.locator(".dead-end"), /no message can remove it/);
+  await says(page.locator(".dead-end"), /a majority will keep it/);
 });
 
 test("after a mistake, a challenge goes back to where it can still be won", async () => {
