@@ -90,7 +90,7 @@ test("a screen reader gets the votes of each replica", async (t) => {
   await button(page, /^Next/).click();
   await button(page, /^Next/).click();
   await page.locator(".work-tally").first().waitFor();
-  assert.match(await page.locator("main").ariaSnapshot(), /n0, Votes: for red, PREPARE: 1 of 4, COMMIT: 0 of 4/);
+  assert.match(await page.locator("main").ariaSnapshot(), /n0, Votes: red has 1 of 4 PREPARE and 0 of 4 COMMIT/);
 });
 
 test("PBFT replaces a lying primary", async (t) => {

@@ -50,6 +50,7 @@ pub(super) const DECIDED: &str = "accepted and decided";
 pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the path of the value that passed through the most nodes";
+pub(super) const TO_CRASHED: &str = ", such as one to a crashed node";
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
 pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
 pub(super) const UNCOUNTED: &str =
@@ -88,7 +89,7 @@ pub(super) fn moment_of(world: &World, shown: u64, title: &str) -> String {
 pub(super) fn opens_at(us: u64) -> String {
     let ms = us / 1000;
     format!(
-        "The rows show the end of the run. For the scenario's opening, choose {ms} ms (on the command line, --at-ms {ms})."
+        "The rows show the end of the run. For the scenario’s opening, choose {ms} ms (on the command line, --at-ms {ms})."
     )
 }
 

@@ -8,7 +8,7 @@ mod rounds;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageStatus, Options};
+use consensus_engine::simulation::{EventKind, MessageStatus, Options, World};
 use consensus_presentation::figure::{Figure, Kind, Moment, Request};
 use consensus_presentation::player::status::PlaybackStatus;
 use consensus_presentation::view::{View, ViewCache, ViewOptions};
@@ -122,6 +122,24 @@ fn the_words_around_the_rows_fit_what_is_drawn() {
     assert!(too_few.contains("needed: no quorum") && too_few.contains("← Committed up to here"), "{too_few}");
     let in_view_0 = words(&svg(&shipped("pbft-no-commit-round", 10), &Request::default()));
     assert!(in_view_0.contains("PREPARE for it") && !in_view_0.contains("written in view 0"), "{in_view_0}");
+    assert!(in_view_0.contains("red has 1 of 3 PREPARE") && in_view_0.contains("has executed red"), "{in_view_0}");
+    let long = words(&svg(&shipped("raft-split-brain", 4500), &Request::default()));
+    assert!(long.contains("Entries before index") && !in_view_0.contains("Entries before"), "{long}");
+}
+
+#[test]
+fn a_message_to_a_crashed_node_has_a_line() {
+    let mut session = shipped("raft-no-quorum", 3000);
+    let to_crashed = |world: &World| world.oldest_first(|flight| !world.up().contains(flight.to)).count();
+    while to_crashed(session.world()) < 3 {
+        assert!(session.step());
+    }
+    let svg = svg(&session, &Request::default());
+    assert!(words(&svg).contains("such as one to a crashed node"));
+    let document = Document::parse(&svg).unwrap();
+    let paths = document.descendants().filter(|node| node.has_tag_name("path"));
+    let lines = paths.filter(|path| matches!(path.attribute("stroke-width"), Some("0.5" | "1.2")));
+    assert_eq!(lines.count(), session.world().oldest_first(|_| true).count());
 }
 
 #[test]

@@ -8,12 +8,13 @@ use crate::figure::words;
 use crate::geometry::{Point, Rect};
 use crate::protocols::work::OpenWork;
 use crate::spacetime::payload::{in_parentheses, parts};
-use crate::stage::layout::{Board, Card, End, Flow, Way, WayKind};
+use crate::stage::layout::{Arc, Board, Card, End, Flow, Way, WayKind};
 use crate::stage::signs::{Glyph, Sign};
+use crate::stage::traffic::{DETAILED, Traffic};
 use crate::stage::words as stage;
 use crate::state::flights::flights;
 use crate::text::{Font, LINE};
-use consensus_engine::protocol::{NodeSet, ProtocolInfo};
+use consensus_engine::protocol::NodeSet;
 use consensus_engine::simulation::World;
 
 /// The most groups of messages that are listed.
@@ -52,13 +53,12 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
 }
 
 /// Draws the messages that move and those that wait.
-pub fn draw(sheet: &mut Sheet, protocol: &ProtocolInfo, work: Option<&OpenWork>, board: &Board, flow: &Flow) {
+pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
+    let protocol = world.scenario().protocol;
     let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
-    // A heartbeat has no way of its own. It needs the links, of which paper otherwise has none.
-    if flow.marks.iter().any(|mark| mark.sign.glyph == Glyph::Plain) {
-        for link in flow.ways.iter().filter(|way| way.kind == WayKind::Link) {
-            draw_arc(&mut sheet.svg, link, 1.0, Pen(SOFT, 0.5, SOLID));
-        }
+    // On paper nothing moves, so only a line tells where a message goes.
+    for arc in flow.marks.iter().filter_map(|mark| mark.untraced).take(DETAILED) {
+        draw_arc(&mut sheet.svg, &arc, 1.0, Pen(SOFT, 0.5, SOLID));
     }
     flow.ways.iter().for_each(|way| draw_way(&mut sheet.svg, way));
     for mark in &flow.marks {
@@ -85,10 +85,12 @@ pub fn draw(sheet: &mut Sheet, protocol: &ProtocolInfo, work: Option<&OpenWork>,
         sheet.svg.line(from, (to.0 - 4, to.1), Pen(INK, 1.4, SOLID));
         sheet.svg.head(from, to, INK, NO_PEN);
     }
+    let to_crashed = traffic.moving.iter().any(|message| !world.up().contains(message.to));
     for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
         let meaning = stage::sign(sign.glyph, protocol.problem, protocol.epoch_word.unwrap_or_default(), work);
         if !meaning.is_empty() {
-            sheet.explain(Symbol::Sign(sign.glyph), meaning);
+            let such_as = if to_crashed && sign.glyph == Glyph::Plain { words::TO_CRASHED } else { "" };
+            sheet.explain(Symbol::Sign(sign.glyph), &format!("{meaning}{such_as}"));
         }
     }
 }
@@ -102,17 +104,16 @@ fn draw_box(svg: &mut Svg, area: Rect, pen: Pen) {
 }
 
 /// Draws a way up to the part `end` of its length.
-fn draw_arc(svg: &mut Svg, way: &Way, end: f64, pen: Pen) {
-    let rest: String =
-        way.arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
-    svg.path(at(way.arc.at(0.0)), &rest, NONE, pen);
+fn draw_arc(svg: &mut Svg, arc: &Arc, end: f64, pen: Pen) {
+    let rest: String = arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
+    svg.path(at(arc.at(0.0)), &rest, NONE, pen);
 }
 
 /// Draws the way of a message.
 fn draw_way(svg: &mut Svg, way: &Way) {
     let WayKind::Message(_, colour) = way.kind else { return };
     let (line, end) = (own(colour).1, way.reach());
-    draw_arc(svg, way, end, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
+    draw_arc(svg, &way.arc, end, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
     match way.end {
         End::Stop(part) => svg.cross(at(way.arc.at(part)), 4, Pen(ALARM, 2.0, SOLID)),
         _ => svg.head(at(way.arc.at(1.0 - 10.0 / way.arc.length())), at(way.arc.at(1.0)), line, NO_PEN),

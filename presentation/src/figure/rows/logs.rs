@@ -36,6 +36,9 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
     table.column("", &|node| list(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
     table.has_commit_lines = protocol.problem == Problem::Replication && !logs.columns.is_empty();
+    if let Some(first @ 2..) = logs.columns.first() {
+        sheet.notes.push(format!("Entries before {} {first} are not shown.", protocol.position_word));
+    }
     let looks = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
     for look in looks.into_iter().filter(|look| cells().any(|cell| cell.look == *look)) {
         sheet.explain(Symbol::Cell(Cell::sample(look)), stage::meaning(look));

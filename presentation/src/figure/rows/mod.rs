@@ -149,7 +149,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         }
     }
     if !flights.is_empty() {
-        flights::draw(&mut sheet, protocol, work.as_ref(), &board, &flow);
+        flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
         flights::list(&mut sheet, &flights);
     }
     sheet.svg.move_down(rise);

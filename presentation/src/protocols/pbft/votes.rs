@@ -5,9 +5,10 @@ use crate::english::nodes;
 use crate::protocols::facts::face_of;
 use crate::protocols::work::{OpenWork, Tally, Work};
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet, Protocol};
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Protocol};
 use consensus_engine::protocols::pbft::{Config, Pbft, Phase};
 use consensus_engine::simulation::World;
+use std::rc::Rc;
 
 const TITLE: &str = "Votes";
 const KEY: &str =
@@ -23,7 +24,10 @@ const STAGE_KEY_WITHOUT_COMMIT: &str =
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     let config = Pbft::configure(&world.scenario().setup()).ok()?;
     let is_seen = |node| viewer.is_none_or(|viewer| viewer == node);
-    let seen = |node| if is_seen(node) { work(world, &config, node, 0).unwrap_or_default() } else { Work::default() };
+    let open = |node| Some(face_of::<Pbft>(world, node, 0)?.open()?.0);
+    let first_open = run::nodes(world).filter(|node| is_seen(*node)).filter_map(open).min();
+    let of_node = |node| work(world, &config, node, 0).or_else(|| executed(world, node, first_open?));
+    let seen = |node| if is_seen(node) { of_node(node).unwrap_or_default() } else { Work::default() };
     let liars = if viewer.is_none() { world.lying() } else { NodeSet::default() };
     Some(OpenWork {
         title: TITLE,
@@ -36,6 +40,17 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     })
 }
 
+fn name(world: &World, command: Command) -> Rc<str> {
+    if command.is_noop() { "no-op".into() } else { Names::new(world.values()).of(command).0 }
+}
+
+/// Names the last command that a replica has executed, if it is past `number`, for which others still collect votes.
+fn executed(world: &World, node: NodeId, number: u64) -> Option<Work> {
+    let last = world.cluster().summary(node).map(|summary| summary.committed).filter(|last| *last >= number)?;
+    let command = world.cluster().log_entry(node, last)?.command;
+    Some(Work::new(Vec::new(), vec![format!("has executed {}", name(world, command))]))
+}
+
 fn work(world: &World, config: &Config, node: NodeId, face: u8) -> Option<Work> {
     let (state, need) = (face_of::<Pbft>(world, node, face)?, config.quorum());
     let counted = |have: usize| if have < need { format!("{have} of {need}") } else { "quorum".to_owned() };
@@ -46,15 +61,20 @@ fn work(world: &World, config: &Config, node: NodeId, face: u8) -> Option<Work> 
         return Some(Work { notes, tallies, ..Work::default() });
     }
     let (number, command) = state.open()?;
-    let name = if command.is_noop() { "no-op".into() } else { Names::new(world.values()).of(command).0 };
+    let name = name(world, command);
     let tally = |(phase, names)| Tally::quorum(names, state.voters(number, phase, command), need);
     let commit = config.has_commit_round().then_some((Phase::Commit, ["COMMIT", "C"]));
     let tallies: Vec<Tally> = [(Phase::Prepare, ["PREPARE", "P"])].into_iter().chain(commit).map(tally).collect();
     let words = |tally: &Tally, length: usize| format!("{}: {}", tally.names[length], counted(tally.have));
     let both = |length| Vec::from_iter(tallies.iter().map(|tally| words(tally, length))).join(", ");
+    let held = |tally: &Tally| match tally.have {
+        have if have < need => format!("{have} of {need} {}", tally.names[0]),
+        _ => format!("a quorum of {}", tally.names[0]),
+    };
+    let held = Vec::from_iter(tallies.iter().map(held)).join(" and ");
     let against = Some(state.dissenters()).filter(|nodes| !nodes.is_empty());
     let against =
         against.map(|others| format!("; another command has the votes of {}", nodes(others))).unwrap_or_default();
-    let notes = vec![format!("for {name}, {}{against}", both(0)), both(0), both(1)];
+    let notes = vec![format!("{name} has {held}{against}"), both(0), both(1)];
     Some(Work { chips: Vec::new(), notes, tallies, subject: Some(name.to_string()) })
 }

@@ -78,6 +78,8 @@ pub struct Mark {
     /// Whether it steps back, because nothing will come of it or because another message is selected.
     pub faint: bool,
     pub selected: bool,
+    /// Its way, unless that is among [`Flow::ways`].
+    pub(crate) untraced: Option<Arc>,
 }
 
 /// The time that a node still waits before it times out.
@@ -194,6 +196,7 @@ impl Flow {
             mark.selected = has_selected && message.id == traffic.selected;
             mark.faint = !mark.selected && (message.idle || has_selected);
             (mark.id, mark.direction, mark.pointed) = (message.id, arc.direction(part), !told);
+            mark.untraced = (!message.traced).then_some(*arc);
             marks[place] = Some(mark);
             if message.traced {
                 let end = stop.map_or(End::Arrowhead, End::Stop);
@@ -248,6 +251,7 @@ impl Mark {
             pointed: true,
             faint: false,
             selected: false,
+            untraced: None,
         }
     }
 
