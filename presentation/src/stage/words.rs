@@ -63,7 +63,7 @@ pub const KEY: [(&str, &str, &str); 3] = [
     (
         "unheard",
         "committed; this node does not know yet",
-        "The entry is committed, and this node's commit index is lower.",
+        "The entry is committed, and this node’s commit index is lower.",
     ),
     ("waiting", "not committed", "The entry is in the log, and no node on this side knows that it is committed."),
 ];

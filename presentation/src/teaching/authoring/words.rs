@@ -18,7 +18,7 @@ pub const HANDOUT: &str = "This is a handout, which has no solution. Open your o
 pub const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can be edited here.";
 
 pub const BAR: &str = "Make something from this run";
-pub const CLOSE_BAR: &str = "Close the lecturer's tools";
+pub const CLOSE_BAR: &str = "Close the lecturer’s tools";
 pub const AS_STUDENT: &str = "This is what your students see.";
 pub const MARKED_HERE: &str =
     "This browser keeps your challenge for marking. To mark in another one, save your copy in the editor.";

@@ -81,7 +81,7 @@ fn orders(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) -> Option<
     };
     let verdict = |(name, violation): (&Name, Option<&String>)| match (name, violation) {
         (_, Some(why)) => format!("{} is violated: {why}.", name.text()),
-        (Name::FifoOrder, None) => "FIFO order holds: each sender's messages are delivered as it sent them.".to_owned(),
+        (Name::FifoOrder, None) => "FIFO order holds: each sender’s messages are delivered as it sent them.".to_owned(),
         (Name::CausalOrder, None) => "Causal order holds: no message is delivered before its causal past.".to_owned(),
         (_, None) => "Total order holds: all nodes deliver in the same order.".to_owned(),
     };

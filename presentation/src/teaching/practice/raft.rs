@@ -116,19 +116,19 @@ fn vote(moment: &Moment<'_, Raft>, wanted: Vote) -> Option<Question> {
             format!("{to} has already voted for {} in term {term}. A node votes at most once in a term.", other?)
         }
         Vote::LongerButOlder => format!(
-            "The candidate's log is longer, but it ends in term {last_log_term}, and {to}'s ends in term {own_term}. \
-             The last term counts first, so {to}'s log is more up to date."
+            "The candidate’s log is longer, but it ends in term {last_log_term}, and {to}’s ends in term {own_term}. \
+             The last term counts first, so {to}’s log is more up to date."
         ),
         Vote::Shorter => format!(
-            "Both logs end in term {own_term}, so the length counts: the candidate's ends at index {last_log_index}, \
-             and {to}'s at index {own_index}."
+            "Both logs end in term {own_term}, so the length counts: the candidate’s ends at index {last_log_index}, \
+             and {to}’s at index {own_index}."
         ),
         Vote::ShorterButNewer => format!(
-            "The candidate's log is shorter, but it ends in term {last_log_term}, and {to}'s ends in term {own_term}. \
+            "The candidate’s log is shorter, but it ends in term {last_log_term}, and {to}’s ends in term {own_term}. \
              The last term counts first. {to} has given no other vote in term {term}."
         ),
         Vote::VotedInEarlierTerm => format!(
-            "The vote for {} belongs to term {current}, so {to} is free to vote in term {term}. The candidate's log \
+            "The vote for {} belongs to term {current}, so {to} is free to vote in term {term}. The candidate’s log \
              is at least as up to date as its own.",
             other?
         ),
@@ -202,7 +202,7 @@ fn append(moment: &Moment<'_, Raft>, wanted: Append) -> Option<Question> {
         Append::OldTerm => format!("The request is from term {term}, and {to} is already in term {current}."),
         Append::NoPrevious => format!("{to} has no entry at index {prev}. The leader has to go further back."),
         Append::OtherPrevious => format!(
-            "{to}'s entry at index {prev} is from term {}, not from term {prev_log_term}. The leader has to go \
+            "{to}’s entry at index {prev} is from term {}, not from term {prev_log_term}. The leader has to go \
              further back.",
             own[prev - 1].epoch
         ),
@@ -212,8 +212,8 @@ fn append(moment: &Moment<'_, Raft>, wanted: Append) -> Option<Question> {
         ),
         Append::Extends => format!("{matches} Nothing conflicts, and it appends the entries that it lacks."),
         Append::Conflicts => format!(
-            "{matches} Its entry at index {} has another term than the leader's, so it removes its log from there \
-             on and takes the leader's entries.",
+            "{matches} Its entry at index {} has another term than the leader’s, so it removes its log from there \
+             on and takes the leader’s entries.",
             conflict? + 1
         ),
     };
@@ -298,11 +298,11 @@ fn commit(moment: &Moment<'_, Raft>, wanted: Commit) -> Option<Question> {
             entries[held - 1].epoch
         ),
         Commit::TakesOlderAlong => format!(
-            "{majority} That entry is from the leader's own term, so it is committed, and with it all entries before \
+            "{majority} That entry is from the leader’s own term, so it is committed, and with it all entries before \
              it, whatever their terms."
         ),
         Commit::NotAll => format!(
-            "{majority} That entry is from the leader's own term, so it is committed. Index {} is not on a majority \
+            "{majority} That entry is from the leader’s own term, so it is committed. Index {} is not on a majority \
              yet, as far as {to} knows.",
             held + 1
         ),
@@ -311,7 +311,7 @@ fn commit(moment: &Moment<'_, Raft>, wanted: Commit) -> Option<Question> {
     let leader = row(to, entries.len()).fact("currentTerm", term).fact("commitIndex", known);
     let followers = matched.iter().map(|(node, index)| row(*node, *index).fact("matchIndex", index));
     let question = Question {
-        ask: format!("What is {to}'s commitIndex now?"),
+        ask: format!("What is {to}’s commitIndex now?"),
         given: format!(
             "You are {to}, the Raft leader of five nodes. {from} has just acknowledged entries. The rows show how \
              much of your log you know each follower to have, and your commitIndex so far."

@@ -20,7 +20,7 @@ pub const DELIVERED_EARLY: &str = "A lesson can deliver a single message only un
 pub const HELD: &str = "A lesson cannot hold a single message back; undo that, and delay or drop the message instead.";
 pub const NOT_REPEATABLE: &str = "A lesson cannot repeat one of your changes at exactly its place among the events; undo it, or add a slide instead.";
 pub const REALIGNED: &str = "A lesson cannot act between the events of one instant, so your changes now come just after them. \
-    The stage shows that run, and the browser's back button leads to yours.";
+    The stage shows that run, and the browser’s back button leads to yours.";
 pub const DONE: &str = "Back to the run";
 pub const OPEN_LESSON: &str = "Open the lesson";
 pub const OPEN_DECK: &str = "Open the slides";
@@ -50,7 +50,7 @@ pub const REPLIES: [(&str, &str); 4] = [
 pub const CHOICES_AND_REPLIES: &str = "Choices and replies";
 pub const REPLIES_ALONE: &str = "Replies";
 pub const PLACEHOLDERS: &str =
-    "In a reply, {answer} stands for the student's answer, and {leader} for the leader at that moment.";
+    "In a reply, {answer} stands for the student’s answer, and {leader} for the leader at that moment.";
 pub const CONTINUES: &str = "It continues the run of the step before it.";
 pub const REMEMBER: &str = "What to remember";
 pub const TAKEAWAY: &str = "Thing to remember";
@@ -74,7 +74,7 @@ pub const START: &str = "The start of the run";
 pub const YOUR_MOMENT: &str = "The moment that you chose";
 pub const STOPS: &str = "The clicker stops at";
 pub const OWN_WORDS: &str = "Your own words for the stops";
-pub const OWN_WORDS_NOTE: &str = "An empty field keeps the page's explanation, which stands below it.";
+pub const OWN_WORDS_NOTE: &str = "An empty field keeps the page’s explanation, which stands below it.";
 pub const GIVE_CAPTION: &str = "Choose its caption and stops";
 pub const IN_ANOTHER_FILE: &str = "This slide is in another file, which the browser cannot read from here.";
 pub const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
