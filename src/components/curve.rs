@@ -127,9 +127,12 @@ fn marks(story: &Story, width: f64, letter: f64, x: impl Fn(u64) -> f64) -> Html
         let latest = story.gst.map_or(width, gst) - length(text) - 4.0;
         shown.extend(label(x(stretch.from).min(latest).max(0.0), text, Some("network")));
     }
-    for mark in story.marks.iter().rev() {
+    // The last thing that has happened gets its label first, even if that has to move left.
+    let (past, future) = story.marks.split_at(story.marks.partition_point(|mark| mark.at <= story.now));
+    for mark in past.iter().rev().chain(future) {
+        let text = words::mark(mark.kind, mark.node);
         shown.push(marker(mark, x(mark.at)));
-        shown.extend(label(x(mark.at) - 5.0, &words::mark(mark.kind, mark.node), None));
+        shown.extend(label((x(mark.at) - 5.0).min((width - length(&text)).floor().max(0.0)), &text, None));
     }
     html! { <>{ for shown }</> }
 }

@@ -98,8 +98,9 @@ struct Maker {
 }
 
 impl Inbox {
-    /// Places the messages that wait for `node` in `room`, whose right edge is at the node.
-    pub(crate) fn of(inboxes: &Inboxes, node: NodeId, room: Rect, font: f64) -> Inbox {
+    /// Places the messages that wait for `node` in `room`, whose right edge is at the node. `aside`: the stage is about
+    /// something else, so one card stands for all of them.
+    pub(crate) fn of(inboxes: &Inboxes, node: NodeId, room: Rect, font: f64, aside: bool) -> Inbox {
         let waiting: Vec<&Waiting> = inboxes.of(node).collect();
         if waiting.is_empty() {
             return Inbox::default();
@@ -112,10 +113,10 @@ impl Inbox {
         let kinds_width = if height >= THREE_LINES * font { (arrow.x - room.x).min(KINDS * font).floor() } else { 0.0 };
         let maker =
             Maker { font, height, away_from, kinds_width, least_width: if touched { FINGER } else { SMALLEST } };
-        let is_terse = inboxes.told || !inboxes.asked && waiting.iter().any(|message| message.late);
+        let is_terse = aside || inboxes.told || !inboxes.asked && waiting.iter().any(|message| message.late);
         let usual = if is_terse { 1 } else { MOST_CARDS };
         let untouched = if height < SMALLEST { 0 } else { usual };
-        let most = if touched { usize::MAX } else { untouched };
+        let most = if touched && !aside { usize::MAX } else { untouched };
         let fit = |maker: &Maker| maker.fit(&waiting, most, arrow.x - room.x, touched || inboxes.asked);
         let mut cards = fit(&maker);
         // Where a count would hide all messages but one, narrower buttons are better.

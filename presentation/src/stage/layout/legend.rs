@@ -45,8 +45,14 @@ impl Entry {
         add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, words::NO_OP);
         add(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
         let mut glyphs = inboxes.glyphs.clone();
-        let cards = rows.iter().flat_map(|row| &row.inbox.cards);
-        glyphs.extend(cards.filter_map(|card| card.face.sign.as_ref()).map(|sign| sign.glyph));
+        for card in rows.iter().flat_map(|row| &row.inbox.cards) {
+            let Some(sign) = &card.face.sign else { continue };
+            let kind = inboxes.waiting.iter().find(|message| card.messages == [message.id]).map(|message| message.kind);
+            match kind.filter(|kind| card.face.title == kind.short && kind.short != kind.name) {
+                Some(kind) => add(true, Sample::Sign(sign.glyph), &format!("{}: {}", kind.short, kind.name)),
+                None => _ = glyphs.insert(sign.glyph),
+            }
+        }
         for glyph in glyphs {
             let meaning = words::sign(glyph, content.problem, cluster.epoch_word, content.work);
             add(!meaning.is_empty(), Sample::Sign(glyph), meaning);

@@ -50,7 +50,13 @@ impl Row {
         // The faces of a liar share one inbox, which stands between their rows.
         let top = y + (content.faces_of(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
         let inbox = match face {
-            0 => Inbox::of(content.inboxes, node, Rect::new(x, top, width, sizes.row), sizes.card),
+            0 => Inbox::of(
+                content.inboxes,
+                node,
+                Rect::new(x, top, width, sizes.row),
+                sizes.card,
+                content.disagreement().is_some(),
+            ),
             _ => Inbox::default(),
         };
         let role = roles::lines(content, node, face, role_area, room.font, sizes);
