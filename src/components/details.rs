@@ -14,6 +14,7 @@ use consensus_presentation::details::{node, properties};
 use consensus_presentation::events::Log;
 use consensus_presentation::labels::dialog;
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::view::View;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
@@ -29,6 +30,7 @@ pub struct DetailsProps {
     pub messages: Rc<Messages>,
     pub log: Rc<Log>,
     pub cluster: Rc<Cluster>,
+    pub logs: Rc<Logs>,
     /// What the look-ahead has found.
     pub lookahead: Found,
     /// The hash of the trace up to the cursor.
@@ -46,6 +48,7 @@ impl DetailsProps {
             messages: view.messages.clone(),
             log: view.log.clone(),
             cluster: view.cluster.clone(),
+            logs: view.logs.clone(),
             lookahead,
             hash: view.hash.clone(),
             playing: view.clock.playing,
@@ -78,7 +81,10 @@ pub fn Details(properties: &DetailsProps) -> Html {
     let (title, body) = match opened {
         Opened::Node(id) => {
             let node = &cluster.nodes[id.index().min(cluster.nodes.len() - 1)];
-            (id.to_string(), inspector(&actions, node, cluster, properties.node.as_deref()))
+            (
+                id.to_string(),
+                inspector(&actions, node, cluster, &properties.logs.lists[node.id.index()], properties.node.as_deref()),
+            )
         }
         Opened::Message(_) | Opened::Messages => {
             let one = matches!(opened, Opened::Message(_));

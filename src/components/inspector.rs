@@ -6,13 +6,14 @@ use crate::state::{Overlay, Screen};
 use consensus_engine::protocol::Datum;
 use consensus_engine::scenario::{Action as Intervention, Verb};
 use consensus_presentation::details::node::{NodeDetail, PendingTimer, Variable};
-use consensus_presentation::details::{node_words, words};
+use consensus_presentation::details::words;
 use consensus_presentation::network::{self, cuts};
 use consensus_presentation::stage::cluster::{Cluster, Node, Status};
+use consensus_presentation::stage::logs::List;
 use yew::prelude::*;
 
 /// Returns what can be done to a node, and what it knows.
-pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, detail: Option<&NodeDetail>) -> Html {
+pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
     let perform = |(label, verbs): (String, Vec<Verb>)| {
         let onclick = actions.on_with(verbs, |actions, verbs| {
             verbs.into_iter().for_each(|verb| actions.perform(verb));
@@ -51,7 +52,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, detail: Opti
                 { super::command::field(actions, Some(id)) }
             }
             if let Some(detail) = detail {
-                { state(detail) }
+                { state(detail, log) }
             }
         </>
     }
@@ -106,18 +107,20 @@ fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<
     verbs
 }
 
-fn state(node: &NodeDetail) -> Html {
+fn state(node: &NodeDetail, log: &List) -> Html {
     let timer = |timer: &PendingTimer| {
         html! { <div><dt>{ &timer.sentence }</dt><dd class="paper">{ timer.name }</dd></div> }
     };
     html! {
         <>
-            <p class="forgets">{ node.not_up.unwrap_or(node_words::FORGETS) }</p>
-            { variables("disk", words::DURABLE, node, &node.durable, html! {}) }
+            if let Some(why) = node.not_up {
+                <p class="not-up">{ why }</p>
+            }
+            { variables("disk", words::DURABLE, node, log, &node.durable, html! {}) }
             if node.writing {
                 <p class="soft">{ words::WRITING }</p>
             }
-            { variables("memory", words::VOLATILE, node, &node.volatile, html! { { for node.pending.iter().map(timer) } }) }
+            { variables("memory", words::VOLATILE, node, log, &node.volatile, html! { { for node.pending.iter().map(timer) } }) }
             if !node.waits.is_empty() {
                 <h3>{ words::WAITS }</h3>
                 <ul class="plain">{ for node.waits.iter().map(|wait| html! { <li>{ wait }</li> }) }</ul>
@@ -135,11 +138,26 @@ fn state(node: &NodeDetail) -> Html {
     }
 }
 
+/// The last commands of a node's log. They look as they do in its `log` on the stage. Of those that the stage has moved
+/// past, only the ones that the node knows to be committed have a look.
+fn newest(node: &NodeDetail, log: &List) -> Html {
+    let mut on_stage = log.cells.iter().flatten().filter(|cell| !cell.text.is_empty()).rev();
+    let cell = |(name, colour, is_known): &(String, Option<u8>, bool)| {
+        let off_stage = if *is_known { "confirmed" } else { "named" };
+        let look = on_stage.next().filter(|cell| *cell.text == **name).map_or(off_stage, super::logs::look);
+        let own = colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+        html! { <span class={classes!("cell", look, own)}><span class="name">{ name }</span></span> }
+    };
+    let cells: Vec<Html> = node.newest.iter().rev().map(cell).collect();
+    html! { <span class="newest">{ for cells.into_iter().rev() }</span> }
+}
+
 /// The variables with a sentence, and below them the others under their names in the paper.
 fn variables(
     class: &'static str,
     (title, note): (&'static str, &'static str),
     node: &NodeDetail,
+    log: &List,
     variables: &[Variable],
     more: Html,
 ) -> Html {
@@ -150,11 +168,6 @@ fn variables(
         let class = variable.changed.then_some("changed");
         (class, class.map(|_| html! { <span class="hidden">{ words::CHANGED }</span> }))
     };
-    let cell = |(name, colour, confirmed): &(String, Option<u8>, bool)| {
-        let own = colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
-        let look = if *confirmed { "confirmed" } else { "waiting" };
-        html! { <span class={classes!("cell", look, own)}>{ name }</span> }
-    };
     let sentence = |variable: &Variable| {
         let (class, note) = changed(variable);
         // The log is drawn as well.
@@ -164,7 +177,7 @@ fn variables(
                 <dt>
                     { variable.sentence.as_deref() }{ note }
                     if list {
-                        <span class="newest">{ for node.newest.iter().map(cell) }</span>
+                        { newest(node, log) }
                     }
                 </dt>
                 <dd class="paper" title={variable.value.clone()}>{ variable.name }</dd>

@@ -85,18 +85,23 @@ struct CellProps {
     skips: bool,
 }
 
+/// Returns the classes for the look of a command.
+pub fn look(cell: &CellModel) -> &'static str {
+    match cell.look {
+        Look::Confirmed => "confirmed",
+        Look::Unheard => "unheard",
+        Look::Waiting => "waiting",
+        Look::Replaced => "waiting replaced",
+    }
+}
+
 /// A command.
 #[component]
 fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps) -> Html {
     let (actions, node) = (use_actions(), use_node_ref());
     use_arrival(&node, *arrives_in);
     let position = cell.position;
-    let look = match cell.look {
-        Look::Confirmed => "confirmed",
-        Look::Unheard => "unheard",
-        Look::Waiting => "waiting",
-        Look::Replaced => "waiting replaced",
-    };
+    let look = look(cell);
     let meaning = words::look(look);
     let own = cell.colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
     let longer = (cell.text.chars().count() > 4).then_some("longer");

@@ -22,7 +22,7 @@ test("a node shows its disk and its memory, and what can be done to it", async (
   await page.keyboard.press("Enter");
   await nodes(page, /^n1, crashed/).waitFor();
   await until(page, () => document.activeElement.id === "play");
-  await details(page).getByText("It has crashed, and its memory is lost.").waitFor();
+  await details(page).getByText("It has crashed: its memory is lost, but its disk is not.").waitFor();
   await act("Restart it");
   await act("Pause it");
   await nodes(page, /^n1, paused/).waitFor();
