@@ -20,11 +20,11 @@ use crate::playback::Playback;
 use crate::route::{Destination, Filter, Page, Pane};
 use crate::state::{Notice, Overlay, State, Tool};
 use consensus_engine::comparison;
+use consensus_engine::internal::accepts_actions;
 use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::{NodeId, SettingValue};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Verb, library};
-use consensus_engine::simulation::EndReason;
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
 use consensus_presentation::internal::command;
@@ -205,12 +205,10 @@ impl Actions {
         if done && self.playback.read(|session, _| session.world().network().manual()) {
             if dom::reduced_motion() { self.playback.change(Player::rest) } else { self.playback.play() }
         }
-        let has_ended = self.playback.read(|session, _| {
-            let world = session.world();
-            world.ended() == Some(&EndReason::Events) || world.failure().is_some()
-        });
-        let why = if has_ended { labels::ENDED } else { NO_EFFECT };
-        self.notice((!done).then(|| Notice::Refused(why.to_owned())));
+        let why = || {
+            if self.playback.read(|session, _| accepts_actions(session.world())) { NO_EFFECT } else { labels::ENDED }
+        };
+        self.notice((!done).then(|| Notice::Refused(why().to_owned())));
     }
 
     /// Does what the headline suggests.

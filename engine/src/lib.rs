@@ -98,6 +98,11 @@ mod trace;
 pub mod internal {
     pub use crate::sorting::{Arrange, inserted};
 
+    /// Returns whether an action can still change a run.
+    pub fn accepts_actions(world: &crate::simulation::World) -> bool {
+        world.accepts_actions()
+    }
+
     /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's code.
     pub fn protocol_id(text: &str) -> Option<String> {
         Some(crate::scenario::program::recording(text).ok()?["scenario"]["protocol"].as_str()?.to_owned())

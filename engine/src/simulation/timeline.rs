@@ -195,7 +195,7 @@ impl Timeline {
     /// has reached its event limit, or whose program has failed, accepts no actions.
     pub fn act(&mut self, action: Action) -> bool {
         let (event, intervened) = (self.world().events(), self.world().intervened);
-        if self.world().at_event_limit() || self.world().failure().is_some() {
+        if !self.world().accepts_actions() {
             return false;
         }
         let branch = &self.branches[self.current];

@@ -176,8 +176,13 @@ impl World {
     }
 
     /// Whether the run has reached its event limit.
-    pub(super) fn at_event_limit(&self) -> bool {
+    fn at_event_limit(&self) -> bool {
         u64::from(self.events) >= self.scenario.stop.max_events()
+    }
+
+    /// Whether an action can still change the run. After any other end, an action lets it go on.
+    pub(crate) fn accepts_actions(&self) -> bool {
+        !self.at_event_limit() && self.failure().is_none()
     }
 
     /// The next node to start. All nodes start before any other event.
