@@ -192,6 +192,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
                 commands={commands.clone()} cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()} {problem}
                 tool={if wanted == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool }} details={state.layout.details}
                 bets={state.lesson().map(LessonProgress::bets).unwrap_or_default()} asks_for_command={wanted == Some(Wanted::Command)}
+                solved={matches!(state.activity(), Some(Activity::Challenge(attempt)) if attempt.met())}
                 right={state.right_answer.as_ref().map(|right| right.nodes()).unwrap_or_default()}
                 broken={if problem == Problem::Replication || benched && problem == Problem::Consensus { view.broken.clone() } else { None }} />
         },

@@ -164,7 +164,7 @@ pub enum Notice {
     Done(String),
     /// The reason why an action was not possible.
     Refused(String),
-    /// A doubt about what has just been opened.
+    /// What the visitor must not miss about the run that has just been opened or changed.
     Warning(String),
 }
 

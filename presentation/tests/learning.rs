@@ -138,6 +138,23 @@ fn followers_that_have_removed_a_committed_entry_are_no_dead_end() {
 }
 
 #[test]
+fn a_command_that_all_have_but_nobody_has_committed_is_no_dead_end() {
+    let deliver = |kind, from, to| json!({"do": "deliver", "match": {"kind": kind, "from": from, "to": to}});
+    let (entries, answer) = (|to| deliver("AppendEntries", 0, to), |from| deliver("AppendEntriesResponse", from, 0));
+    let course = course("confirmed-and-then-removed");
+    let mut session = opening(&course);
+    let mut scenario = session.scenario().to_value();
+    scenario["script"] = json!([entries(1), answer(1), entries(2), answer(2)]);
+    let steps = Scenario::from_json(scenario.to_string()).unwrap().script;
+    solution::play(&mut session, &steps).unwrap();
+    // Without a rest between them: no message is in flight while both answers to “two” wait for the disks.
+    let with_two: Vec<u32> = session.world().oldest_first(|_| true).map(|(_, flight)| flight.id).collect();
+    assert!(with_two.into_iter().all(|id| session.act(consensus_engine::scenario::Action::DeliverMessage { id })));
+    assert_eq!(session.world().in_flight().count(), 0);
+    assert_eq!(dead_end(&course, &session, &mut Vec::new()), None);
+}
+
+#[test]
 fn every_solution_plays_to_its_goal_without_a_dead_end() {
     let mut played = 0;
     for (id, course) in courses() {

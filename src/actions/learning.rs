@@ -6,7 +6,7 @@ use super::Actions;
 use super::navigation::Opening;
 use crate::courses::{self, Course};
 use crate::route::{Destination, Page, Route};
-use crate::state::{Activity, LessonProgress, Screen, State};
+use crate::state::{Activity, LessonProgress, Notice, Screen, State};
 use crate::{address, dom, learner, results};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::grade::{belongs, grade};
@@ -281,6 +281,8 @@ impl Actions {
     /// Shows the verdict on a challenge.
     pub fn finish_challenge(&self, mut attempt: Attempt) {
         self.playback.pause();
+        // On a phone, the learner has scrolled down to the nodes.
+        dom::scroll_to_top();
         if attempt.met() {
             // What follows needs the space.
             self.details(None);
@@ -309,7 +311,7 @@ impl Actions {
         }
         self.playback.seek(event as u32);
         self.attempt(Attempt { grade: None, ..attempt.clone() });
-        self.notify(learning::words::POSSIBLE_AGAIN.to_owned());
+        self.notice(Some(Notice::Warning(learning::words::POSSIBLE_AGAIN.to_owned())));
     }
 
     /// Plays the steps that broke a protocol again, on the correct one.

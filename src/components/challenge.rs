@@ -8,7 +8,7 @@ use super::{help, homework};
 use crate::actions::{Actions, use_actions};
 use crate::route::{Filter, Page};
 use crate::state::{Activity, Overlay, Tool};
-use crate::{address, courses, learner};
+use crate::{address, courses, dom, learner};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::Reason;
@@ -334,7 +334,11 @@ fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
         return html! {};
     }
     let rule = |place: usize| {
-        let onclick = actions.on_with(Attempt { rule: Some(place), ..attempt.clone() }, Actions::attempt);
+        let onclick = actions.on_with(Attempt { rule: Some(place), ..attempt.clone() }, |actions, attempt| {
+            actions.attempt(attempt);
+            // The reply stands above the choices.
+            dom::scroll_to_top();
+        });
         let chosen = attempt.rule == Some(place);
         html! {
             <li key={place}>

@@ -49,7 +49,7 @@ pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
 }
 
 /// Ignores the second click of a double click: it was meant for the button that was in this place before.
-fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
+pub fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
     move |event| {
         if event.detail() < 2 {
             act();
@@ -60,7 +60,8 @@ fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
 /// Lets all messages arrive, where a person delivers them.
 pub fn settle(actions: &Actions, by_hand: bool) -> Html {
     let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
-    let onclick = actions.on(|actions| actions.perform(Verb::Settle));
+    let actions = actions.clone();
+    let onclick = unless_repeated(move || actions.perform(Verb::Settle));
     html! { if by_hand && allowed { <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button> } }
 }
 

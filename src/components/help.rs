@@ -75,7 +75,9 @@ pub fn again(actions: &Actions, activity: &Activity, urgent: bool) -> Html {
         (false, true) => ("button", words::TRY_AGAIN),
         (false, false) => ("link", words::AGAIN),
     };
-    html! { <button type="button" {class} id="again" onclick={actions.on_with(activity.clone(), |actions, own| actions.try_again(&own))}>{ label }</button> }
+    let (actions, activity) = (actions.clone(), activity.clone());
+    let onclick = super::headline::unless_repeated(move || actions.try_again(&activity));
+    html! { <button type="button" {class} id="again" {onclick}>{ label }</button> }
 }
 
 /// Returns the steps of the solution that is playing.

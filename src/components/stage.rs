@@ -14,6 +14,7 @@ use super::logs::List;
 use super::picture::{self, beside, headings};
 use crate::actions::use_actions;
 use crate::canvas::{Flights, Shared, Surface};
+use crate::dom;
 use crate::state::Tool;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_presentation::details::Details;
@@ -63,6 +64,9 @@ pub struct StageProps {
     /// Whether the learner answers a question by a click on a command.
     #[prop_or_default]
     pub asks_for_command: bool,
+    /// Whether the run has solved a challenge.
+    #[prop_or_default]
+    pub solved: bool,
     /// What is to the left of the nodes instead of the messages on their way.
     #[prop_or_default]
     pub past: Option<Html>,
@@ -85,6 +89,7 @@ pub fn Stage(
         bets,
         right,
         asks_for_command,
+        solved,
         past,
     }: &StageProps,
 ) -> Html {
@@ -112,6 +117,12 @@ pub fn Stage(
         earlier.borrow_mut().note(&board.legend);
     }
     place::use_sizes(&stage, &board);
+    // Only with these sizes is the page long enough to show all of an open inbox.
+    use_effect_with(board.tray.map(|(node, _)| node), |tray| {
+        if tray.is_some() {
+            dom::reveal(".tray".to_owned(), false);
+        }
+    });
     use_effect_with((board.gutter.clone(), measured.map(|_| board.sizes.columns)), {
         let (playback, shared) = (actions.playback.clone(), shared.clone());
         move |(gutter, columns)| {
@@ -125,6 +136,16 @@ pub fn Stage(
         // An inbox closes when its last message has left.
         move |(_, shown)| {
             if !shown {
+                opened.set(None);
+            }
+        }
+    });
+
+    use_effect_with(*solved, {
+        let opened = opened.setter();
+        // The result needs all rows in sight.
+        move |solved| {
+            if *solved {
                 opened.set(None);
             }
         }

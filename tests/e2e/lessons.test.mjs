@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
-  addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, headless, headline, node, nodes, open, refused, says, setUp, speed,
+  addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headless, headline, node, nodes, open, openFile,
+  reaches, refused, says, setUp, speed,
 } from "./lib.mjs";
 
 let stage;
@@ -367,6 +368,96 @@ test("a move without an effect does not claim that the run has ended", async () 
   await says(page.locator(".dead-end"), /a majority will keep it/);
 });
 
+test("a double click counts once, and a node's panel draws its log as the stage does", async () => {
+  const page = await openPage({ address: "?challenge=confirmed-and-then-removed" });
+  await button(page, "Deliver everything").dblclick();
+  await says(page.locator(".dead-end"), /a majority will keep it/);
+  assert.equal(await page.locator(".notice").count(), 0);
+  await node(page, 1).click();
+  await page.locator(".newest").waitFor();
+  assert.deepEqual(await page.locator(".newest .unheard").allTextContents(), ["one", "two"]);
+});
+
+test("on a phone, an opened inbox, the verdict and the reply are in sight", async () => {
+  const page = await openPage({ address: "?challenge=confirmed-and-then-removed", viewport: { width: 390, height: 740 } });
+  const inSight = (locator) => eventually(async () => assert(await locator.evaluate((own) => {
+    const { x, y, width, height } = own.getBoundingClientRect();
+    return own.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  })));
+  const list = (to) => page.locator(`.tray[aria-label*=n${to}]`);
+  const letter = (to, kind) => list(to).getByRole("button", { name: new RegExp(`^Deliver ${kind}\\b`) }).first();
+  const openInbox = async (to) => {
+    await page.locator(`.points button[aria-label*=n${to}]`).click();
+    await list(to).waitFor();
+  };
+  const deliver = async (to, ...kinds) => {
+    await openInbox(to);
+    for (const kind of kinds) await letter(to, kind).click().then(() => drawn(page));
+  };
+  // The hints push the nodes down.
+  for (let hint = 0; hint < 3; hint += 1) await button(page, /hint/).click().then(() => drawn(page));
+  await openInbox(1);
+  await inSight(letter(1, "AppendEntries “two"));
+  await button(list(1), /^Send it twice/).first().click();
+  await eventually(async () => assert.equal(await list(1).locator(".letter").count(), 3));
+  await inSight(list(1).locator(".letter").last());
+  for (const name of ["one", "two"]) await letter(1, `AppendEntries “${name}`).click().then(() => drawn(page));
+  await deliver(0, "AppendEntriesResponse", "AppendEntriesResponse");
+  await deliver(1, "AppendEntries “one");
+  await node(page, 1).click();
+  await button(page, /^Let its Election timer fire/).click();
+  await openInbox(2);
+  await inSight(letter(2, "RequestVote"));
+  await letter(2, "RequestVote").click();
+  await page.getByRole("button", { name: /^Deliver RequestVoteResponse/ }).click();
+  await headline(page, /^Solved/);
+  await list(2).waitFor({ state: "detached" });
+  await drawn(page);
+  await inSight(page.locator("h1"));
+  await says(page.locator(".key"), /AE: AppendEntries/);
+  await says(page.locator(".story"), /n1 leads/);
+  const rule = button(page, /^A follower removes entries only/);
+  await rule.evaluate((own) => own.scrollIntoView());
+  await rule.click();
+  await inSight(page.locator(".say b", { hasText: /^Yes/ }));
+});
+
+test("solving a challenge closes the open inbox", async () => {
+  const page = await openPage({ address: "?challenge=two-nodes-decide-alone" });
+  const deliver = async (pattern) => {
+    await page.getByRole("button", { name: pattern }).last().click();
+    await drawn(page);
+  };
+  for (const step of [/^Deliver Prepare from n0 to n1/, /^Deliver Prepare from n2 to n1/, /^Deliver Promise.* to n0/]) await deliver(step);
+  await page.locator(".points button[aria-label*=n2]").click();
+  await page.locator(".tray").waitFor();
+  await deliver(/^Deliver Promise.* to n2/);
+  await headline(page, /^Solved/);
+  await page.locator(".tray").waitFor({ state: "detached" });
+});
+
+test("a node that has fallen behind still has the end of its log in its panel", async () => {
+  const page = await openPage();
+  await node(page, 0).click();
+  await button(page, /^Pause it/).click();
+  await speed(page, "Real time");
+  await page.locator("#play").click();
+  await page.locator(".lane", { has: node(page, 0) }).getByText(/stores \d+ commands/).waitFor();
+  assert.equal(await page.locator(".newest .cell").count(), 6);
+});
+
+test("a run at its event limit says that it has ended", async () => {
+  const page = await openPage();
+  await openFile(page, JSON.stringify({ version: 1, protocol: "raft", nodes: 3, network: { model: "synchronous" }, stop: { events: 40 } }));
+  await nodes(page, /^n2/).waitFor();
+  await speed(page, "Real time");
+  await page.locator("#play").click();
+  await reaches(page, 40);
+  await node(page, 0).click();
+  await button(page, /^Crash/).last().click();
+  await refused(page, /^The run has ended/);
+});
+
 test("after a mistake, a challenge goes back to where it can still be won", async () => {
   const page = await openPage({ address: "?challenge=winner-of-term-4" });
   const back = button(page, "Can I still win?");
@@ -380,7 +471,8 @@ test("after a mistake, a challenge goes back to where it can still be won", asyn
   await button(page, "Deliver everything").click();
   await says(page.locator(".dead-end"), /n1 is already a follower in term 4/);
   await button(page, "Go back to where I can still win").click();
-  await says(page.locator(".notice"), /^Perhaps not/);
+  // Unlike a passing remark, this stays until it is closed.
+  await refused(page, /The run went back/);
   await node(page, 1).click();
   await button(page, /^Let its Election timer fire/).click();
   await back.click();

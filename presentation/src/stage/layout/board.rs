@@ -15,7 +15,7 @@ use consensus_engine::protocol::NodeId;
 
 /// The height of a message in an open inbox, on a wide and on a compact stage, and how many are seen without scrolling.
 const TRAY_LINE: [f64; 2] = [54.0, 92.0];
-const TRAY_LINES: [f64; 2] = [3.5, 2.4];
+const TRAY_LINES: f64 = 3.5;
 
 /// The places of all that stands still.
 #[derive(Clone, Debug, PartialEq)]
@@ -130,5 +130,5 @@ impl Board {
 
 fn tray_height(messages: usize, room: Room) -> f64 {
     let form = usize::from(room.is_compact());
-    ((messages as f64).min(TRAY_LINES[form]) * TRAY_LINE[form] * room.unit() + 18.0).round()
+    ((messages as f64).min(TRAY_LINES) * TRAY_LINE[form] * room.unit() + 18.0).round()
 }
