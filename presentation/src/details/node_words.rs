@@ -4,6 +4,9 @@ use super::timer::PendingTimer;
 use crate::english::{count, nodes};
 use consensus_engine::protocol::{TimerPurpose, Wait};
 
+/// What a crash would do. The page does not show it, but it is released.
+pub const FORGETS: &str = "If it crashes now, its memory is lost.";
+
 /// Says what a node does when a timer fires. `election` is what its protocol does for [`TimerPurpose::Election`].
 pub fn timer(timer: &PendingTimer, election: &str) -> String {
     let when = timer.due_us.map_or_else(String::new, |us| format!(" in {} ms", us / 1000));
