@@ -1,5 +1,6 @@
 //! A node: what can be done to it, and what it knows. Its disk survives a crash, its memory does not.
 
+use super::symbols::colour_class;
 use crate::actions::{Actions, SLOW_US};
 use crate::dom;
 use crate::state::{Overlay, Screen};
@@ -145,7 +146,7 @@ fn newest(node: &NodeDetail, log: &List) -> Html {
     let cell = |(name, colour, is_known): &(String, Option<u8>, bool)| {
         let off_stage = if *is_known { "confirmed" } else { "named" };
         let look = on_stage.next().filter(|cell| *cell.text == **name).map_or(off_stage, super::logs::look);
-        let own = colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+        let own = colour_class(*colour);
         html! { <span class={classes!("cell", look, own)}><span class="name">{ name }</span></span> }
     };
     let cells: Vec<Html> = node.newest.iter().rev().map(cell).collect();

@@ -1,5 +1,6 @@
 //! The list of a node: a cell for each command.
 
+use super::symbols::colour_class;
 use crate::actions::use_actions;
 use crate::dom;
 use consensus_engine::protocol::NodeId;
@@ -103,7 +104,7 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps)
     let position = cell.position;
     let look = look(cell);
     let meaning = words::look(look);
-    let own = cell.colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+    let own = colour_class(cell.colour);
     let longer = (cell.text.chars().count() > 4).then_some("longer");
     html! {
         <li class={classes!("cell", look, own, longer, cell.differs.then_some("differs"),

@@ -1,6 +1,7 @@
 //! The messages in flight as a list, with all actions on a message.
 
 use super::lookahead::{Found, effect_of_delivery, other_steps};
+use super::symbols::colour_class;
 use crate::actions::Actions;
 use consensus_engine::scenario::Action;
 use consensus_presentation::details::messages::{Field, MessageLine, Messages};
@@ -56,7 +57,7 @@ fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Foun
     let first = offered.next();
     let field = |field: &Field| {
         let command = |(name, colour): &(String, Option<u8>)| {
-            let own = colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+            let own = colour_class(*colour);
             html! { <span class={classes!("cell", "confirmed", own)}>{ name }</span> }
         };
         html! {

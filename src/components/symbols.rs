@@ -19,6 +19,11 @@ pub fn value(label: &Label, class: &'static str) -> Html {
     html! { <span class={classes!("value", format!("own-{}", label.colour), class)}>{ label.text.to_string() }</span> }
 }
 
+/// Returns the class that gives a command its colour. A no-op has none.
+pub fn colour_class(colour: Option<u8>) -> String {
+    colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"))
+}
+
 /// A mark with a meaning of its own.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mark {

@@ -1,5 +1,6 @@
 //! The small picture of a scenario.
 
+use super::symbols::colour_class;
 use consensus_presentation::scenarios::thumbnail::{Cell, Row, Thumbnail};
 use yew::prelude::*;
 
@@ -55,7 +56,7 @@ fn row(row: &Row, y: f64, pitch: f64, width: f64) -> Html {
     let radius = (height / 2.0).min(4.5);
     let cell = |(column, cell): (usize, &Option<Cell>)| {
         let cell = (*cell)?;
-        let own = cell.colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+        let own = colour_class(cell.colour);
         let class = classes!(own, (!cell.confirmed).then_some("open"), (!row.up).then_some("off"));
         let x = LIST + column as f64 * (width + GAP);
         Some(html! {

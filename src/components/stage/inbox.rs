@@ -5,7 +5,7 @@ use super::row::focus_node;
 use crate::actions::{Actions, use_actions};
 use crate::components::focus::use_first_focus;
 use crate::components::messages::other_actions;
-use crate::components::symbols::{Mark, mark};
+use crate::components::symbols::{Mark, colour_class, mark};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Action;
 use consensus_presentation::details::messages::{MessageLine, Messages};
@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 /// Returns the sign of a message.
 pub fn sign(sign: &Sign) -> Html {
-    let own = sign.colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"));
+    let own = colour_class(sign.colour);
     match (sign.glyph, &sign.name) {
         (Glyph::Command, Some(name)) => {
             html! { <span class={classes!("carried", own)}><span>{ name.to_string() }</span></span> }

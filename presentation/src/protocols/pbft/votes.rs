@@ -4,6 +4,7 @@ use crate::colour::Names;
 use crate::english::nodes;
 use crate::protocols::facts::face_of;
 use crate::protocols::work::{OpenWork, Tally, Work};
+use crate::stage::words::NO_OP;
 use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Protocol};
 use consensus_engine::protocols::pbft::{Config, Pbft, Phase};
@@ -41,7 +42,7 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
 }
 
 fn name(world: &World, command: Command) -> Rc<str> {
-    if command.is_noop() { "no-op".into() } else { Names::new(world.values()).of(command).0 }
+    if command.is_noop() { NO_OP.into() } else { Names::new(world.values()).of(command).0 }
 }
 
 /// Names the last command that a replica has executed, if it is past `number`, for which others still collect votes.

@@ -6,6 +6,7 @@ use super::row::Row;
 use super::sizes::Room;
 use crate::geometry::Rect;
 use crate::protocols::logs::{Cell, List, Look};
+use crate::stage::signs::Glyph;
 use crate::stage::words;
 use crate::text;
 use consensus_engine::internal::Arrange;
@@ -47,7 +48,9 @@ impl Entry {
         let mut glyphs = inboxes.glyphs.clone();
         for card in rows.iter().flat_map(|row| &row.inbox.cards) {
             let Some(sign) = &card.face.sign else { continue };
-            let kind = inboxes.waiting.iter().find(|message| card.messages == [message.id]).map(|message| message.kind);
+            // Only a message without a sign of its own has its kind abbreviated.
+            let plain = if sign.glyph == Glyph::Plain { &inboxes.waiting[..] } else { &[] };
+            let kind = plain.iter().find(|message| card.messages == [message.id]).map(|message| message.kind);
             match kind.filter(|kind| card.face.title == kind.short && kind.short != kind.name) {
                 Some(kind) => add(true, Sample::Sign(sign.glyph), &format!("{}: {}", kind.short, kind.name)),
                 None => _ = glyphs.insert(sign.glyph),
