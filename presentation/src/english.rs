@@ -2,6 +2,9 @@
 
 use consensus_engine::protocol::NodeSet;
 
+/// Stands where the name of a command would, for an entry without one.
+pub(crate) const NO_OP: &str = "no-op";
+
 /// Formats microseconds as seconds with three digits after the point.
 pub fn seconds(us: u64) -> String {
     format!("{}.{:03}", us / 1_000_000, us / 1000 % 1000)

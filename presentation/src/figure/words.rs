@@ -1,8 +1,8 @@
 //! The words in figures, and those of the dialog that makes them.
 
 use crate::details::words::guarantee;
+pub(super) use crate::english::NO_OP;
 use crate::english::{count, joined, seconds, thousands, upper};
-pub(super) use crate::spacetime::payload::NO_OP;
 pub(super) use crate::spacetime::words::{IN_FLIGHT, LOST};
 use crate::stage::words as stage;
 use crate::state::violation::BrokenGuarantee;

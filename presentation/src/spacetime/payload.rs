@@ -1,6 +1,7 @@
 //! What messages carry and nodes deliver, in the few words of a label.
 
 use crate::colour;
+use crate::english::NO_OP;
 use crate::protocols::{self, label::Labelled};
 use crate::stage::words as stage;
 use crate::state::run;
@@ -9,7 +10,6 @@ use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{Command, Contents, MessageKind, Problem, Purpose};
 use consensus_engine::simulation::World;
 
-pub(crate) const NO_OP: &str = "no-op";
 /// The most commands, and the most characters, in a list of commands.
 const LISTED: usize = 4;
 const LISTED_CHARS: usize = 28;

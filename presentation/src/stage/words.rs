@@ -52,8 +52,6 @@ pub const REPLACED: &str = "will be replaced";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
-/// The same in the legend.
-pub(crate) const NO_OP: &str = "no-op";
 /// Before the numbers above the columns.
 pub(crate) const INDEX: &str = "index";
 pub(crate) const LATE: &str = "late";

@@ -1,10 +1,9 @@
 //! The votes that each replica has on its next command, or for its next view.
 
 use crate::colour::Names;
-use crate::english::nodes;
+use crate::english::{NO_OP, nodes};
 use crate::protocols::facts::face_of;
 use crate::protocols::work::{OpenWork, Tally, Work};
-use crate::stage::words::NO_OP;
 use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Protocol};
 use consensus_engine::protocols::pbft::{Config, Pbft, Phase};

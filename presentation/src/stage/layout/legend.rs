@@ -4,6 +4,7 @@ use super::content::Content;
 use super::entry::{Entry, Sample};
 use super::row::Row;
 use super::sizes::Room;
+use crate::english::NO_OP;
 use crate::geometry::Rect;
 use crate::protocols::logs::{Cell, List, Look};
 use crate::stage::signs::Glyph;
@@ -43,7 +44,7 @@ impl Entry {
         add(has(Look::Unheard), Sample::Unheard, words::meaning(Look::Unheard));
         add(has(Look::Waiting), Sample::Uncommitted, words::meaning(Look::Waiting));
         add(has(Look::Replaced), Sample::Replaced, words::meaning(Look::Replaced));
-        add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, words::NO_OP);
+        add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, NO_OP);
         add(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
         let mut glyphs = inboxes.glyphs.clone();
         for card in rows.iter().flat_map(|row| &row.inbox.cards) {

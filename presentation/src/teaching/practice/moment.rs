@@ -1,6 +1,7 @@
 //! The moment at which a message is about to arrive, and what the real handlers make of it.
 
 use super::question::Cell;
+use crate::english::NO_OP;
 use consensus_engine::erased::cluster::{Member, Nodes};
 use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{
@@ -65,7 +66,7 @@ impl<P: Inspect> Moment<'_, P> {
 
     /// Returns the text of a command.
     pub fn text(&self, command: Command) -> String {
-        if command.is_noop() { "no-op".to_owned() } else { self.world.values().show(command.value) }
+        if command.is_noop() { NO_OP.to_owned() } else { self.world.values().show(command.value) }
     }
 
     /// Returns the cells of entries, from `column` on, each with its epoch under the paper's `word`.
