@@ -6,7 +6,7 @@ use std::path::Path;
 const MANUAL: &str = include_str!("../../../docs/histories.md");
 
 fn example() -> String {
-    repository("www/logs/raft-two-votes.log")
+    repository("presentation/logs/raft-two-votes.log")
 }
 
 /// Returns the manual's block of code in this language.
@@ -17,7 +17,8 @@ fn block(language: &str) -> &'static str {
 
 #[test]
 fn the_manual_shows_the_report_of_the_example() {
-    let output = program(&["audit", "raft-two-votes.log"]).current_dir(repository("www/logs")).output().unwrap();
+    let output =
+        program(&["audit", "raft-two-votes.log"]).current_dir(repository("presentation/logs")).output().unwrap();
     assert_eq!((output.status.code(), text(&output.stdout)), (Some(3), block("text")));
 }
 

@@ -14,7 +14,7 @@ pub use selection::{PAGE, Scope, Selection};
 use consensus_engine::internal::audit::{Audit, Log, Reader};
 
 /// A log with one mistake.
-pub const EXAMPLE: (&str, &str) = ("raft-two-votes.log", include_str!("../../../www/logs/raft-two-votes.log"));
+pub const EXAMPLE: (&str, &str) = ("raft-two-votes.log", include_str!("../../logs/raft-two-votes.log"));
 /// The most bytes of all files that the page reads together.
 pub const MOST_BYTES: usize = 128 << 20;
 /// The most types of message that can be filtered.
