@@ -15,7 +15,6 @@ use crate::diagnosis::diagnose;
 use crate::protocol::{Command, NodeId, NodeSet};
 use crate::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
 use crate::simulation::{EventKind, World};
-use crate::sorting::inserted;
 use std::collections::BTreeSet;
 
 /// Returns whether `condition` holds in `world`. For a condition over time this replays the run from its start.
@@ -161,7 +160,7 @@ fn inner_times(condition: &Condition) -> Vec<u64> {
     let is_over_time =
         |part: &&Condition| matches!(part, Condition::Over { .. } | Condition::Lasting { .. }) && part.looks_back();
     let inner = condition.parts().into_iter().filter(is_over_time).flat_map(Condition::parts);
-    inserted::<u64, BTreeSet<u64>>(inner.filter_map(Condition::moment)).into_iter().collect()
+    BTreeSet::from_iter(inner.filter_map(Condition::moment)).into_iter().collect()
 }
 
 /// One moment of a run.

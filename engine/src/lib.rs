@@ -37,7 +37,6 @@
 //!
 //! - `persistent_vec`, `persistent_map`: containers that grow and are cheap to clone.
 //! - `fingerprint`: hashes that are the same on every machine.
-//! - `sorting`: sorting that adds little to the download.
 //! - `input`: the text of a file, in any common encoding.
 //! - [`protocol`]: what a protocol is. The author of a protocol needs this module only.
 //! - [`erased`]: protocols without their types, so that everything below is compiled once for all of them.
@@ -89,15 +88,12 @@ pub mod report;
 pub mod scenario;
 pub mod session;
 pub mod simulation;
-mod sorting;
 pub mod swarm;
 mod trace;
 
 /// What the playground's other crates need. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::sorting::{Arrange, inserted};
-
     /// Returns whether an action can still change a run.
     pub fn accepts_actions(world: &crate::simulation::World) -> bool {
         world.accepts_actions()

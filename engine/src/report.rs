@@ -19,7 +19,6 @@ use crate::properties::{Property, Status};
 use crate::protocol::{NodeId, SettingValue};
 use crate::scenario::{ENGINE, Scenario, json};
 use crate::simulation::{MessageCounts, World};
-use crate::sorting::Arrange;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
 
@@ -272,7 +271,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         by: shortfall.by.clone(),
     });
     let mut all: Vec<_> = timing.chain(liars).chain(quorum).chain(faults).chain(late).collect();
-    all.arrange_by_key(|assumption| assumption.at_ms);
+    all.sort_by_key(|assumption| assumption.at_ms);
     all
 }
 

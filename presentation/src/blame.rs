@@ -7,7 +7,6 @@ mod replay;
 
 use crate::network::words::lapse_label;
 use crate::state::{origin, safety};
-use consensus_engine::internal::Arrange;
 use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsTold, WithinItsRound};
 use consensus_engine::properties::Status;
 use consensus_engine::simulation::{TooManyLiars, World};
@@ -79,7 +78,7 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     let lapse = safety::first_breach(world);
     let mut assumptions: Vec<Assumption> = Assumption::names().map(|(assumption, _)| assumption).collect();
     // These include others: any fault of timing ends synchrony and can make a message late, and a disk is lost in a restart.
-    assumptions.arrange_by_key(|own| [DeltaIsTold, CrashStop, WithinItsRound].iter().position(|broad| broad == own));
+    assumptions.sort_by_key(|own| [DeltaIsTold, CrashStop, WithinItsRound].iter().position(|broad| broad == own));
     let broken = assumptions.into_iter().filter_map(|assumption| {
         // A node that restarts before its first write has completed joins the rounds again, out of step.
         let is_out_of_step = assumption == CrashStop && safety::rests_on_bounds(scenario.protocol);

@@ -1,7 +1,6 @@
 //! Paints the signs of moving messages. A message is drawn as what it carries.
 
 use super::{Palette, Surface};
-use consensus_engine::internal::Arrange;
 use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::stage::layout::Mark;
 use consensus_presentation::stage::signs::Glyph;
@@ -34,7 +33,7 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
     }
     // Among many messages, a change of the colour and a fill take longer than an arrowhead.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
-    plain.arrange_by_key(|mark| (mark.faint, mark.sign.colour));
+    plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
     for alike in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
         let (faint, own) = (alike[0].faint, alike[0].sign.colour);
         ctx.set_global_alpha(if faint { FAINT } else { own.map_or(PLAIN, |_| 1.0) });

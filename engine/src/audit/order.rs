@@ -4,7 +4,6 @@
 //! their receipts are matched in order. The rules of Raft do not depend on that choice.
 
 use super::{Kind, Line, Log, count};
-use crate::sorting::Arrange;
 
 /// The sendings and the receipts of equal messages.
 #[derive(Clone, Copy, Default)]
@@ -99,7 +98,7 @@ impl Copies {
 /// Numbers the nodes in the order of their names, with `n2` before `n10`.
 fn sort_nodes(log: &mut Log) {
     let mut order: Vec<usize> = (0..log.nodes.len()).collect();
-    order.arrange_by_key(|node| (log.nodes[*node].len(), &log.nodes[*node]));
+    order.sort_by_key(|node| (log.nodes[*node].len(), &log.nodes[*node]));
     let mut numbers = vec![0; order.len()];
     for (number, node) in (0..).zip(&order) {
         numbers[*node] = number;

@@ -10,7 +10,6 @@ use super::model::{Model, ModelProperty, Steps};
 use super::results::{Bounds, StopReason, StopWhen};
 use super::search::{Order, Search};
 use crate::protocol::{Problem, Value};
-use crate::sorting::Arrange;
 use std::cell::RefCell;
 use std::ops::Deref;
 
@@ -161,7 +160,7 @@ impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
         loop {
             let mut reached = self.known.clone();
             reached.extend(self.search.model().values.borrow().iter());
-            reached.arrange();
+            reached.sort();
             reached.dedup();
             let progress = self.search.progress();
             let enough = reached.len() >= self.enough;

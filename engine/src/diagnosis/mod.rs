@@ -22,7 +22,6 @@ pub use cause::Cause;
 use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
 use crate::scenario::Verb;
 use crate::simulation::{InFlight, MilestoneKind, World};
-use crate::sorting::Arrange;
 
 /// The number of last milestones in which [`idle`] looks for a fault.
 const RECENT_MILESTONES: usize = 64;
@@ -282,7 +281,7 @@ fn enough(world: &World, running: NodeSet, need: usize) -> Vec<Verb> {
     // Running nodes need no change, and paused ones less than crashed ones.
     let easiest = |nodes: NodeSet| {
         let mut nodes: Vec<NodeId> = nodes.iter().collect();
-        nodes.arrange_by_key(|node| (!running.contains(*node), !world.paused(*node)));
+        nodes.sort_by_key(|node| (!running.contains(*node), !world.paused(*node)));
         nodes.into_iter()
     };
     let bring = |nodes: NodeSet| {

@@ -11,7 +11,6 @@
 use crate::properties::{Action, Operation, Reply};
 use crate::protocol::Value;
 use crate::simulation::{ClientOperation, World};
-use crate::sorting::inserted;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
@@ -83,7 +82,7 @@ fn tell(
 
 /// Returns the lengths, ascending, that no client was told.
 fn untold_lengths(world: &World) -> impl Iterator<Item = u64> {
-    let told: BTreeSet<u64> = inserted(world.clients().history().iter().filter_map(told_length));
+    let told: BTreeSet<u64> = world.clients().history().iter().filter_map(told_length).collect();
     (1..).filter(move |length| !told.contains(length))
 }
 

@@ -13,7 +13,6 @@ use crate::persistent_vec::PersistentVec;
 use crate::properties::{AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
 use crate::protocol::*;
 use crate::scenario::Scenario;
-use crate::sorting::inserted;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -63,7 +62,7 @@ impl World {
             let own = self.application(node);
             // A liar can make a node skip a command of a client. The node then takes it for an old one.
             let exact: Option<BTreeSet<Command>> =
-                (!self.lying.is_empty()).then(|| inserted(own.delivered.iter().map(|delivery| delivery.command)));
+                (!self.lying.is_empty()).then(|| own.delivered.iter().map(|delivery| delivery.command).collect());
             let has = |command| exact.as_ref().map_or_else(|| own.knows(command), |exact| exact.contains(&command));
             nodes.iter().find_map(|other| {
                 let mut applied = self.application(other).delivered.iter().filter(|delivery| delivery.applied);

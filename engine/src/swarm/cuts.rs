@@ -6,7 +6,6 @@ use crate::checker::cluster::manual_run::timed;
 use crate::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use crate::scenario::{LEADER, Links, Scenario, Step, Verb};
 use crate::simulation::Random;
-use crate::sorting::Arrange;
 
 /// Adds lasting cuts or a lasting crash to one scenario in three, half of them on links that keep the order of messages. The
 /// cuts exist from the start, and again from `healed_at` µs on, when all other faults have ended. The crash comes after that.
@@ -53,7 +52,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
         };
         scenario.script.push(timed(healed_at + random.below(5_000) * MS, Verb::Propose { node, value }));
     }
-    scenario.script.arrange_by_key(|step| step.at_us);
+    scenario.script.sort_by_key(|step| step.at_us);
 }
 
 /// Draws as many nodes as the protocol needs.

@@ -12,7 +12,6 @@ use crate::scenario::{
     Clients, Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, StateMachine, Step, Stop, Verb,
 };
 use crate::simulation::Random;
-use crate::sorting::Arrange;
 
 /// The time that a node needs to recover, µs.
 const RECOVERY_US: u64 = 500 * MS;
@@ -39,7 +38,7 @@ pub fn generate(protocol: &'static AnyProtocol, variant: &'static str, seed: u64
     storm.faults(storm_ends);
     storm.heal(storm_ends);
     let Storm { mut script, mut random, .. } = storm;
-    script.arrange_by_key(|step| step.at_us);
+    script.sort_by_key(|step| step.at_us);
     let clients = (protocol.problem != Problem::Consensus).then(|| clients(nodes, &mut random));
     let mut settings = settings(protocol, &mut random);
     if !protocol.tolerates_liars()
@@ -224,7 +223,7 @@ impl Storm {
             return;
         }
         let mut times: Vec<u64> = (0..self.random.within(1, 16)).map(|_| self.random.below(until)).collect();
-        times.arrange();
+        times.sort();
         for at in times {
             let back = (at + self.random.within(1, until / MS / 3) * MS).min(until);
             self.fault(at, back);

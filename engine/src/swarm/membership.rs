@@ -5,7 +5,6 @@ use crate::checker::cluster::manual_run::timed;
 use crate::protocol::{NodeId, SettingValue};
 use crate::scenario::{Scenario, Verb};
 use crate::simulation::Random;
-use crate::sorting::Arrange;
 
 /// The setting of a protocol whose membership can change.
 const INITIAL_MEMBERS: &str = "initial_members";
@@ -28,7 +27,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
         let node = faults::node(&mut changes.random, nodes);
         changes.remove_and_add_again(node);
     }
-    scenario.script.arrange_by_key(|step| step.at_us);
+    scenario.script.sort_by_key(|step| step.at_us);
 }
 
 struct Changes<'a> {
@@ -43,7 +42,7 @@ impl Changes<'_> {
         self.scenario.settings.push((INITIAL_MEMBERS, SettingValue::Integer(node.0.into())));
         // A scenario lists its settings in the order in which the protocol declares them.
         let declared = self.scenario.protocol.settings;
-        self.scenario.settings.arrange_by_key(|(name, _)| declared.iter().position(|setting| setting.name == *name));
+        self.scenario.settings.sort_by_key(|(name, _)| declared.iter().position(|setting| setting.name == *name));
         self.scenario.script.retain(|step| !matches!(step.verb, Verb::Restart { node: other, .. } if other == node));
         let crashed_at = self.after(0);
         self.at(crashed_at, Verb::Crash { node });

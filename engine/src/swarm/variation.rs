@@ -8,7 +8,6 @@ use crate::protocol::liars::is_about_liars;
 use crate::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
 use crate::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
 use crate::simulation::Random;
-use crate::sorting::Arrange;
 
 /// Generates the scenario of `seed` with other disks, other timeouts or idle clients. The variation can break the protocol's
 /// [assumptions about time](crate::simulation::World::timing_breaches), and then only has to be safe.
@@ -87,6 +86,6 @@ fn idle(scenario: &mut Scenario, random: &mut Random) {
         let cuts = NodeId::all(scenario.nodes.into()).filter(|from| *from != to).map(|from| Verb::Cut { from, to });
         scenario.script.extend(cuts.map(|verb| timed(calm, verb)));
     }
-    scenario.script.arrange_by_key(|step| step.at_us);
+    scenario.script.sort_by_key(|step| step.at_us);
     scenario.stop.at_us = scenario.stop.at_us.map(|stop| stop + from);
 }

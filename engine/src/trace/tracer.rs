@@ -34,7 +34,7 @@ impl Tracer {
             let message = tracer.message(flight.id, world.message_contents(slot), parts, None);
             Some((flight.id, Rc::new(TraceMessage { original: tracer.original(flight.id), ..message })))
         });
-        tracer.in_flight = crate::sorting::inserted(adopted);
+        tracer.in_flight = adopted.collect();
         tracer
     }
 

@@ -4,14 +4,13 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// These modules import nothing, and every module may use them.
-const CONTAINERS: &[&str] = &["persistent_vec", "persistent_map", "fingerprint", "sorting", "input"];
+const CONTAINERS: &[&str] = &["persistent_vec", "persistent_map", "fingerprint", "input"];
 
 /// Each module with all that it may import from the crate.
 const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("persistent_vec", &[]),
     ("persistent_map", &[]),
     ("fingerprint", &[]),
-    ("sorting", &[]),
     ("input", &[]),
     ("protocol", &[]),
     ("erased", &["protocol"]),

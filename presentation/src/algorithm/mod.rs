@@ -9,7 +9,6 @@ pub use preamble::{Section, preamble};
 
 use crate::state::names::name_commands;
 use crate::state::origin::CORRECT;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::pseudocode::{self, Part};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::{Scenario, library};
@@ -147,7 +146,7 @@ impl Algorithm {
             explanation.iter().flat_map(|explanation| &explanation.reasons).any(|reason| line.has(reason.rule))
         };
         let mut ordered = code.all_blocks();
-        ordered.arrange_by_key(|block| (block.part == Part::Detail, block.part != Part::Core));
+        ordered.sort_by_key(|block| (block.part == Part::Detail, block.part != Part::Core));
         let (mut blocks, mut details, mut number) = (Vec::new(), Vec::new(), 0);
         for block in ordered {
             let line = |line: &'static pseudocode::Line| {

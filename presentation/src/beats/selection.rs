@@ -4,7 +4,6 @@
 use super::claim::{BeatClaim, Silence};
 use super::faces::Face;
 use super::item::{Item, Note, Thread, ThreadKind};
-use consensus_engine::internal::inserted;
 use consensus_engine::protocol::Command;
 use consensus_engine::protocol::{NodeId, Problem};
 use std::collections::{BTreeMap, BTreeSet};
@@ -137,12 +136,12 @@ impl<'a> Survey<'a> {
         let winners = context.items.iter().filter(|item| item.wins()).filter_map(|item| item.thread);
         Survey {
             context,
-            winners: inserted(winners.filter(|thread| !thread.kind.spreads_commands())),
+            winners: winners.filter(|thread| !thread.kind.spreads_commands()).collect(),
             decisive: decisive(context),
             conflict: part.iter().find_map(conflict),
             fork: fork(context),
-            successes: inserted(context.items.iter().filter(succeeds).filter_map(|item| item.thread)),
-            ends: inserted(part.iter().filter_map(|item| Some((item.thread?, item.event)))),
+            successes: context.items.iter().filter(succeeds).filter_map(|item| item.thread).collect(),
+            ends: part.iter().filter_map(|item| Some((item.thread?, item.event))).collect(),
             calm_from: (!context.leads_somewhere && threads_from(calm_from) > 2).then_some(calm_from),
             is_prelude: threads_from(0) <= PRELUDE
                 && part
@@ -189,7 +188,7 @@ impl Selection {
         let mut choices: Vec<Choice> = part.iter().map(|item| self.choose_item(&survey, item)).collect();
         // No fold covers an event that is told, so an election in such an event needs a beat of its own.
         let told: BTreeSet<u32> =
-            inserted(part.iter().zip(&choices).filter(|(_, choice)| choice.is_told()).map(|(item, _)| item.event));
+            part.iter().zip(&choices).filter(|(_, choice)| choice.is_told()).map(|(item, _)| item.event).collect();
         for (item, choice) in part.iter().zip(&mut choices) {
             let elects = matches!(item.claim, BeatClaim::Leads { .. });
             if *choice == Choice::Folded && elects && told.contains(&item.first_event) {
@@ -340,7 +339,7 @@ fn fork(context: &Context<'_>) -> BTreeSet<Thread> {
     let violation = part.last().filter(|last| matches!(last.claim, BeatClaim::Violated { .. }));
     let is_there =
         |item: &&Item| violation.is_some_and(|last| last.position.is_some() && last.position == item.position);
-    inserted(part.iter().filter(is_there).filter_map(conflict).next_back().into_iter().flatten())
+    part.iter().filter(is_there).filter_map(conflict).next_back().into_iter().flatten().collect()
 }
 
 /// Returns the threads that are told however often their kind was: the visitor's commands, the one that decides, the last election if something
@@ -349,7 +348,7 @@ fn decisive(context: &Context<'_>) -> BTreeSet<Thread> {
     let part = context.part();
     let violates = part.last().is_some_and(|item| matches!(item.claim, BeatClaim::Violated { .. }));
     let mut threads: BTreeSet<Thread> =
-        inserted(if violates { part.iter().rev().find_map(|item| item.thread) } else { None });
+        BTreeSet::from_iter(if violates { part.iter().rev().find_map(|item| item.thread) } else { None });
     let is_followed = |item: &&Item| {
         let last = item.messages.first().and_then(|message| message.commands().next_back());
         item.opens && last.is_some_and(context.is_visitors)

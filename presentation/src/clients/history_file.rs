@@ -3,7 +3,6 @@
 use super::{Answers, Clients, Conflict, NO_VALUE, ORDER, Operation, Outcome, Request, SHOWN, words};
 use crate::english::upper;
 use consensus_engine::input;
-use consensus_engine::internal::Arrange;
 use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Options, Record, Witness};
 use indexmap::IndexSet;
 use serde_json::Value as Json;
@@ -78,13 +77,13 @@ impl JudgedHistory {
             Some(_) if history.len() > FEW => [&core[core.len().saturating_sub(SHOWN)..], order].concat(),
             _ => (0..history.len().min(SHOWN) as u32).collect(),
         };
-        shown.arrange();
+        shown.sort();
         shown.dedup();
         let mut operations: Vec<Operation> = shown.iter().filter_map(|id| history.record(*id)).map(operation).collect();
         let until = close_gaps(&mut operations);
         paint(&mut operations);
         let mut rows: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
-        rows.arrange_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+        rows.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
         rows.dedup();
         let told = |ids: &[u32]| -> Vec<Operation> {
             ids.iter().filter_map(|id| operations.get(shown.binary_search(id).ok()?).cloned()).collect()

@@ -7,7 +7,6 @@ use crate::state::names::name_commands;
 use crate::state::safety;
 use crate::state::violation;
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::Arrange;
 use consensus_engine::properties::{Assumption, Property, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
@@ -66,7 +65,7 @@ impl Properties {
             _ => 2,
         };
         let mut lines = Vec::from_iter(properties.into_iter().map(|property| PropertyLine::of(property, world)));
-        lines.arrange_by_key(rank);
+        lines.sort_by_key(rank);
         let of_ledger = world.ledger().broken().iter();
         let mut broken = Vec::from_iter(
             of_ledger.map(|own| BrokenAssumption::new(own.assumption, own.at_us, own.event, own.by.clone())),

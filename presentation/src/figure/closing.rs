@@ -8,7 +8,6 @@ use crate::spacetime::content::{Mark, MarkKind};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
-use consensus_engine::internal::Arrange;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 
@@ -61,7 +60,7 @@ impl Excerpt {
             _ => events.contains(&mark.event),
         };
         self.content.marks = source.marks.into_iter().chain(deliveries).filter(is_drawn).collect();
-        self.content.marks.arrange_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+        self.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         let time = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
         self.times = (self.times.0.min(time(events.start)), self.times.1.max(time(events.end.saturating_sub(1))));
         self.content.spans = milestones.spans(world, events.clone(), self.times.1);

@@ -13,7 +13,6 @@ use crate::spacetime::words::violated;
 use crate::stage::words as stage;
 use crate::state::cluster::{Cluster, Status};
 use crate::state::violation::BrokenGuarantee;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
@@ -100,7 +99,7 @@ impl Excerpt {
             excerpt.mark_broken_guarantee(world);
         }
         // Within an event, a node delivers before a guarantee breaks.
-        excerpt.content.marks.arrange_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+        excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
         for message in excerpt.content.messages.iter_mut().filter(|message| message.record.ended >= events.end) {
             (message.record.ended, message.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
@@ -194,7 +193,7 @@ impl Excerpt {
                 all.push((heading, format!("{}.", upper(&texts.join("; ")))));
             }
         }
-        all.arrange_by_key(|(heading, _)| heading.event);
+        all.sort_by_key(|(heading, _)| heading.event);
         for together in all.chunk_by(|a, b| a.0.event == b.0.event) {
             self.sentences.push(together.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
             self.content.headings.push(Heading { title: Title::Number(self.sentences.len()), ..together[0].0 });

@@ -1,7 +1,6 @@
 //! Cuts single nodes off and connects them again. Every other partition stays as it is.
 
 use crate::state::run;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
@@ -18,7 +17,7 @@ pub fn groups(world: &World) -> Vec<NodeSet> {
         Action::Step(Verb::Partition { groups }) => Some(groups),
         _ => None,
     });
-    groups.arrange_by_key(|group| {
+    groups.sort_by_key(|group| {
         listed.and_then(|listed| listed.iter().position(|own| own == group)).unwrap_or(usize::MAX)
     });
     groups

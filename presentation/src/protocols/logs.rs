@@ -8,7 +8,6 @@ use crate::state::deliveries::delivery;
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_engine::internal::inserted;
 use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSet, NodeSummary, Quorum};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, World};
@@ -329,7 +328,7 @@ fn window(last: u64, capacity: u64, wanted: &[u64]) -> (u64, Vec<u64>) {
         let capacity = capacity.max(FEWEST) - pins.saturating_sub(1) - u64::from(pins > 0 && capacity < FEWEST);
         // Full logs move by a third of their length at once. Smaller steps would be restless.
         let first = (last + 1).saturating_sub(capacity).next_multiple_of((capacity / 3).max(1)) + 1;
-        let pinned: BTreeSet<u64> = inserted(wanted.iter().copied().filter(|position| *position < first));
+        let pinned: BTreeSet<u64> = wanted.iter().copied().filter(|position| *position < first).collect();
         (first, Vec::from_iter(pinned))
     };
     let fitting = (0..PINNED).map(|pins| (pins, with(pins))).find(|(pins, (_, pinned))| pinned.len() as u64 <= *pins);

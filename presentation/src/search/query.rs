@@ -2,7 +2,6 @@
 
 use super::item::{Item, Kind, Target};
 use super::{IN_KEYWORDS, Index, OFTEN_IN_TEXT, Word, tokens, words};
-use consensus_engine::internal::Arrange;
 use std::cmp::Reverse;
 use std::ops::Range;
 
@@ -132,7 +131,7 @@ impl Index {
         };
         let candidates = matches.iter().enumerate().filter(|(_, found)| 2 * found.words() >= most);
         let mut ranked: Vec<_> = candidates.filter_map(rank).collect();
-        ranked.arrange();
+        ranked.sort();
         let mut best: Vec<(&Item, usize)> = Vec::new();
         for (.., number) in ranked {
             let (item, found) = (&self.items[number], &matches[number]);

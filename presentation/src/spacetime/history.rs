@@ -14,7 +14,6 @@ use super::{markers, story, words};
 use crate::beats::{self, Beat, BeatClaim};
 use crate::geometry::{Point, point};
 use crate::text::Font;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::scenario::{Intervention, Scenario};
 use consensus_engine::session::{Cone, Session, describe};
@@ -101,7 +100,7 @@ impl Window {
     /// Returns the distance between two neighbouring lines.
     fn lane(&self) -> f64 {
         let mut rows = self.rows.clone();
-        rows.arrange_by(f64::total_cmp);
+        rows.sort_by(f64::total_cmp);
         rows.windows(2).map(|pair| pair[1] - pair[0]).fold(80.0, f64::min)
     }
 }
@@ -312,7 +311,7 @@ impl History {
         }
         let trace = session.head().trace();
         let mut beats: Vec<&Beat> = self.beats.iter().filter(|beat| beat.events.end <= events.end).collect();
-        beats.arrange_by_key(|beat| turning_point(beat).unwrap_or(u8::MAX));
+        beats.sort_by_key(|beat| turning_point(beat).unwrap_or(u8::MAX));
         content.headings.extend(beats.into_iter().map(|beat| {
             let title = if turning_point(beat).is_some() { Title::Name } else { Title::Aside };
             Heading::of(beat, trace, &content.marks, title(beat.name.clone()))
@@ -386,7 +385,7 @@ fn explain(content: &mut Content, round: u32, commit: u32) {
         in_time && message.purpose == Purpose::Stored && message.answers.is_some_and(|(_, sent)| sent == round)
     };
     let mut answers: Vec<Message> = content.messages.iter().filter(counted).cloned().collect();
-    answers.arrange_by_key(|answer| answer.record.ended);
+    answers.sort_by_key(|answer| answer.record.ended);
     for message in &mut content.messages {
         let needed =
             answers.iter().any(|answer| answer.id == message.id || answer.answers == Some((message.id, round)));

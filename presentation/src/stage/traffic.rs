@@ -12,7 +12,6 @@ use crate::network;
 use crate::state::elections::elections;
 use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matters};
 use crate::state::run;
-use consensus_engine::internal::{Arrange, inserted};
 use consensus_engine::protocol::{NodeId, NodeSet, liars};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
 
@@ -150,7 +149,7 @@ impl Traffic {
                 traffic.links = links(world);
             }
         }
-        traffic.inboxes.glyphs = inserted(traffic.moving.iter().map(|message| message.sign.glyph));
+        traffic.inboxes.glyphs = traffic.moving.iter().map(|message| message.sign.glyph).collect();
         traffic.inboxes.loses = traffic.moving.iter().any(|message| message.lost);
         traffic
     }
@@ -304,7 +303,7 @@ impl Traffic {
         if scene.question {
             let due = |flight: &InFlight| words::due(&short_seconds(flight.arrives_at.saturating_sub(scene.shown)));
             let mut all: Vec<_> = moving.iter().map(|(message, _)| message.flight).enumerate().collect();
-            all.arrange_by_key(|(_, flight)| flight.arrives_at);
+            all.sort_by_key(|(_, flight)| flight.arrives_at);
             self.captions.extend(all.iter().map(|(place, flight)| Caption { text: due(flight), of: vec![*place] }));
         } else if scene.named || self.still && quoted.is_none() {
             // The messages of one kind have one sign, and one label explains it.

@@ -2,7 +2,6 @@
 
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::scenario::{Scenario, Verb};
 use consensus_engine::simulation::{EventKind, World};
@@ -134,7 +133,7 @@ impl Cluster {
     /// Returns the nodes that lead, the one of the highest epoch first.
     pub fn leaders(&self) -> Vec<&Node> {
         let mut leaders: Vec<&Node> = self.nodes.iter().filter(|node| node.status == Status::Leads).collect();
-        leaders.arrange_by_key(|node| std::cmp::Reverse(node.epoch));
+        leaders.sort_by_key(|node| std::cmp::Reverse(node.epoch));
         leaders
     }
 

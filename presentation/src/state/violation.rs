@@ -4,7 +4,6 @@ use crate::colour;
 use crate::state::deliveries::delivery;
 use crate::state::names::name_commands;
 use crate::state::run;
-use consensus_engine::internal::Arrange;
 use consensus_engine::properties::{Assumption, Name, Property, Status};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::simulation::{Delivery, World};
@@ -83,7 +82,7 @@ fn disagreement(world: &World, property: &str, event: u32) -> Option<Disagreemen
         Some([nodes.clone().filter_map(other).min_by_key(|(_, delivery)| delivery.event)?, (node, own)])
     };
     let mut sides = (last.saturating_sub(SEARCHED).max(1)..=last).find_map(differs)?;
-    sides.arrange_by_key(|(_, delivery)| delivery.event);
+    sides.sort_by_key(|(_, delivery)| delivery.event);
     let [first, second] = sides.map(|(_, delivery)| delivery);
     let at = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
     let mut operations = world.clients().history().iter().rev();

@@ -5,7 +5,6 @@ use crate::state::deliveries::delivery;
 use crate::state::run;
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
@@ -167,7 +166,7 @@ fn stretches(head: &World, end: u64) -> Vec<Stretch> {
     let lapses = head.lapses(end).into_iter().rev().take(MARKS).map(|lapse| Period { from: lapse.from, to: lapse.to });
     let mut unstable: Vec<Stretch> =
         head.unstable_periods().chain(lapses).map(stretch(StretchKind::Unstable)).collect();
-    unstable.arrange_by_key(|stretch| stretch.from);
+    unstable.sort_by_key(|stretch| stretch.from);
     unstable.dedup_by(|next, last| {
         let overlaps = next.from <= last.to;
         if overlaps {

@@ -5,7 +5,6 @@ use crate::actions::Actions;
 use crate::components::file::OpenFile;
 use crate::workbench::catalogue::{CATALOGUE, Listed};
 use crate::{courses, dom, drafts};
-use consensus_engine::internal::Arrange;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::authoring;
 use consensus_presentation::collection::Part;
@@ -55,7 +54,7 @@ pub(super) fn Offers(OffersProps { edited }: &OffersProps) -> Html {
     let filter = use_state(String::new);
     let oninput = dom::bind(&filter, dom::value);
     let mut drafts = drafts::all();
-    drafts.arrange_by_key(|(key, _)| *key);
+    drafts.sort_by_key(|(key, _)| *key);
     let draft = |(key, draft): &(drafts::Key, authoring::Draft)| {
         let at = edited.outline.find(|entry| entry.draft == Some(*key));
         Some(tick(edited, Entry::of_draft(*key, draft)?, at, draft.title(), authoring::words::kind(draft.kind)))

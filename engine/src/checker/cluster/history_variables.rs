@@ -8,7 +8,6 @@ use crate::properties::history::Entry;
 use crate::properties::rules::leader_completeness;
 use crate::properties::{Name, PrimaryVariables, Proposal};
 use crate::protocol::*;
-use crate::sorting::sort_few;
 
 /// A leader and its log when it was elected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -140,7 +139,7 @@ impl HistoryVariables {
         names.list(&mut history.primaries.delivered);
         history.leaders.iter_mut().for_each(|leader| leader.node = names.node(leader.node));
         history.accepted.iter_mut().for_each(|acceptance| acceptance.node = names.node(acceptance.node));
-        sort_few(&mut history.accepted, PartialOrd::lt);
+        history.accepted.sort();
         history.broadcasts.iter_mut().for_each(|broadcast| {
             broadcast.sender = names.node(broadcast.sender);
             names.list(&mut broadcast.causal_past);

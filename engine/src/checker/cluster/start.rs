@@ -17,7 +17,6 @@ use crate::properties::{HistorySnapshot, Name};
 use crate::protocol::*;
 use crate::scenario::{FOLLOWER, LEADER, Model, Scenario, StateMachine, Verb};
 use crate::simulation::{Delivery, EventKind, FIRST_ONE_SHOT, Values, World};
-use crate::sorting::Arrange;
 use smallvec::SmallVec;
 
 /// What to search for, and how far.
@@ -224,7 +223,7 @@ fn history(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVa
         };
         history_events.push((u32::MAX, node, done));
     }
-    history_events.arrange_by_key(|(number, ..)| *number);
+    history_events.sort_by_key(|(number, ..)| *number);
     for (_, node, event) in history_events.iter().filter(|(.., event)| cache.records(event)) {
         history.record(checked, *node, event);
     }

@@ -6,7 +6,6 @@
 use super::column::{Column, Pick, places};
 use super::meaning::Meaning;
 use super::row::{Row, id_within};
-use crate::sorting::Arrange;
 use indexmap::{IndexMap, IndexSet};
 use std::cmp::Reverse;
 
@@ -79,7 +78,7 @@ pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Pick {
         return Pick::of(places(best.columns.iter().copied()));
     }
     doubt.push(best.columns[0].place);
-    doubt.arrange();
+    doubt.sort();
     doubt.dedup();
     Pick { doubt, ..Pick::default() }
 }
@@ -97,7 +96,7 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
     if names.len() > 1 {
         ranked.push((names, Rank::Weak));
     }
-    ranked.arrange_by_key(|(_, rank)| Reverse(*rank));
+    ranked.sort_by_key(|(_, rank)| Reverse(*rank));
     ranked.into_iter().take(CANDIDATES).map(|(columns, rank)| Candidate::new(columns, rank, rows, fits)).collect()
 }
 

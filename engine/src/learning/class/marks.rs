@@ -8,7 +8,6 @@ use crate::learning::challenge::{Challenge, Solution};
 use crate::learning::grade::{Grade, belongs, grade};
 use crate::learning::stamp::Stamp;
 use crate::scenario::link::{self, Found};
-use crate::sorting::Arrange;
 use serde::Serialize;
 
 /// The challenge of a class is chosen from this many rows, spread over the table.
@@ -216,7 +215,7 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
     let mut votes = vec![0; challenges.len()];
     for row in with_links.iter().step_by(with_links.len().div_ceil(SAMPLE_ROWS).max(1)) {
         let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &own)).collect();
-        answered.arrange();
+        answered.sort();
         answered.dedup();
         answered.into_iter().for_each(|place| votes[place] += 1);
     }

@@ -6,7 +6,6 @@ use super::meaning::Meaning;
 use super::row::{Row, SHOWN_CHARS, shorten};
 use super::{bounds, heading, records};
 use crate::input::{self, Encoding};
-use crate::sorting::Arrange;
 
 /// How the first cell of a row names a summary of the others.
 const SUMMARIES: &[&str] = &[
@@ -182,7 +181,7 @@ fn quote(cells: &[Cell]) -> String {
 }
 
 fn left_out_notices(mut rows: Vec<(usize, Vec<Cell>)>) -> Vec<String> {
-    rows.arrange_by_key(|(line, _)| *line);
+    rows.sort_by_key(|(line, _)| *line);
     let notice = |(line, cells): &(usize, Vec<Cell>)| format!("line {line} is left out: “{}”", quote(cells));
     let mut notices: Vec<String> = rows.iter().take(QUOTED_LINES).map(notice).collect();
     if rows.len() > QUOTED_LINES {

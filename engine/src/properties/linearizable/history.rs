@@ -1,6 +1,5 @@
 //! A history: the invocations of clients and their completions, in real-time order.
 
-use crate::sorting::Arrange;
 use indexmap::IndexMap;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value as Json;
@@ -201,7 +200,7 @@ impl History {
             }
         }
         let open: Vec<u32> = self.open.values().map(|id| self.operations[*id as usize].invoked).collect();
-        self.operations.arrange_by_key(|operation| operation.invoked);
+        self.operations.sort_by_key(|operation| operation.invoked);
         for (id, invoked) in self.open.values_mut().zip(open) {
             *id = self.operations.partition_point(|operation| operation.invoked < invoked) as u32;
         }

@@ -4,7 +4,6 @@ use super::history::History;
 use super::register::{ExplanationBudget, FIRST_WRITE, RegisterHistory};
 use super::search::{Found, RegisterSearch};
 use super::{Conflict, Verdict, Witness, conventions, why};
-use crate::sorting::Arrange;
 use std::borrow::Borrow;
 
 /// One search for an explanation may take this many times the steps in which the verdict was found, and at least
@@ -59,7 +58,7 @@ impl<H: Borrow<History>> Judge<H> {
         }
         // Small registers first, so that a hard one leaves only harder ones unsettled.
         let mut waiting: Vec<usize> = (0..keys.len()).collect();
-        waiting.arrange_by_key(|key| std::cmp::Reverse((members[*key].len(), *key)));
+        waiting.sort_by_key(|key| std::cmp::Reverse((members[*key].len(), *key)));
         let progress = Progress { operations: operations.len() as u32, most_steps: steps, ..Progress::default() };
         let mut judge = Judge { history, members, waiting, search: None, orders: Vec::new(), refuted: None, progress };
         let stale = |key| Some(Refuted { key, from: 0, hint: judge.register(key, u32::MAX).stale_read()?.returned });
@@ -178,7 +177,7 @@ impl<H: Borrow<History>> Judge<H> {
             }
         }
         // Two operations with the same instant are on one register, and stay in its order.
-        instants.arrange_by_key(|(instant, _)| *instant);
+        instants.sort_by_key(|(instant, _)| *instant);
         instants.into_iter().map(|(_, id)| id).collect()
     }
 }

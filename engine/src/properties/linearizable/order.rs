@@ -6,7 +6,6 @@
 
 use super::history::{End, History, Operation};
 use super::options::Order;
-use crate::sorting::Arrange;
 use indexmap::IndexMap;
 use serde_json::Value as Json;
 
@@ -146,7 +145,7 @@ impl Stamps {
         if ended.iter().all(|(end, invoked)| *end == invoked + 1) {
             return true;
         }
-        ended.arrange();
+        ended.sort();
         let (mut ended, mut latest) = (ended.into_iter().peekable(), None);
         operations.iter().any(|operation| {
             while let Some((_, invoked)) = ended.next_if(|(end, _)| *end < operation.invoked) {
@@ -174,7 +173,7 @@ impl Stamps {
             last.insert(*process, (entry, rank));
         }
         let mut order: Vec<usize> = (0..ranks.len()).collect();
-        order.arrange_by_key(|entry| (self.times[*entry], ranks[*entry]));
+        order.sort_by_key(|entry| (self.times[*entry], ranks[*entry]));
         order
     }
 

@@ -5,7 +5,6 @@
 //! to be used would double the configurations for the rest of the history.
 
 use super::states::{INITIAL, Move, StateId, UNSEEN};
-use crate::sorting::Arrange;
 
 /// The use that an open call can still have.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,9 +69,9 @@ impl Relevance {
                 Move::Read(_) | Move::ReadBlank(_) | Move::Write(_) | Move::Append(_) => None,
             })
             .collect();
-        steps.arrange();
+        steps.sort();
         let mut by_position: Vec<(u32, StateId)> = self.last_seen.iter().copied().zip(0..).collect();
-        by_position.arrange();
+        by_position.sort();
         let mut reached = vec![false; self.last_seen.len()];
         let mut ahead = Vec::new();
         for (_, from) in by_position.into_iter().rev() {

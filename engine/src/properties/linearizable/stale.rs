@@ -6,7 +6,6 @@
 
 use super::history::{Action, Datum, NULL, ValueId};
 use super::search::Call;
-use crate::sorting::Arrange;
 use indexmap::IndexMap;
 
 /// An operation that observed a value which the register cannot have held.
@@ -47,7 +46,7 @@ pub(super) fn first(calls: &[Call], values: &[Datum]) -> Option<StaleRead> {
         }
     }
     let mut returns: Vec<(u32, &Call)> = calls.iter().filter_map(|call| Some((call.returned?, call))).collect();
-    returns.arrange_by_key(|(returned, _)| *returned);
+    returns.sort_by_key(|(returned, _)| *returned);
     // Before each return: of the operations that have returned, the two with different values that were invoked last.
     let mut latest: Vec<[Option<Left>; 2]> = vec![[None; 2]];
     let mut first_readers: IndexMap<ValueId, (u32, u32)> = IndexMap::new();

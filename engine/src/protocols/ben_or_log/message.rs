@@ -2,7 +2,6 @@
 
 use crate::fields;
 use crate::protocol::{self, Command, Contents, FieldValue, Fields, LogEntry, MessageKind, NodeId, NodeSet, Purpose};
-use crate::sorting::sort_few;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -37,7 +36,7 @@ impl Batches {
             let all = Arc::make_mut(&mut self.0);
             all.extend(other.0.iter().filter(|(node, _)| !known.contains(*node)).cloned());
             if sorted {
-                sort_few(all, |one, other| one.0 < other.0);
+                all.sort_by_key(|(node, _)| *node);
             }
         }
     }

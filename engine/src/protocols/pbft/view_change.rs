@@ -119,7 +119,7 @@ impl Pbft {
         }
         let numbers = self.executed() + 1..=newest.last_key_value().map_or(0, |(last, _)| *last);
         let command = |number| newest.get(&number).map_or(Command::NOOP, |(_, command)| *command);
-        let accepted = crate::sorting::inserted(numbers.map(|number| (number, command(number))));
+        let accepted = numbers.map(|number| (number, command(number))).collect();
         self.move_to(view, ctx);
         self.write(Write::Begin(view, reports.clone(), accepted), ctx);
         self.changes.retain(|_, (of, _)| *of > view);

@@ -2,7 +2,6 @@
 
 use super::{Broken, Change, Config, Status, Vr, VrMessage};
 use crate::protocol::{NodeId, NodeSet, Reductions};
-use crate::sorting::sort_few;
 
 impl Reductions for Vr {
     /// - The order in which DOVIEWCHANGE messages arrived is not read: with the same v′ and n they contain the same log,
@@ -20,7 +19,7 @@ impl Reductions for Vr {
                     *started = NodeSet::default();
                 }
                 if config.broken != Some(Broken::LongestLog) {
-                    sort_few(reports, |one, other| one.0 < other.0);
+                    reports.sort_by_key(|(node, _)| *node);
                 }
             }
         }

@@ -5,7 +5,6 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Reason;
 use crate::beats::item::{Note, ThreadKind};
 use crate::beats::phrases;
-use consensus_engine::internal::Arrange;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{NodeId, Problem};
@@ -76,7 +75,7 @@ impl Reader {
         };
         let arrived = self.arrivals.votes.get(&(node, handler.event.aux, epoch))?.values();
         let mut messages: Vec<BeatMessage> = arrived.filter(|vote| senders.contains(vote.from)).cloned().collect();
-        messages.arrange_by_key(|message| message.id);
+        messages.sort_by_key(|message| message.id);
         Some(Note::Counted(messages))
     }
 }

@@ -6,7 +6,6 @@ use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Blanks, nodes};
 use crate::english::{count, number, upper};
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::EventKind;
 
@@ -15,7 +14,7 @@ impl Words<'_> {
     pub(super) fn loss(&self) -> (String, String) {
         let name = count(self.messages.len(), "message is lost", "messages are lost");
         let mut sorted: Vec<&BeatMessage> = self.messages.iter().collect();
-        sorted.arrange_by_key(|message| message.kind);
+        sorted.sort_by_key(|message| message.kind);
         let sentence = |lost: &[&BeatMessage]| {
             let from: NodeSet = lost.iter().map(|message| message.from).collect();
             let to: NodeSet = lost.iter().map(|message| message.to).collect();

@@ -8,7 +8,6 @@ use crate::beats::phrases;
 use crate::beats::template::{Blanks, nodes};
 use crate::english::{joined, number, upper};
 use crate::protocols::narration::Part;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, NodeSet, Purpose};
 use indexmap::IndexMap;
 
@@ -126,7 +125,7 @@ impl Words<'_> {
             alike.entry(key).or_insert((NodeSet::default(), &answer.reason)).0.insert(answer.from);
         }
         let mut alike = Vec::from_iter(&alike);
-        alike.arrange_by_key(|((refuses, ..), _)| *refuses);
+        alike.sort_by_key(|((refuses, ..), _)| *refuses);
         let clause = |((refuses, ..), (from, reason)): (&(bool, String, u8), &(NodeSet, &Option<Reason>))| {
             let (answer, reason) = (self.answer(claim, *from, !refuses), self.reason(reason, *from, Some(asker)));
             let link = if *refuses { "because" } else { "and" };

@@ -27,7 +27,6 @@ use crate::state::cluster::{Cluster, Node, Status};
 use crate::state::sides::SideNote;
 use crate::state::violation::BrokenGuarantee;
 use crate::text::{BOLD, SMALL};
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use table::{GAP, Link, Table};
@@ -124,7 +123,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         draw_link(&mut sheet.svg, link, &table, &board, half_cell);
     }
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
-    rows.arrange_by(|one, other| one.area.y.total_cmp(&other.area.y));
+    rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
         let own = second.iter().position(|face| row.face > 0 && face.node.id == row.node);
         let place = own.map_or(row.node.index(), |own| cluster.nodes.len() + own);

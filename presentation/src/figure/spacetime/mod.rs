@@ -13,7 +13,6 @@ use crate::spacetime::content::Heading;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
 use crate::spacetime::shapes::{Align, Area, Drawing, Ink, Text};
 use crate::text::{BOLD, SMALL};
-use consensus_engine::internal::inserted;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
@@ -243,7 +242,7 @@ impl Diagram<'_> {
             paint::paint(&mut sheet.svg, &strip.drawing, y);
             y += self.bottom() + AXIS;
         }
-        let used = inserted(strips.iter().flat_map(|strip| strip.markers.iter().copied()));
+        let used = strips.iter().flat_map(|strip| strip.markers.iter().copied()).collect();
         foot::write(sheet, self.world, self.excerpt, &used, y);
     }
 }

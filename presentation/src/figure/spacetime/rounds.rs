@@ -13,7 +13,6 @@ use crate::spacetime::content::{Content, Heading, Span};
 use crate::spacetime::shapes::{Align, Area, Form, Ink, Style, Text, line_height};
 use crate::spacetime::words::CLIENT;
 use crate::text::{BOLD, SMALL};
-use consensus_engine::internal::{Arrange, inserted};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
@@ -65,7 +64,7 @@ pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: b
     let strips = wrapped(&plan, f64::from(sheet.width) - NAMES).filter(|_| !plan.exchange.messages.is_empty())?;
     let Content { spans, headings, .. } = &excerpt.content;
     let mut page = Page { plan: &plan, world: &world, spans, headings, y: 0.0 };
-    let used: BTreeSet<_> = inserted(strips.iter().flat_map(|columns| page.strip(&mut sheet, columns.clone()).markers));
+    let used: BTreeSet<_> = strips.iter().flat_map(|columns| page.strip(&mut sheet, columns.clone()).markers).collect();
     foot::write(&mut sheet, &world, &excerpt, &used, page.y);
     let mut advice = excerpt.advice;
     advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
@@ -152,7 +151,7 @@ impl Page<'_> {
             Some((strip.events.iter().rfind(|(own, _)| *own == event)?.1.x + 7.0, number))
         };
         let mut places: Vec<(f64, usize)> = self.headings.iter().zip(1..).filter_map(place).collect();
-        places.arrange_by(|a, b| a.0.total_cmp(&b.0));
+        places.sort_by(|a, b| a.0.total_cmp(&b.0));
         let mut free = 0.0_f64;
         for (count, (x, number)) in places.iter().enumerate() {
             let latest = area.right - NUMBERS * (places.len() - count) as f64 + NUMBERS / 2.0;

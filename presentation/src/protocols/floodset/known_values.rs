@@ -6,7 +6,6 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::Past;
 use crate::state::cluster::{Cluster, Status};
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::protocols::floodset::variant::{Broken, VARIANTS};
 
@@ -82,7 +81,7 @@ impl Knowledge {
         }
         let in_sets = nodes.iter().flat_map(|own| own.learned.iter().map(|learned| learned.value).chain(own.waiting()));
         let mut values: Vec<Value> = in_sets.collect();
-        values.arrange();
+        values.sort();
         values.dedup();
         let those = |wanted: &dyn Fn(&Flooding) -> bool| -> NodeSet {
             NodeId::all(nodes.len()).filter(|node| wanted(&nodes[node.index()])).collect()

@@ -9,7 +9,6 @@ use crate::spacetime::transcript::{Deed, DeedKind};
 use crate::spacetime::{payload, words};
 use crate::state::{origin, run};
 use crate::{colour, stage};
-use consensus_engine::internal::inserted;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::MessageStatus;
 use std::collections::BTreeSet;
@@ -99,7 +98,7 @@ impl Exchange {
             places.map(|place| (&source.messages[place], grouping.round_of[place])).collect();
         let mut exchange = Exchange {
             events: events.clone(),
-            messages: inserted(kept.iter().map(|(message, _)| message.id)),
+            messages: kept.iter().map(|(message, _)| message.id).collect(),
             arrows: kept.iter().map(|(message, round)| Arrow::of(source, message, *round)).collect(),
             notes: Vec::new(),
             clients: source.world.scenario().nodes.into(),
@@ -188,7 +187,7 @@ impl Exchange {
         let trace = source.world.trace();
         let results = self.notes.iter().map(|note| trace.trigger(note.event));
         let requests = source.messages.iter().filter(|message| !message.kind.reply && !message.heartbeat);
-        let acts: BTreeSet<u32> = inserted(results.chain(requests.map(|message| message.handler)));
+        let acts: BTreeSet<u32> = results.chain(requests.map(|message| message.handler)).collect();
         for &Deed { event, node, ref kind } in &source.deeds {
             let (DeedKind::Quorum(voters) | DeedKind::Tally(voters, _)) = *kind else { continue };
             let received = messages.iter().filter(|message| message.record.to == node && message.has_arrived(event));
@@ -232,7 +231,7 @@ impl Exchange {
 
     /// Lets the replies recede that reach a node after its last delivery, if all nodes have delivered.
     fn fade_last_replies(&mut self) {
-        let all: BTreeSet<usize> = inserted(self.notes.iter().map(|note| note.lane));
+        let all: BTreeSet<usize> = self.notes.iter().map(|note| note.lane).collect();
         for arrow in self.arrows.iter_mut().filter(|arrow| arrow.is_reply && all.len() == self.clients) {
             let last = self.notes.iter().filter(|note| note.lane == arrow.to).map(|note| note.event).max();
             arrow.is_idle |= arrow.arrival() > last;
@@ -242,8 +241,8 @@ impl Exchange {
     /// Adds the requests that lead to the messages, and the replies. Their rounds come after the first `rounds`.
     fn add_clients(&mut self, source: &Source<'_>, messages: &[&Message], rounds: usize) {
         let (world, mut asked, mut round) = (source.world, Vec::new(), rounds);
-        let handlers: BTreeSet<u32> = inserted(messages.iter().map(|message| message.handler));
-        let results: BTreeSet<u32> = inserted(self.notes.iter().map(|note| note.event));
+        let handlers: BTreeSet<u32> = messages.iter().map(|message| message.handler).collect();
+        let results: BTreeSet<u32> = self.notes.iter().map(|note| note.event).collect();
         // Where a node may lie, no single reply is proof, so every node replies when it executes a command.
         let all_reply = world.scenario().protocol.tolerates_liars();
         let commands = |deed: &Deed| match &deed.kind {

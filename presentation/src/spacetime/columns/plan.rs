@@ -4,7 +4,6 @@ use super::exchange::{Arrow, Exchange, Lane, NoteKind};
 use crate::spacetime::shapes::Ink;
 use crate::spacetime::words;
 use crate::text::Font;
-use consensus_engine::internal::Arrange;
 use indexmap::IndexSet;
 use std::ops::Range;
 
@@ -170,14 +169,14 @@ impl Plan {
             }
         }
         let mut firsts: Vec<&Arrow> = sent.iter().map(|(_, own)| own[0]).collect();
-        firsts.arrange_by_key(|arrow| arrow.ink == Ink::Alarm);
+        firsts.sort_by_key(|arrow| arrow.ink == Ink::Alarm);
         names.extend(firsts.iter().map(|arrow| arrow.name.to_owned()));
         let mut common = firsts.first().map(|arrow| arrow.parts.clone()).unwrap_or_default();
         common.retain(|part| firsts.iter().all(|arrow| arrow.parts.contains(part)));
         // Several clients share one line, which has no space for a box each.
         if firsts.iter().all(|arrow| arrow.id.is_none()) {
             common = Vec::from_iter(IndexSet::<String>::from_iter(firsts.iter().flat_map(|arrow| arrow.parts.clone())));
-            common.arrange_by(String::cmp);
+            common.sort_by(String::cmp);
         }
         for (step, own) in &mut sent {
             let first = own[0];
@@ -301,7 +300,7 @@ fn steps(exchange: &Exchange, tall: bool) -> Vec<Step> {
         let rank = if note.kind == NoteKind::Restart { 1 } else { 2 + note.kind as u8 };
         all.push((rank, step(note.event, note.lane, Action::Note(note.kind), lines)));
     }
-    all.arrange_by_key(|(rank, step)| (step.event, *rank));
+    all.sort_by_key(|(rank, step)| (step.event, *rank));
     let mut steps: Vec<Step> = Vec::new();
     // For each line, the steps since it has last done anything but send.
     let mut open: Vec<Vec<usize>> = vec![Vec::new(); exchange.clients + 1];

@@ -7,7 +7,6 @@ use crate::spacetime::content::{Span, State};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker};
 use crate::spacetime::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use crate::text::Font;
-use consensus_engine::internal::{Arrange, inserted};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -117,7 +116,7 @@ impl Draft<'_> {
         let (plan, frame) = (self.plan, self.frame);
         let arrows = plan.exchange.arrows.iter().zip(&plan.starts);
         let told = arrows.filter(|(arrow, _)| arrow.id.is_some_and(|id| frame.told.contains(&id)));
-        let columns: BTreeSet<usize> = inserted(told.map(|(_, start)| plan.steps[*start].column));
+        let columns: BTreeSet<usize> = told.map(|(_, start)| plan.steps[*start].column).collect();
         for place in columns.range(self.columns.clone()).map(|column| column - self.columns.start) {
             let area = Area { left: self.edges[place], right: self.edges[place + 1], ..frame.area };
             let area = Area { top: (area.top - 3.0).max(1.0), ..area };
@@ -180,7 +179,7 @@ impl Draft<'_> {
             }
         }
         let mut order: Vec<usize> = (0..arrows.len()).collect();
-        order.arrange_by_key(|arrow| !arrows[*arrow].is_idle);
+        order.sort_by_key(|arrow| !arrows[*arrow].is_idle);
         for place in order {
             let (arrow, start) = (&arrows[place], &plan.steps[plan.starts[place]]);
             if start.column < self.columns.end && ends[place].unwrap_or(start).column >= self.columns.start {

@@ -6,7 +6,6 @@ use crate::geometry::{Point, point};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
 use crate::spacetime::shapes::{Area, Drawing, Form, Stroke, Style};
-use consensus_engine::internal::Arrange;
 use consensus_engine::simulation::MessageStatus;
 
 /// The horizontal length of an arrow that shows only the beginning or the end of a message's way.
@@ -64,7 +63,7 @@ impl Draft<'_> {
         let all = content.messages.iter().flat_map(|message| frame.arrows(message, &content.events)).flatten();
         let mut arrows: Vec<Arrow<'_>> = all.filter(|arrow| frame.clipped(arrow.from, arrow.to).is_some()).collect();
         // A canvas paints neighbours of one style in one stroke.
-        arrows.arrange_by_key(|arrow| (arrow.message.weight, arrow.message.kind.reply, arrow.marker));
+        arrows.sort_by_key(|arrow| (arrow.message.weight, arrow.message.kind.reply, arrow.marker));
         let (with_heads, markers) = (arrows.len() <= HEADS, self.space.taken.len());
         let mut heads = Vec::new();
         for Arrow { message, from, to, marker } in arrows {

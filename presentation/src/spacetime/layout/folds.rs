@@ -5,7 +5,6 @@ use super::labels::Rank;
 use crate::english::shortened_lists;
 use crate::geometry::{Point, point};
 use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height};
-use consensus_engine::internal::Arrange;
 use indexmap::IndexSet;
 
 /// The widest gap between two messages of one bracket.
@@ -27,7 +26,7 @@ pub struct Folded {
 /// Returns the ways to name the kinds of some messages, the longest one first. Those of an election are the last to go.
 fn names(messages: &[Folded]) -> Vec<String> {
     let mut ranked = messages.to_vec();
-    ranked.arrange_by_key(|message| message.rank);
+    ranked.sort_by_key(|message| message.rank);
     shortened_lists(&Vec::from_iter(ranked.iter().map(|message| message.kind).collect::<IndexSet<_>>()))
 }
 
@@ -45,7 +44,7 @@ impl Draft<'_> {
     /// Draws the brackets. One that has no space for a name joins its nearest neighbour.
     pub(super) fn fold(&mut self, mut messages: Vec<Folded>) {
         self.layout.folded_votes = messages.iter().filter(|message| message.rank == Rank::Election).count();
-        messages.arrange_by(|a, b| a.x.total_cmp(&b.x));
+        messages.sort_by(|a, b| a.x.total_cmp(&b.x));
         let mut groups: Vec<Vec<Folded>> = messages.chunk_by(|a, b| b.x - a.x <= GAP).map(<[_]>::to_vec).collect();
         while groups.len() > 1
             && let Some(place) = (0..groups.len()).find(|place| self.words_of(&groups, *place).is_none())

@@ -4,7 +4,6 @@
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
 use crate::spacetime::shapes::Ink;
 use crate::text::Font;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
 use indexmap::IndexMap;
 
@@ -48,7 +47,7 @@ impl Label {
     /// Returns the labels of a diagram, in the order in which they get their space.
     pub fn all(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
         let mut marks: Vec<_> = content.marks.iter().collect();
-        marks.arrange_by_key(|mark| mark.kind);
+        marks.sort_by_key(|mark| mark.kind);
         let mut labels = Vec::new();
         for mark in marks {
             let words = &*mark.text;
@@ -147,7 +146,7 @@ fn sendings(messages: &[&Message]) -> Vec<Label> {
         if group.len() > 1 && group.iter().all(|message| alike(message, group[0])) {
             let mut anchors: Vec<_> = group.iter().map(anchor).collect();
             // Fewer arrows pass the nodes that are far from the one that has asked.
-            anchors.arrange_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(group[0].record.to.0)));
+            anchors.sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(group[0].record.to.0)));
             requests.push(Label::of(group[0], &format!("{} × ", group.len()), "", anchors));
         } else {
             single.extend(group.iter().map(|message| Label::of(message, "", "", vec![anchor(message)])));

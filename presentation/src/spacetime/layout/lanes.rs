@@ -6,7 +6,6 @@ use crate::spacetime::content::{Mark, MarkKind, Span, State, Title};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker, VIOLATION};
 use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height};
 use crate::text::Font;
-use consensus_engine::internal::Arrange;
 
 /// The radius of a heading's number.
 const NUMBER: f64 = 8.5;
@@ -108,7 +107,7 @@ impl Draft<'_> {
     pub(super) fn marks(&mut self) {
         let (frame, area) = (self.frame, self.frame.area);
         let mut marks: Vec<&Mark> = self.content.marks.iter().collect();
-        marks.arrange_by_key(|mark| mark.kind);
+        marks.sort_by_key(|mark| mark.kind);
         for mark in marks {
             let at = frame.at(mark.event, mark.node);
             if !frame.shows(at.x) {

@@ -5,7 +5,6 @@ use super::labels::{AT_ONCE, Label, Rank};
 use super::{Cramped, Draft, space};
 use crate::geometry::{Point, point};
 use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height};
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::NodeId;
 
 /// The distance between a node's line and the nearest label.
@@ -83,7 +82,7 @@ impl Draft<'_> {
         let mut all: Vec<_> = labels.iter().chain(&arrivals).filter(here).map(|label| (label, shown(label))).collect();
         all.retain(|(_, anchors)| !anchors.is_empty());
         if frame.folds {
-            all.arrange_by_key(|(label, _)| label.rank);
+            all.sort_by_key(|(label, _)| label.rank);
             self.space.taken.push(self.band());
         }
         let mut folded = Vec::new();

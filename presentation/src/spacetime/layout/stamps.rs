@@ -7,7 +7,6 @@ use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
 use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height};
 use crate::text::Font;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::NodeId;
 
 /// The least distance from the next event of its node at which a label can be told to belong to its own.
@@ -68,7 +67,7 @@ impl Draft<'_> {
         let is_chosen = |stamp: &Stamp| content.causality.as_ref().is_some_and(|chosen| chosen.event == stamp.event);
         let mut shown: Vec<_> =
             content.stamps.iter().zip(self.stamp_places()).filter(|(_, (at, _))| frame.shows(at.x)).collect();
-        shown.arrange_by_key(|(stamp, _)| !is_chosen(stamp));
+        shown.sort_by_key(|(stamp, _)| !is_chosen(stamp));
         for (_, (at, _)) in &shown {
             // The marker of an event is painted over its dot.
             Marker::Event.draw(&mut self.ends, *at);

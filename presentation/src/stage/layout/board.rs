@@ -10,7 +10,6 @@ use super::row::Row;
 use super::sizes::{self, Room, Sizes};
 use super::work::WorkArea;
 use crate::geometry::Rect;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::NodeId;
 
 /// The height of a message in an open inbox, on a wide and on a compact stage, and how many are seen without scrolling.
@@ -89,7 +88,7 @@ impl Board {
         let audiences = faces::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
         let mut by_node: Vec<&Row> = rows.iter().collect();
-        by_node.arrange_by_key(|row| row.node);
+        by_node.sort_by_key(|row| row.node);
         let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, y), room.font, discs, &inboxes);
         if let Some(faces) = content.faces {

@@ -7,7 +7,6 @@ use crate::stage::inboxes::{Inboxes, Waiting};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::words;
 use crate::text;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use indexmap::IndexMap;
 
@@ -156,11 +155,11 @@ impl Maker {
         let most = most.min((room / self.least_width) as usize);
         // The messages that can change something keep their own cards longest.
         let mut ranked = waiting.to_vec();
-        ranked.arrange_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
+        ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
         let cards = |singles: usize, detail: Detail| {
             let (singles, rest) = ranked.split_at(singles);
             let mut singles = singles.to_vec();
-            singles.arrange_by_key(|message| message.id);
+            singles.sort_by_key(|message| message.id);
             let mut cards: Vec<Card> = singles.iter().map(|message| self.single(message, detail)).collect();
             cards.extend((!rest.is_empty()).then(|| self.stack(rest, !singles.is_empty(), detail)));
             cards
@@ -285,6 +284,6 @@ fn most_frequent_first(messages: &[&Waiting]) -> Vec<&'static str> {
     let mut counts: IndexMap<&str, usize> = IndexMap::new();
     messages.iter().for_each(|message| *counts.entry(message.kind.name).or_default() += 1);
     let mut kinds = Vec::from_iter(counts.keys().copied());
-    kinds.arrange_by(|one, other| counts[other].cmp(&counts[one]));
+    kinds.sort_by(|one, other| counts[other].cmp(&counts[one]));
     kinds
 }

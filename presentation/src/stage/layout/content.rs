@@ -10,7 +10,6 @@ use crate::stage::inboxes::Inboxes;
 use crate::state::cluster::Cluster;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
 use crate::text;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{NodeId, Problem};
 
 /// The most nodes for which rows are high enough for words.
@@ -129,7 +128,7 @@ impl<'a> Content<'a> {
             }
             _ => self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect(),
         };
-        names.arrange();
+        names.sort();
         names.dedup();
         names
     }
@@ -157,7 +156,7 @@ impl<'a> Content<'a> {
         let is_other = |node: NodeId| pair.is_none_or(|found| found.sides.iter().all(|(own, _)| *own != node));
         let place = |node: NodeId| self.split_faces().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
         for nodes in &mut groups {
-            nodes.arrange_by_key(|node| (is_other(*node), place(*node)));
+            nodes.sort_by_key(|node| (is_other(*node), place(*node)));
         }
         groups
     }

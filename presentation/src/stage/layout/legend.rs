@@ -10,7 +10,6 @@ use crate::protocols::logs::{Cell, List, Look};
 use crate::stage::signs::Glyph;
 use crate::stage::words;
 use crate::text;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::Problem;
 use std::rc::Rc;
 
@@ -92,7 +91,7 @@ impl Legend {
         }
         let needed = Entry::all(content, rows);
         let mut entries = [&needed, content.earlier_entries].concat();
-        entries.arrange();
+        entries.sort();
         entries.dedup();
         entries.retain(|entry| entry.width(room.font) <= room.width);
         let reserved = if content.problem == Problem::Replication { LINES } else { 1 };

@@ -1,7 +1,6 @@
 //! Finds the files that a collection names: in its own folder first, and then among the shipped ones.
 
 use super::Part;
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::json;
 use serde_json::Value;
@@ -167,7 +166,7 @@ impl Files {
     /// Returns the places to fetch next, which can all be fetched at once. It is empty when all names are settled.
     pub fn wanted(&self, collection: &Value) -> Vec<Place> {
         let mut wanted: Vec<Place> = names(collection).iter().flat_map(|name| self.wanted_for(name)).collect();
-        wanted.arrange();
+        wanted.sort();
         wanted.dedup();
         wanted
     }

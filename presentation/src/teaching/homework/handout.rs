@@ -2,7 +2,6 @@
 
 use super::source::challenges;
 use super::{Assignment, Instances, Source, Student, words};
-use consensus_engine::internal::inserted;
 use consensus_engine::learning::challenge::{SOLUTION_FIELDS, Solution};
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Scenario, json};
@@ -146,7 +145,7 @@ impl Part {
             // The other students need no entry, and the order of the codes tells nothing about the list.
             let seeds = class.iter().zip(&self.class_seeds);
             let moved = seeds.filter(|(student, seed)| **seed != self.drawn(instances.number(student)));
-            let moved: BTreeMap<String, u64> = inserted(moved.map(|(student, seed)| (instances.code(student), *seed)));
+            let moved: BTreeMap<String, u64> = moved.map(|(student, seed)| (instances.code(student), *seed)).collect();
             if !moved.is_empty() {
                 fields.insert("class_seeds".to_owned(), moved.into_iter().collect());
             }
@@ -181,9 +180,8 @@ impl Part {
                 None => words::instances(self.seeds.iter().flatten().count(), self.seeds.len(), !impossible),
             },
         };
-        let class = (has_class && self.wanted() > 0).then(|| {
-            words::class_instances(inserted::<_, BTreeSet<&u64>>(&self.class_seeds).len(), self.class_seeds.len())
-        });
+        let class = (has_class && self.wanted() > 0)
+            .then(|| words::class_instances(BTreeSet::from_iter(&self.class_seeds).len(), self.class_seeds.len()));
         let notices = [Some(personal.as_str()), class.as_deref(), impossible.then_some(words::CLAIMS)];
         notices.into_iter().flatten().map(|notice| format!("“{}” {notice}", self.challenge.title)).collect()
     }

@@ -3,7 +3,6 @@
 
 use super::spelling::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
 use indexmap::IndexMap;
 
@@ -63,7 +62,7 @@ impl Cells {
     fn close_to(&self, student: &Student) -> Vec<(Closeness, &Cell)> {
         let own = keys(student.id());
         let mut places: Vec<usize> = own.iter().filter_map(|key| self.by_key.get(key)).flatten().copied().collect();
-        places.arrange();
+        places.sort();
         places.dedup();
         let close = |place: usize| {
             let cell = &self.all[place];

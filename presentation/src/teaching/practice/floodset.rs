@@ -3,7 +3,6 @@
 use super::question::{Cell, Question, Row, Table, choices, those};
 use super::{Kind, run, search, words};
 use crate::teaching::topics;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{Datum, NodeId, Protocol};
 use consensus_engine::protocols::floodset::FloodSet;
 use consensus_engine::session::Session;
@@ -151,7 +150,7 @@ pub(super) fn session(
             (crash.round * ROUND_MS + u64::from(crash.sends), json!({"do": "crash", "node": crash.node.0}))
         }),
     );
-    steps.arrange_by_key(|(at_ms, _)| *at_ms);
+    steps.sort_by_key(|(at_ms, _)| *at_ms);
     steps.iter_mut().for_each(|(at_ms, step)| step["at_ms"] = json!(at_ms));
     let fields = json!({
         "variant": variant,

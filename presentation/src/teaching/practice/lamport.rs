@@ -5,7 +5,6 @@ use super::question::{Cell, Question, Row, Table, choices, distinct, those};
 use super::run::{self, Run};
 use super::{Kind, search, words};
 use crate::teaching::topics;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::lamport::{Lamport, Message};
 use consensus_engine::simulation::{Random, letters};
@@ -108,7 +107,7 @@ fn deliver(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
 
     // The order of the rows and of the choices must not give the order of the queue away.
     let mut shown = [first, second];
-    shown.arrange_by_key(|message| name(*message));
+    shown.sort_by_key(|message| name(*message));
     let row = |name: String, sender: NodeId, time: u64| {
         Row::new(name, [Cell::new(sender.index(), time)]).fact("sender", sender)
     };

@@ -5,7 +5,6 @@ use super::question::{Cell, Question, Row, Table, choices, distinct, those};
 use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, search};
 use crate::teaching::topics;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
 use consensus_engine::protocols::vr::{Vr, VrMessage};
@@ -200,7 +199,7 @@ fn history(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question> {
     });
     answers.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
     answers.push((moment.to, (disk.current_epoch, disk.history.behind(0))));
-    answers.arrange_by_key(|(node, _)| *node);
+    answers.sort_by_key(|(node, _)| *node);
     let offer = |(node, (epoch, history)): &(NodeId, (u32, Txns))| {
         let cells = history.iter().enumerate().map(|(column, txn)| Cell {
             note: txn.zxid.to_string(),

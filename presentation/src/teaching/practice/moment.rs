@@ -3,7 +3,6 @@
 use super::question::Cell;
 use crate::english::NO_OP;
 use consensus_engine::erased::cluster::{Member, Nodes};
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{
     Chooser, Command, Context, Effect, Inspect, LogEntry, Messages, NodeId, NodeSet, Setup, Wait, Writes,
 };
@@ -84,7 +83,7 @@ impl<P: Inspect> Moment<'_, P> {
         let all = earlier.map(|arrival| (arrival.from, &arrival.message)).chain([(self.from, self.message)]);
         let mut latest: Vec<(NodeId, T)> = all.filter_map(|(from, message)| Some((from, read(message)?))).collect();
         latest.reverse();
-        latest.arrange_by_key(|(from, _)| *from);
+        latest.sort_by_key(|(from, _)| *from);
         latest.dedup_by_key(|(from, _)| *from);
         latest
     }

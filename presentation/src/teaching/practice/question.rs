@@ -1,6 +1,5 @@
 //! A question as the page shows it.
 
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::Variant;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Explanation;
@@ -144,7 +143,7 @@ pub(super) fn those<T>(items: &[T], right: impl Fn(&T) -> bool) -> Vec<usize> {
 /// Returns the items in ascending order, each of them once.
 pub(super) fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut all = Vec::from_iter(items);
-    all.arrange();
+    all.sort();
     all.dedup();
     all
 }

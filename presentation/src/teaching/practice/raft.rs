@@ -5,7 +5,6 @@ use super::question::{Question, Row, Table, choices, distinct, those};
 use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, search, words};
 use crate::teaching::topics;
-use consensus_engine::internal::Arrange;
 use consensus_engine::protocol::{Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
 use consensus_engine::simulation::Random;
@@ -272,7 +271,7 @@ fn commit(moment: &Moment<'_, Raft>, wanted: Commit) -> Option<Question> {
     let matched: Vec<_> =
         followers.map(|node| Some((node, after.match_index(node)? as usize))).collect::<Option<_>>()?;
     let mut indexes: Vec<usize> = matched.iter().map(|(_, index)| *index).collect();
-    indexes.arrange_by(|a, b| b.cmp(a));
+    indexes.sort_by(|a, b| b.cmp(a));
     // The leader itself is one of the majority.
     let held = indexes[QUORUM - 2];
     if held <= known || !(2..=MOST_ENTRIES).contains(&entries.len()) {

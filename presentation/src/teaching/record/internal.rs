@@ -4,7 +4,6 @@
 
 use super::{Record, Test, Weakness};
 use crate::teaching::learning::course::pages;
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
 use std::rc::Rc;
@@ -93,7 +92,7 @@ pub fn next_challenge<'a>(record: &Record, all: &[&'a Rc<Challenge>], id: &str) 
 /// Returns the topics of a test with a wrong answer, the weakest first. Equal results follow the order of `lessons`.
 pub fn ranked(test: &Test, record: &Record, lessons: &[&Rc<Lesson>]) -> Vec<Weakness> {
     let mut weaknesses = test.weaknesses(record);
-    weaknesses.arrange_by_key(|Weakness { topic, overall, .. }| {
+    weaknesses.sort_by_key(|Weakness { topic, overall, .. }| {
         // Laplace's rule of succession: two wrong answers of two weigh more than one of one.
         let chance = 1000 * (overall.right + 1) / (overall.answered + 2);
         let place = lessons.iter().position(|lesson| lesson.id == topic.lesson).unwrap_or(lessons.len());

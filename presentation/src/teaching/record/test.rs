@@ -3,7 +3,6 @@
 use super::{Record, Score};
 use crate::teaching::practice::{KINDS, Kind, Question};
 use crate::teaching::topics::{TOPICS, Topic};
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::Lesson;
 use consensus_engine::simulation::Random;
 use std::rc::Rc;
@@ -77,7 +76,7 @@ impl Test {
         shuffle(&mut topics, random);
         let (mut weak, others): (Vec<&Topic>, Vec<&Topic>) =
             topics.iter().partition(|topic| record.topic_score(topic).is_weak());
-        weak.arrange_by_key(|topic| {
+        weak.sort_by_key(|topic| {
             let Score { right, answered } = record.topic_score(topic);
             100 * right / answered
         });

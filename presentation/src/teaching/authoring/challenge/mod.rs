@@ -24,7 +24,6 @@ pub use review::{Review, text_fault, without_goal, without_texts};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::Challenge;
 use consensus_engine::properties::Name;
 use consensus_engine::protocols::registry;
@@ -259,7 +258,7 @@ fn rules(scenario: &Scenario) -> Vec<String> {
     // Two variants can break one rule in different ways.
     let differ = |one: &str, other: &str| strsim::sorensen_dice(one, other) < 0.5;
     let mut protocols = registry::ALL.to_vec();
-    protocols.arrange_by_key(|other| (other.id != scenario.protocol.id, other.problem != scenario.protocol.problem));
+    protocols.sort_by_key(|other| (other.id != scenario.protocol.id, other.problem != scenario.protocol.problem));
     let mut rules = vec![own.rule];
     for other in protocols.iter().flat_map(|protocol| protocol.variants.iter()) {
         if rules.len() < RULES

@@ -3,7 +3,6 @@
 use super::allowed::is_move;
 use super::words;
 use crate::interventions;
-use consensus_engine::internal::Arrange;
 use consensus_engine::learning::solution;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
@@ -38,7 +37,7 @@ pub fn takeovers(run: &Recording, marked: u32) -> Vec<Takeover> {
     let Ok(mut world) = Session::start(run.clone()) else { return Vec::new() };
     let moves = run.interventions.iter().map(|done| (done.event as u32, Some(&done.action)));
     let mut moments: Vec<_> = moves.chain([(0, None), (marked, None)]).collect();
-    moments.arrange_by_key(|(event, _)| *event);
+    moments.sort_by_key(|(event, _)| *event);
     moments.dedup_by_key(|(event, _)| *event);
     let moment = |(event, before): (u32, Option<&Action>)| {
         step_to(&mut world, event);
@@ -75,7 +74,7 @@ pub(super) fn divide(run: &Recording, takeover: Option<u32>) -> Result<Played, S
     let rest = scenario.script.split_off(world.next_step());
     // On a student's own instance, a step of the scene may find nothing to do.
     scenario.script.extend(scene.into_iter().map(|step| Step { optional: true, ..step }));
-    scenario.script.arrange_by_key(|step| step.at_us);
+    scenario.script.sort_by_key(|step| step.at_us);
     if !manual {
         // Files give whole milliseconds, and all that the lecturer has prepared must have happened by then.
         let last = scenario.script.last().and_then(|step| step.at_us).unwrap_or(0);
