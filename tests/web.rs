@@ -1,6 +1,5 @@
 //! Tests in a real browser: `wasm-pack test --headless --chrome`. The engine has the same traces and the search the same
 //! counts as natively, and the components of the page react to a person.
-#![cfg(target_arch = "wasm32")]
 
 #[path = "released/browser_api.rs"]
 mod browser_api;

@@ -1,5 +1,4 @@
 //! What a student sees of a goal that takes time.
-#![cfg(not(target_arch = "wasm32"))]
 
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Action, link};

@@ -1,7 +1,6 @@
 //! `docs/glossary.md` is generated from the entries, and the table of practice questions from their kinds.
 
-#[path = "../../engine/tests/common/generated.rs"]
-mod generated;
+use crate::generated;
 
 use consensus_presentation::glossary::{Entry, Section, words};
 use consensus_presentation::practice::KINDS;

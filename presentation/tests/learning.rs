@@ -1,5 +1,4 @@
 //! Lessons and challenges in progress: pages, hints, solutions and dead ends.
-#![cfg(not(target_arch = "wasm32"))]
 
 use consensus_engine::evaluation::holds;
 use consensus_engine::learning::lesson::Exercise;

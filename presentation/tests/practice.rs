@@ -5,8 +5,7 @@
 //! more than 60%. `practice.txt` pins three questions of each kind, because a change of the generator would change what
 //! existing links open.
 
-#[path = "../../engine/tests/common/generated.rs"]
-mod generated;
+use crate::generated;
 
 use consensus_engine::learning::practice;
 use consensus_engine::scenario::{Model, link};

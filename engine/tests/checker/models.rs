@@ -1,6 +1,6 @@
 //! The search against published counts of Stateright and TLC; see the headers of the models.
 
-use crate::paxos_tla::{self, Paxos, Rule};
+use crate::checker::paxos_tla::{self, Paxos, Rule};
 use consensus_engine::checker::answer;
 use consensus_engine::checker::cluster::Question;
 use consensus_engine::checker::two_phase::{self, TwoPhase};

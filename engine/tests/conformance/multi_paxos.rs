@@ -4,10 +4,10 @@
 //! and votes are messages to itself. `Nack`, `Heartbeat`, `Alive` and `Decision` are no steps, but what they say must be
 //! true of the instances.
 
-use crate::paxos::{Promises, check_nack, read_vote};
-use crate::paxos_tla::{Action, Message, Variables, Vote};
-use crate::paxos_widened::{Instance, Step};
-use crate::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::conformance::paxos::{Promises, check_nack, read_vote};
+use crate::checker::paxos_tla::{Action, Message, Variables, Vote};
+use crate::conformance::paxos_widened::{Instance, Step};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

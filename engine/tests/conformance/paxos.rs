@@ -3,9 +3,9 @@
 //! `Prepare`, `Promise`, `Accept` and `Accepted` are 1a, 1b, 2a and 2b. `Nack` and `Decided` are no steps, but what
 //! they say must be true of the specification's state.
 
-use crate::paxos_tla::{Action, Message, Variables, Vote};
-use crate::paxos_widened::{Instance, Step};
-use crate::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::checker::paxos_tla::{Action, Message, Variables, Vote};
+use crate::conformance::paxos_widened::{Instance, Step};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

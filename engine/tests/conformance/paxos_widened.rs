@@ -1,7 +1,7 @@
 //! The variables of `Paxos.tla` for any number of ballots, and the two widenings that Multi-Paxos needs.
 
-use crate::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, Variables, Vote};
-use crate::trace::{Checked, require};
+use crate::checker::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, Variables, Vote};
+use crate::conformance::trace::{Checked, require};
 use consensus_engine::checker::{Model, ModelProperty, Steps};
 use consensus_engine::fingerprint;
 use smallvec::{SmallVec, smallvec};

@@ -3,8 +3,8 @@
 //! A candidate's own vote is a message to itself, and an `AppendEntries` with several entries is several messages. A
 //! pre-vote is no step, but what its messages say must be true of the specification's state.
 
-use crate::raft_tla::{Action, Body, Message, Role, Server, State};
-use crate::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::conformance::raft_tla::{Action, Body, Message, Role, Server, State};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! `raft.tla` within bounds, with the safety properties of the paper's Figure 3.
 
-use crate::raft_tla::{Action, Entry, Role, Server, State};
+use crate::conformance::raft_tla::{Action, Entry, Role, Server, State};
 use consensus_engine::checker::{Model, ModelProperty, Steps};
 use consensus_engine::fingerprint;
 use smallvec::SmallVec;

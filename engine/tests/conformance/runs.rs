@@ -1,10 +1,10 @@
 //! Correct runs conform; unsafe variants and falsified traces do not.
 
-use crate::multi_paxos::MultiPaxosMapping;
-use crate::paxos::PaxosMapping;
-use crate::raft::RaftMapping;
-use crate::random::{self, is_within_scope};
-use crate::trace::{self, Checked, Mapping, Tally, items};
+use crate::conformance::multi_paxos::MultiPaxosMapping;
+use crate::conformance::paxos::PaxosMapping;
+use crate::conformance::raft::RaftMapping;
+use crate::conformance::random::{self, is_within_scope};
+use crate::conformance::trace::{self, Checked, Mapping, Tally, items};
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::scenario::library;
 use consensus_engine::{Scenario, registry};

@@ -1,7 +1,7 @@
 //! The models reach as many states as TLC finds in the specifications, and their widenings violate no safety property.
 
-use crate::paxos_widened::Widened;
-use crate::raft_search::Raft;
+use crate::conformance::paxos_widened::Widened;
+use crate::conformance::raft_search::Raft;
 use consensus_engine::checker::{Bounds, Model, Order, PropertyKind, Search, StopReason};
 
 /// Searches all states of `model`, and returns their number and the depth. No property is violated, and every

@@ -3,7 +3,7 @@
 #[path = "../../examples/library.rs"]
 mod library;
 #[path = "../../examples/primary_backup.rs"]
-mod primary_backup;
+pub mod primary_backup;
 #[path = "../../examples/skeleton.rs"]
 mod skeleton;
 

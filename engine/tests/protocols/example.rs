@@ -1,11 +1,7 @@
 //! A test of the protocol in `docs/adding-a-protocol.md`, as that guide shows it.
 
 use crate::support::{Cluster, command, n};
-use primary_backup::PrimaryBackup;
-
-#[path = "../../examples/primary_backup.rs"]
-#[expect(dead_code, reason = "other tests run the program")]
-mod primary_backup;
+use crate::library::examples::primary_backup::PrimaryBackup;
 
 #[test]
 fn a_command_is_delivered_once_every_node_has_it() {

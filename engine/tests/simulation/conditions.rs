@@ -1,6 +1,6 @@
 //! Conditions, `expect` steps, and steps that name a node by its role.
 
-use crate::{manual_network, partially, run, scenario};
+use crate::simulation::{manual_network, partially, run, scenario};
 use consensus_engine::evaluation;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::NodeId;

@@ -1,6 +1,6 @@
 //! What messages are for and what they carry agrees with their fields, for every protocol.
 
-use crate::scenario;
+use crate::simulation::scenario;
 use consensus_engine::protocol::{Contents, Problem, Purpose, Value};
 use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;

@@ -1,6 +1,6 @@
 //! Conditions with `for_ms` and `at_ms`.
 
-use crate::{partially, run, scenario, synchronous};
+use crate::simulation::{partially, run, scenario, synchronous};
 use consensus_engine::evaluation::{self, Evaluation, actual, holds, longest_stretch};
 use consensus_engine::scenario::{Condition, Recording, link};
 use consensus_engine::session::Session;

@@ -1,6 +1,6 @@
 //! What a leader knows of the nodes that have a command, and what a node that wants to lead knows of its supporters.
 
-use crate::{partially, scenario};
+use crate::simulation::{partially, scenario};
 use consensus_engine::protocol::{NodeId, Problem, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;

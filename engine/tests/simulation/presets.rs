@@ -1,6 +1,6 @@
 //! Presets of settings.
 
-use crate::{partially, scenario};
+use crate::simulation::{partially, scenario};
 use serde_json::json;
 
 #[test]

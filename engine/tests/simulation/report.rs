@@ -1,6 +1,6 @@
 //! What the report says about faults, events and the end of a run.
 
-use crate::{events, partially, run, scenario};
+use crate::simulation::{events, partially, run, scenario};
 use consensus_engine::protocols::registry;
 use consensus_engine::{NodeId, Session, Verb};
 use serde_json::{Value, json};

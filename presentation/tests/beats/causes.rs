@@ -1,9 +1,9 @@
 //! No effect without its cause: what a beat counts has arrived and is named, and a loss that stops a round is told.
 
-use crate::check::Checked;
-use crate::witness::Witness;
-use crate::words::named;
-use crate::{ensure, examine, opened, told};
+use crate::beats::check::Checked;
+use crate::beats::witness::Witness;
+use crate::beats::words::named;
+use crate::beats::{examine, opened, told};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
@@ -301,7 +301,7 @@ fn after_a_heal_the_page_tells_what_becomes_of_the_entries_of_the_old_leader() {
         Player::new(session, ViewOptions { columns: 12, details: None, top: 0, perspective: None }, || 0.0);
     player.play();
     assert!(player.act(Action::Step(Verb::Heal)));
-    let titles = crate::telling::frames(&mut player, |player| !player.told().is_empty());
+    let titles = crate::beats::telling::frames(&mut player, |player| !player.told().is_empty());
     assert_eq!(titles.last(), Some(&format!("{leader} removes entries.")), "{titles:#?}");
     assert!(player.playing());
 }

@@ -1,7 +1,7 @@
 //! Checks one beat against the run.
 
-use crate::reasons;
-use crate::witness::Witness;
+use crate::beats::reasons;
+use crate::beats::witness::Witness;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait, majority};
 use consensus_engine::protocols::registry;
@@ -10,15 +10,6 @@ use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, 
 use std::collections::BTreeSet;
 
 pub type Checked = Result<(), String>;
-
-#[macro_export]
-macro_rules! ensure {
-    ($condition:expr) => {
-        if !$condition {
-            return Err(format!("not {}", stringify!($condition)));
-        }
-    };
-}
 
 /// Checks what holds for every beat: it follows the previous one, shows something new, and is a proper sentence.
 pub fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {

@@ -1,8 +1,8 @@
 //! The beats of runs with liars, and the tallies of PBFT.
 
-use crate::check::Checked;
-use crate::witness::Witness;
-use crate::{ensure, examine, opened, told};
+use crate::beats::check::Checked;
+use crate::beats::witness::Witness;
+use crate::beats::{examine, opened, told};
 use consensus_engine::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS};
 use consensus_engine::protocol::{NodeSet, SettingValue};
 use consensus_engine::protocols::registry;

@@ -1,6 +1,6 @@
 //! Each shipped scenario comes to its point within a few presses of its opening moment.
 
-use crate::{opened, told};
+use crate::beats::{opened, told};
 use consensus_engine::scenario::library;
 use consensus_presentation::beats::{self, BeatClaim};
 

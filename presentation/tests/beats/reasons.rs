@@ -1,8 +1,7 @@
 //! Checks the reasons that beats give for votes, estimates and duels against messages and variables.
 
-use crate::check::Checked;
-use crate::ensure;
-use crate::witness::Witness;
+use crate::beats::check::Checked;
+use crate::beats::witness::Witness;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet, Purpose};
 use consensus_engine::simulation::{MessageRecord, World};
 use consensus_presentation::beats::{Beat, Fold, Merit, Reason, Vote};

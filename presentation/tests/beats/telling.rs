@@ -143,7 +143,7 @@ fn back_leads_from_free_play_to_the_start_and_next_returns_by_the_same_beats() {
 #[test]
 fn the_duel_ends_with_a_summary_of_its_livelock() {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(crate::opened("paxos-duel"), options, || 0.0);
+    let mut player = Player::new(crate::beats::opened("paxos-duel"), options, || 0.0);
     let mut said = Vec::new();
     while player.next_beat() {
         player.pause();
@@ -172,8 +172,8 @@ fn the_view_of_one_node_tells_no_beat() {
 fn nodes_that_time_out_by_themselves_do_not_join_a_view_change() {
     let mut player = player(log("vr"));
     crash_leader(&mut player);
-    let beats = crate::told(player.session(), 1500);
+    let beats = crate::beats::told(player.session(), 1500);
     let sentences: Vec<&str> = beats.iter().take(8).map(|beat| beat.sentence.as_str()).collect();
     assert!(sentences.iter().any(|sentence| sentence.contains("own timer")), "{sentences:#?}");
-    assert_eq!(crate::examine("vr", player.session(), &mut Default::default()), [""; 0]);
+    assert_eq!(crate::beats::examine("vr", player.session(), &mut Default::default()), [""; 0]);
 }

@@ -1,14 +1,11 @@
 //! What the beats say, for runs that a textbook would tell.
 
-use crate::{examine, opened, told};
+use crate::beats::{examine, opened, told};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::scenarios::moment;
-
-#[path = "../../../engine/examples/primary_backup.rs"]
-#[allow(dead_code, reason = "only its run is used")]
-mod primary_backup;
+use crate::primary_backup;
 
 fn election(protocol: &str, settings: &str) -> Vec<String> {
     let json = format!(

@@ -1,8 +1,7 @@
 //! Checks the causes and numbers that the sentence of a beat names against the run.
 
-use crate::check::Checked;
-use crate::ensure;
-use crate::witness::Witness;
+use crate::beats::check::Checked;
+use crate::beats::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet, Purpose};
 use consensus_engine::simulation::{Event, EventKind};
 use consensus_presentation::beats::{Beat, BeatClaim, Fate};

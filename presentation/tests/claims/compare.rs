@@ -1,7 +1,7 @@
 //! Checks a comparison against its runs, played again one by one.
 
-use crate::known_cases::open;
-use crate::witness::{self, Witness};
+use crate::claims::known_cases::open;
+use crate::claims::witness::{self, Witness};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};

@@ -1,7 +1,7 @@
 //! Runs on from a moment, to see what comes true.
 
-use crate::visitor::Moment;
-use crate::witness::{Delivered, Witness};
+use crate::claims::visitor::Moment;
+use crate::claims::witness::{Delivered, Witness};
 use consensus_engine::scenario::{Action, Recording, Verb};
 use consensus_engine::session::Session;
 

@@ -1,6 +1,6 @@
 //! The headline tells what matters most in a situation, and suggests what shows the protocol's point.
 
-use crate::known_cases::{assert_says, view};
+use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario, Verb, library};

@@ -1,6 +1,6 @@
 //! Runs in which a picture or the details once said something false.
 
-use crate::known_cases::{open, view};
+use crate::claims::known_cases::{open, view};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet};
 use consensus_engine::scenario::{Scenario, library};
@@ -13,10 +13,7 @@ use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::{self, broadcast, paxos};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-
-#[path = "../../../engine/examples/primary_backup.rs"]
-#[expect(dead_code, reason = "the engine's tests run the rest of the program")]
-mod primary_backup;
+use crate::primary_backup;
 
 fn picture(session: &mut Session) -> Picture {
     Picture::clone(&view(session).picture)

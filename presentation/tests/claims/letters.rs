@@ -1,6 +1,6 @@
 //! The messages of a run with their contents, which the trace does not keep.
 
-use crate::visitor::Moment;
+use crate::claims::visitor::Moment;
 use consensus_engine::protocol::Contents;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 

@@ -1,8 +1,8 @@
 //! Checks the claims about liars.
 
-use crate::future::Future;
-use crate::visitor::Moment;
-use crate::{Checked, ensure};
+use crate::claims::future::Future;
+use crate::claims::visitor::Moment;
+use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_presentation::claims::LiarClaim;
@@ -11,7 +11,7 @@ pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (liars, n) = (world.lying(), witness.all.len());
     let is_pbft = world.scenario().protocol.id == "pbft";
-    let need = crate::witness::quorum(world);
+    let need = crate::claims::witness::quorum(world);
     match *claim {
         LiarClaim::Lie(nodes) => ensure!(nodes == liars && world.now() >= world.liars().from_us),
         LiarClaim::Audiences([first, second]) => {

@@ -1,8 +1,8 @@
 //! Checks the suggestions by following them.
 
-use crate::future::Future;
-use crate::visitor::Moment;
-use crate::{Checked, ensure, witness};
+use crate::claims::future::Future;
+use crate::claims::visitor::Moment;
+use crate::claims::{Checked, witness};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Action, Verb};
 use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim};

@@ -1,9 +1,9 @@
 //! Checks what stands on the stage and in the list of guarantees.
 
-use crate::future::Future;
-use crate::visitor::Moment;
-use crate::witness::{self, is_named};
-use crate::{Checked, broadcast, ensure};
+use crate::claims::future::Future;
+use crate::claims::visitor::Moment;
+use crate::claims::witness::{self, is_named};
+use crate::claims::{Checked, broadcast};
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::EndReason;

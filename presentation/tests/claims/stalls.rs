@@ -1,6 +1,6 @@
 //! The page gives the reason of a stall that the picture does not show, and never takes unknown for yes.
 
-use crate::known_cases::{assert_says, view};
+use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! A visitor who chooses a run at random, and crashes, cuts and repairs it.
 
-use crate::witness::Witness;
+use crate::claims::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario, Verb, link};

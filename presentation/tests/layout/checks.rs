@@ -1,6 +1,6 @@
 //! What must hold for every layout.
 
-use crate::moments::Moment;
+use crate::layout::moments::Moment;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::InFlight;
 use consensus_presentation::beats::Fate;

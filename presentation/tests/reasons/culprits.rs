@@ -1,6 +1,6 @@
 //! A violation is blamed on something, and does not happen without it.
 
-use crate::{run, scenario, seeds, violated};
+use crate::reasons::{run, scenario, seeds, violated};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue, TimingModel};

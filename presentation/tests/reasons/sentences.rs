@@ -1,6 +1,6 @@
 //! What a report says of missing commands, of stalls and of links.
 
-use crate::{culprits, run, scenario, seeds, start};
+use crate::reasons::{culprits, run, scenario, seeds, start};
 use consensus_engine::diagnosis::{Cause, diagnose};
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, TimingModel};

@@ -1,6 +1,6 @@
 //! Editing a lesson's steps.
 
-use crate::lecturer::events;
+use crate::steps::lecturer::events;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::simulation::Event;

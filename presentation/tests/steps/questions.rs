@@ -1,6 +1,6 @@
 //! The questions that the page proposes.
 
-use crate::lecturer::{at_some_moment, events, player, runs};
+use crate::steps::lecturer::{at_some_moment, events, player, runs};
 use consensus_engine::evaluation;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise};

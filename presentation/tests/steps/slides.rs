@@ -1,6 +1,6 @@
 //! Slides with a caption.
 
-use crate::lecturer::{at_some_moment, player, runs};
+use crate::steps::lecturer::{at_some_moment, player, runs};
 use consensus_engine::learning::Deck;
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::protocol::NodeId;

@@ -1,6 +1,6 @@
 //! How a replica of PBFT gets what it has missed while no client sends anything.
 
-use crate::liars::run;
+use crate::protocols::liars::run;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use serde_json::{Value, json};

@@ -1,9 +1,9 @@
 //! Checks the name of the network, GST and the note below the name, for visitors who tamper with time in every way.
 
-use crate::known_cases::{assert_says, view};
-use crate::visitor::Moment;
-use crate::witness::Witness;
-use crate::{Checked, ensure, network};
+use crate::claims::known_cases::{assert_says, view};
+use crate::claims::visitor::Moment;
+use crate::claims::witness::Witness;
+use crate::claims::{Checked, network};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
@@ -116,7 +116,7 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
 fn the_name_of_the_network_is_true_in_the_shipped_scenarios() {
     let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.scenario().unwrap());
     for scenario in shipped.filter(|scenario| scenario.network.model != Model::Asynchronous) {
-        crate::visitor::watch(scenario, |moment| {
+        crate::claims::visitor::watch(scenario, |moment| {
             check(moment).unwrap_or_else(|why| panic!("{why}\n{}", moment.describe()));
         });
     }

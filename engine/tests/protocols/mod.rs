@@ -1,11 +1,6 @@
 //! Every protocol against the sentences of its paper.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../support/mod.rs"]
-mod support;
 
-#[path = "../common/generated.rs"]
-mod generated;
 
 mod ben_or;
 mod ben_or_log;

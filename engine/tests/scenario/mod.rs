@@ -1,8 +1,5 @@
 //! Scenario files, recordings and links.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/mod.rs"]
-mod common;
 
 mod format;
 mod fuzz;

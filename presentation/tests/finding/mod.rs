@@ -1,5 +1,4 @@
 //! Finding one's way in the shipped content: topics, the examples of the glossary, search, and the learner's record.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod record;
 mod search;

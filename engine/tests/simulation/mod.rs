@@ -1,9 +1,5 @@
 //! The engine under test: every verb, every model, every way to end; time travel, the ledger, the diagnosis, the
 //! report, and input that nobody in their right mind would give.
-#![cfg(not(target_arch = "wasm32"))]
-
-#[path = "../common/mod.rs"]
-mod common;
 
 mod clients;
 mod conditions;

@@ -1,8 +1,5 @@
 //! The checker: counts, counterexamples, valence and the adversary.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/generated.rs"]
-mod generated;
 
 mod adversary;
 mod broken_variants;
@@ -12,6 +9,6 @@ mod from_run;
 mod goals;
 mod lookahead;
 mod models;
-mod paxos_tla;
+pub mod paxos_tla;
 mod valence;
 mod walks;

@@ -1,7 +1,6 @@
 //! The online monitors, fed with observations: every property is seen to hold, to be violated with its sentence and
 //! its event, and to be watched where it is not promised. Order and log properties are compared with their definitions
 //! over random histories.
-#![cfg(not(target_arch = "wasm32"))]
 
 use consensus_engine::properties::{
     Conditions, Moment, Monitor, Name, Observation, Operation, Property, Reply, Status, Words,

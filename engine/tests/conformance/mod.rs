@@ -3,11 +3,6 @@
 //!
 //! `trace` reads a run. `paxos`, `multi_paxos` and `raft` map it to the actions in `paxos_tla`, `paxos_widened` and
 //! `raft_tla`. The tests are in `runs` and `searches`.
-#![cfg(not(target_arch = "wasm32"))]
-
-#[path = "../checker/paxos_tla.rs"]
-#[allow(dead_code, reason = "the wrong rules are for the checker's tests")]
-mod paxos_tla;
 
 mod multi_paxos;
 mod paxos;

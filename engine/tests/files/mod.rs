@@ -1,8 +1,6 @@
 //! Files and links as people really save and send them: encodings, wrapped links, hand-typed JSON, class tables.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/mod.rs"]
-mod common;
+use crate::common;
 
 mod documents;
 mod fuzz;

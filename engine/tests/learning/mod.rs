@@ -1,5 +1,4 @@
 //! Lessons, challenges and the grader.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod challenges;
 mod claims;

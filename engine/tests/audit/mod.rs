@@ -1,5 +1,4 @@
 //! The audit of message logs: what it reads, what it finds, and above all what it does not take for a mistake.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod innocent;
 mod reading;

@@ -1,7 +1,7 @@
 //! Random visitors play all protocols in all networks, and every claim of the page is checked against the trace or by
 //! running on. The checks use the engine only: they share no code with the views.
 //!
-//! `MOMENTS=100000 cargo test -p consensus-presentation --test claims` checks more moments, and `FIRST_VISITOR` chooses others.
+//! `MOMENTS=100000 cargo test -p consensus-presentation claims::` checks more moments, and `FIRST_VISITOR` chooses others.
 
 mod broadcast;
 mod compare;
@@ -32,19 +32,6 @@ use visitor::Moment;
 
 /// The outcome of a check: the error says what is true instead.
 type Checked = Result<(), String>;
-
-/// Fails a check unless the condition holds.
-#[macro_export]
-macro_rules! ensure {
-    ($condition:expr) => {
-        $crate::ensure!($condition, "not {}", stringify!($condition))
-    };
-    ($condition:expr, $($why:tt)*) => {
-        if !$condition {
-            return Err(format!($($why)*));
-        }
-    };
-}
 
 type Check = fn(&Moment<'_>) -> Checked;
 

@@ -1,6 +1,5 @@
 //! Programs that were written against a release keep working, and data that a release has stored keeps opening. See
 //! `tests/released/README.md`.
-#![cfg(not(target_arch = "wasm32"))]
 
 #[rustfmt::skip]
 mod api;

@@ -1,13 +1,10 @@
 //! Everything that comes with the engine: recordings, scenarios, documents, and its layers.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/generated.rs"]
-mod generated;
 
 mod broken;
 mod comparison;
 mod documents;
-mod examples;
+pub mod examples;
 mod golden;
 mod layering;
 mod partial_connectivity;
@@ -17,4 +14,4 @@ mod shipped;
 mod teaching;
 mod typescript;
 
-use generated::compare_or_update;
+use crate::generated::compare_or_update;

@@ -1,0 +1,41 @@
+//! All integration tests of the presentation, as one program: each further program would be compiled and linked on its own.
+#![cfg(not(target_arch = "wasm32"))]
+
+/// Fails a check unless the condition holds.
+macro_rules! ensure {
+    ($condition:expr) => {
+        ensure!($condition, "not {}", stringify!($condition))
+    };
+    ($condition:expr, $($why:tt)*) => {
+        if !$condition {
+            return Err(format!($($why)*));
+        }
+    };
+}
+
+#[path = "../../engine/examples/primary_backup.rs"]
+#[expect(dead_code, reason = "the engine's tests run the rest of the program")]
+mod primary_backup;
+
+#[path = "../../engine/tests/common/generated.rs"]
+mod generated;
+
+mod beats;
+mod challenges;
+mod claims;
+mod command;
+mod course;
+mod durations;
+mod figures;
+mod finding;
+mod glossary;
+mod layering;
+mod layout;
+mod learning;
+mod networks;
+mod plans;
+mod practice;
+mod protocol_names;
+mod reasons;
+mod steps;
+mod vocabulary;
