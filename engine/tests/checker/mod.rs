@@ -1,6 +1,5 @@
 //! The checker: counts, counterexamples, valence and the adversary.
 
-
 mod adversary;
 mod broken_variants;
 mod brute_force;

@@ -4,8 +4,8 @@
 //! and votes are messages to itself. `Nack`, `Heartbeat`, `Alive` and `Decision` are no steps, but what they say must be
 //! true of the instances.
 
-use crate::conformance::paxos::{Promises, check_nack, read_vote};
 use crate::checker::paxos_tla::{Action, Message, Variables, Vote};
+use crate::conformance::paxos::{Promises, check_nack, read_vote};
 use crate::conformance::paxos_widened::{Instance, Step};
 use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
 use serde_json::{Value as Json, json};

@@ -1,6 +1,5 @@
 //! Everything that comes with the engine: recordings, scenarios, documents, and its layers.
 
-
 mod broken;
 mod comparison;
 mod documents;

@@ -1,7 +1,7 @@
 //! Writes the TypeScript types of scenarios and conditions from the JSON Schemas.
 //!
 //! The alternatives of a schema become one interface with optional fields: TypeScript widens `"crash"` to `string` in a
-//! variable, so it could not tell the alternatives apart. `src/js/types.d.ts` defines `Field`, `Fields` and `List`.
+//! variable, so it could not tell the alternatives apart. `src/browser/js/types.d.ts` defines `Field`, `Fields` and `List`.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -95,5 +95,5 @@ fn the_typescript_of_scenarios_is_up_to_date() {
         shape.add(root.pointer(&address[1..]).unwrap(), &root);
         text += &format!("\nexport interface {name} {}\n", shape.body(""));
     }
-    super::compare_or_update("../src/js/scenario.d.ts", &text);
+    super::compare_or_update("../src/browser/js/scenario.d.ts", &text);
 }

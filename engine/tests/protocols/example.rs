@@ -1,7 +1,7 @@
 //! A test of the protocol in `docs/adding-a-protocol.md`, as that guide shows it.
 
-use crate::support::{Cluster, command, n};
 use crate::library::examples::primary_backup::PrimaryBackup;
+use crate::support::{Cluster, command, n};
 
 #[test]
 fn a_command_is_delivered_once_every_node_has_it() {

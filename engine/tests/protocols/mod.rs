@@ -1,7 +1,5 @@
 //! Every protocol against the sentences of its paper.
 
-
-
 mod ben_or;
 mod ben_or_log;
 mod broadcast;

@@ -1,6 +1,5 @@
 //! Scenario files, recordings and links.
 
-
 mod format;
 mod fuzz;
 mod link;

@@ -1,5 +1,5 @@
 //! The run of a protocol that a visitor has written. The page knows none of its rules: it tells what has happened, and claims
-//! nothing about quorums or the future. The code and its tests are in `src/workbench/` of the page.
+//! nothing about quorums or the future. The code and its tests are in `src/browser/workbench/` of the page.
 
 pub mod steps;
 pub mod words;

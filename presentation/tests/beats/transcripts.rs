@@ -1,11 +1,11 @@
 //! What the beats say, for runs that a textbook would tell.
 
 use crate::beats::{examine, opened, told};
+use crate::primary_backup;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::scenarios::moment;
-use crate::primary_backup;
 
 fn election(protocol: &str, settings: &str) -> Vec<String> {
     let json = format!(

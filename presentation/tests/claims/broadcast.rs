@@ -1,9 +1,9 @@
 //! Checks the claims about broadcasts.
 
+use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Witness, is_named, linked};
-use crate::claims::{Checked};
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{EventKind, FIRST_ONE_SHOT};

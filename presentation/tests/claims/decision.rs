@@ -1,10 +1,10 @@
 //! Checks the claims about one decision, and about the ballots and rounds that lead to it.
 
+use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::nodes::size;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Variables, Witness, journeys, linked};
-use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};

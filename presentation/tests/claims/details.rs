@@ -1,7 +1,7 @@
 //! What the details say about messages, nodes and events, and what the space-time history says.
 
+use crate::claims::Checked;
 use crate::claims::visitor::Moment;
-use crate::claims::{Checked};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_presentation::details::messages::Messages;

@@ -1,6 +1,7 @@
 //! Runs in which a picture or the details once said something false.
 
 use crate::claims::known_cases::{open, view};
+use crate::primary_backup;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet};
 use consensus_engine::scenario::{Scenario, library};
@@ -13,7 +14,6 @@ use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::{self, broadcast, paxos};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use crate::primary_backup;
 
 fn picture(session: &mut Session) -> Picture {
     Picture::clone(&view(session).picture)

@@ -1,8 +1,8 @@
 //! Checks the claims about liars.
 
+use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
-use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_presentation::claims::LiarClaim;

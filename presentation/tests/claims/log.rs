@@ -1,9 +1,9 @@
 //! Checks the claims about a replicated log.
 
+use crate::claims::Checked;
 use crate::claims::nodes::{fresh_commits, size};
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, is_named, linked, times};
-use crate::claims::{Checked};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, SettingValue};
 use consensus_engine::simulation::EventKind;
 use consensus_presentation::claims::LogClaim;

@@ -2,9 +2,9 @@
 
 mod name;
 
+use crate::claims::Checked;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Journey, journeys, times};
-use crate::claims::{Checked};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};

@@ -1,9 +1,9 @@
 //! Checks the claims about nodes, links and quorums.
 
+use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Delivered, linked};
-use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::{EventKind, World};

@@ -1,10 +1,10 @@
 //! Checks the claims about total order broadcasts without a leader, and the open work beside the lists.
 
+use crate::claims::Checked;
 use crate::claims::broadcast::deliverers;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::is_named;
-use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet, Wait};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::EventKind;

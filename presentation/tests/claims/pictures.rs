@@ -1,9 +1,9 @@
 //! The cells, counts and captions of the pictures, against the messages that were sent and the deliveries.
 
+use crate::claims::Checked;
 use crate::claims::letters::{Letter, replay};
 use crate::claims::visitor::Moment;
 use crate::claims::witness::is_named;
-use crate::claims::{Checked};
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::{EventKind, MessageStatus};
 use consensus_presentation::colour::Label;

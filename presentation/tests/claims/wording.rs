@@ -1,8 +1,8 @@
 //! Checks what true sentences can still get wrong: they speak of different moments, leave out the cause, or cannot be read.
 
+use crate::claims::Checked;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::is_named;
-use crate::claims::{Checked};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_presentation::claims::{Claim, LogClaim, NetworkClaim, NodeClaim};
 use consensus_presentation::colour;

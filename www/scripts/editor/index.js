@@ -1,4 +1,4 @@
-// The code editor of the workbench, for `src/workbench/editor.rs`. The page loads this module when it is first needed.
+// The code editor of the workbench, for `src/browser/workbench/editor.rs`. The page loads this module when it is first needed.
 import { Editor } from "./editor.js";
 
 /**

@@ -4,7 +4,7 @@
 /** @import { Command, Status } from "./messages.js" */
 
 /**
- * The page, as `src/host.rs` offers it.
+ * The page, as `src/browser/host.rs` offers it.
  * @typedef {object} Remote
  * @property {() => Status} status
  * @property {() => string | undefined} refusal

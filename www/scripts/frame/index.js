@@ -1,4 +1,4 @@
-// The page's side of a frame: it obeys the page around it, and reports to it. `src/host.rs` loads this in frames only.
+// The page's side of a frame: it obeys the page around it, and reports to it. `src/browser/host.rs` loads this in frames only.
 import { commands } from "./commands.js";
 import { Height } from "./height.js";
 import { forwardKeys } from "./keys.js";

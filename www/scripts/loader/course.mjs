@@ -1,7 +1,7 @@
 // A course inside the single file: elements in the head that carry the attribute `data-course`.
 import { HOME } from "./names.mjs";
 
-/** The path of the course's collection among the packed files. `src/courses.rs` has it, too. */
+/** The path of the course's collection among the packed files. `src/browser/courses.rs` has it, too. */
 export const COURSE = "lessons/course.json";
 
 /** The name of the `meta` element that names the service worker of a course's folder. */

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 /// What comes with the playground. The files themselves are loaded on demand.
 pub static CATALOGUE: LazyLock<Catalogue> =
-    LazyLock::new(|| serde_json::from_str(include_str!("../../www/exercises/index.json")).expect("a valid index"));
+    LazyLock::new(|| serde_json::from_str(include_str!("../../../www/exercises/index.json")).expect("a valid index"));
 
 #[derive(Deserialize)]
 pub struct Catalogue {
