@@ -22,6 +22,7 @@ mod command;
 pub mod compare;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod details;
+mod drawing;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod english;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
@@ -83,6 +84,10 @@ pub mod internal {
 
     pub mod axis {
         pub use crate::spacetime::axis::*;
+    }
+
+    pub mod drawing {
+        pub use crate::drawing::*;
     }
 
     pub mod message_log {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// The modules of each crate, from the lowest to the highest. `docs/architecture.md` says what they do.
-const PRESENTATION: &str = "english geometry text message_log assignment colour labels glossary perspective state claims clients protocols network \
-    blame setup map algorithm details check events interventions compare timeline headline command workbench scenarios beats stage \
+const PRESENTATION: &str = "english geometry text drawing message_log assignment colour labels glossary perspective state claims clients protocols \
+    network blame setup map algorithm details check events interventions compare timeline headline command workbench scenarios beats stage \
     spacetime figure view player teaching search released";
 const COMMAND_LINE: &str = "exit output input png progress numbers commands arguments";
 

@@ -2,10 +2,12 @@
 //! for Mermaid. `docs/embedding.md` is their manual.
 //!
 //! ```text
-//! Request → Figure ─┬─ rows:      the stage's views → table → sheet → SVG
-//!                   └─ extent → excerpt ─┬─ rounds, or the history's layout, strip by strip → sheet → SVG
+//! Request → Figure ─┬─ rows:      the stage's views → table → sheet → document → SVG
+//!                   └─ extent → excerpt ─┬─ rounds, or the history's layout, strip by strip → sheet → document → SVG
 //!                                        └─ mermaid
 //! ```
+//!
+//! A figure stays a display list until `svg` writes it.
 //!
 //! The interval of a diagram is closed under causes. It gets the whole round of each message, the request of each
 //! reply, the quorum behind each result, and the rival behind each refusal, from up to 600 events earlier. Unless the
@@ -28,10 +30,13 @@
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
 mod closing;
+mod document;
 mod excerpt;
 mod extent;
 mod mermaid;
 mod options;
+mod palette;
+mod pixels;
 mod point;
 mod rows;
 mod sheet;
@@ -48,6 +53,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use document::Document;
 use excerpt::{Excerpt, Filter};
 use extent::{Beginning, Extent};
 use sheet::Sheet;
@@ -129,8 +135,8 @@ pub struct Figure<'a> {
     /// The places of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
-    /// The SVG document and the advice, once they are made.
-    drawn: OnceCell<(String, Vec<String>)>,
+    /// The finished figure and the advice, once they are made.
+    drawn: OnceCell<(Document, Vec<String>)>,
 }
 
 /// The range of a diagram. Finding it takes its beats, so that is done once for all formats.
@@ -190,7 +196,7 @@ impl<'a> Figure<'a> {
 
     /// Returns the figure as a complete SVG document. It has no style sheet, no ids and no references.
     pub fn svg(&self) -> String {
-        self.drawn().0.clone()
+        svg::write(&self.drawn().0)
     }
 
     /// Returns what the author should know about the SVG document, as sentences. The figure itself says none of it.
@@ -198,7 +204,7 @@ impl<'a> Figure<'a> {
         &self.drawn().1
     }
 
-    fn drawn(&self) -> &(String, Vec<String>) {
+    fn drawn(&self) -> &(Document, Vec<String>) {
         self.drawn.get_or_init(|| {
             let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
             let (mut sheet, advice) = match self.request.kind() {

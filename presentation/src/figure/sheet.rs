@@ -1,9 +1,11 @@
 //! What all figures have around their drawing: title, caption, key, notes, and a description for screen readers.
 
-use super::svg::{ALARM, INK, NO_PEN, PAPER, SOFT, Svg, escaped};
+use super::document::Document;
+use super::pixels;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::claims::LiarClaim;
+use crate::drawing::{Drawing, Ink, Style};
 use crate::labels;
 use crate::state::origin::missing_rule;
 use crate::state::violation::BrokenGuarantee;
@@ -27,7 +29,7 @@ pub fn width_of(width_mm: u64) -> i32 {
 /// A drawing with its words.
 #[derive(Clone, Default)]
 pub struct Sheet {
-    pub svg: Svg,
+    pub drawing: Drawing,
     pub width: i32,
     pub height: i32,
     /// The width on paper, if the drawing is made for one; see [`width_of`].
@@ -68,55 +70,44 @@ impl Sheet {
         f64::from(self.height) * 160.0 / PER_160_MM as f64
     }
 
-    /// Returns the SVG document. With `names_rule`, it names the rule that a broken variant skips.
-    pub fn finish(self, world: &World, title: &str, names_rule: bool) -> String {
+    /// Returns the whole figure. With `names_rule`, it names the rule that a broken variant skips.
+    pub fn finish(self, world: &World, title: &str, names_rule: bool) -> Document {
         let scenario = world.scenario();
         let caption = if self.bare { String::new() } else { format!("{}, {}.", words::run(scenario), self.when) };
         let (margin, width, [heading, body, bold]) = match self.width_mm {
             Some(_) => (PAGE_MARGIN, self.width, [Font(15, true), SMALL, Font(SMALL.0, true)]),
             None => (MARGIN, self.width.max(NARROWEST), [TITLE, BODY, BOLD]),
         };
-        let mut page = Page { svg: Svg::default(), margin, y: margin, width, said: String::new() };
-        page.paragraph(title, heading, INK);
-        page.paragraph(&caption, body, SOFT);
+        let mut page = Page { drawing: Drawing::default(), margin, y: margin, width, said: String::new() };
+        page.paragraph(title, heading, Ink::Text);
+        page.paragraph(&caption, body, Ink::Soft);
         let rule = if self.bare || !names_rule { None } else { missing_rule(scenario) };
-        page.paragraph(&rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default(), body, INK);
-        page.svg.0 += &format!("<g transform=\"translate({margin} {})\">\n{}</g>\n", page.y + 6, self.svg.0);
+        page.paragraph(&rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default(), body, Ink::Text);
+        page.drawing.append_group(self.drawing, pixels::point((margin, page.y + 6)));
         page.said += &self.description;
         page.y += self.height + 12;
         page.key(&self.key);
         if let Some(broken) = &self.broken {
             let (name, why) = words::broken(broken, self.has_too_many_liars);
-            page.paragraph(&name, bold, ALARM);
-            page.paragraph(&why, body, INK);
+            page.paragraph(&name, bold, Ink::Alarm);
+            page.paragraph(&why, body, Ink::Text);
         }
         for note in &self.notes {
-            page.paragraph(note, body, INK);
+            page.paragraph(note, body, Ink::Text);
         }
         let (width, height) = (page.width + 2 * margin, page.y + margin / 2);
-        let size = match self.width_mm {
-            Some(mm) => {
-                format!("width=\"{mm}mm\" height=\"{:.2}mm\"", mm as f64 * f64::from(height) / f64::from(width))
-            }
-            None => format!("width=\"{width}\" height=\"{height}\""),
-        };
-        let mut paper = Svg::default();
-        paper.rect((0, 0), (width, height), 0, PAPER, NO_PEN);
-        format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" {size} viewBox=\"0 0 {width} {height}\" \
-             role=\"img\" font-family=\"Helvetica, Arial, Liberation Sans, DejaVu Sans, sans-serif\">\n\
-             <title>{}</title>\n<desc>{}</desc>\n{}{}</svg>\n",
-            escaped([title, &caption].into_iter().find(|text| !text.is_empty()).unwrap_or(words::BARE_TITLE)),
-            escaped(page.said.trim_end()),
-            paper.0,
-            page.svg.0
-        )
+        let mut drawing = Drawing::default();
+        pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
+        drawing.append(page.drawing);
+        let title = [title, &caption].into_iter().find(|text| !text.is_empty()).unwrap_or(words::BARE_TITLE).to_owned();
+        let description = page.said.trim_end().to_owned();
+        Document { drawing, width, height, width_mm: self.width_mm, title, description }
     }
 }
 
 /// The document, filled from top to bottom.
 struct Page {
-    svg: Svg,
+    drawing: Drawing,
     margin: i32,
     y: i32,
     width: i32,
@@ -125,12 +116,12 @@ struct Page {
 }
 
 impl Page {
-    fn paragraph(&mut self, text: &str, font: Font, colour: &str) {
+    fn paragraph(&mut self, text: &str, font: Font, ink: Ink) {
         if text.is_empty() {
             return;
         }
         for line in font.wrap(text, self.width) {
-            self.svg.text((self.margin, self.y + font.0 / 2 + 2), &line, font, colour);
+            pixels::text(&mut self.drawing, (self.margin, self.y + font.0 / 2 + 2), &line, font, ink);
             self.y += font.0 + 4;
         }
         self.y += 4;
@@ -146,8 +137,8 @@ impl Page {
             if x > 0 && x + width > self.width {
                 (x, self.y) = (0, self.y + row);
             }
-            symbol.draw(&mut self.svg, (self.margin + x, self.y + row / 2), own, HALF_CELL);
-            self.svg.text((self.margin + x + own + 10, self.y + row / 2), meaning, BODY, SOFT);
+            symbol.draw(&mut self.drawing, (self.margin + x, self.y + row / 2), own, HALF_CELL);
+            pixels::text(&mut self.drawing, (self.margin + x + own + 10, self.y + row / 2), meaning, BODY, Ink::Soft);
             x += width + 18;
         }
         if x > 0 {

@@ -1,13 +1,17 @@
 //! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
 
-use super::svg::{ALARM, At, DASHED, HAIR, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
+use super::pixels::{self, At};
 use crate::colour::Label;
+use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use crate::protocols::logs::Look;
 use crate::stage::signs::Glyph;
 use crate::text::{BODY, BOLD, SMALL, shortened};
 
 /// Half the height of a cell, if its row has space for that.
 pub const HALF_CELL: i32 = 14;
+/// The check mark in the sign of a message, and the one before words.
+const SMALL_TICK: &[Segment] = &[Segment::LineBy(3.0, 3.0), Segment::LineBy(5.0, -6.0)];
+const TICK: &[Segment] = &[Segment::LineBy(4.0, 5.0), Segment::LineBy(8.0, -10.0)];
 
 /// A command or a value in its box.
 #[derive(Clone)]
@@ -18,7 +22,7 @@ pub struct Cell {
     /// The small text in its upper right corner.
     pub corner: String,
     /// The colour of a second frame.
-    pub frame: Option<&'static str>,
+    pub frame: Option<Ink>,
 }
 
 impl Cell {
@@ -39,41 +43,43 @@ impl Cell {
         if self.corner.is_empty() { 0 } else { SMALL.width(&self.corner) }
     }
 
-    fn draw(&self, svg: &mut Svg, (x, y): At, width: i32, half: i32) {
-        let (fill, line) = own(self.colour);
-        let (fill, pen) = match self.look {
-            Look::Confirmed => (fill, Pen(line, 2.2, SOLID)),
-            Look::Unheard => (PAPER, Pen(line, 1.2, SOLID)),
-            Look::Waiting | Look::Replaced => (PAPER, Pen(line, 1.4, DASHED)),
+    fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half: i32) {
+        let ink = Ink::of_command(self.colour);
+        let style = match self.look {
+            Look::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
+            Look::Unheard => Style::hollow(ink, 1.2),
+            Look::Waiting | Look::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
         };
-        if let Some(colour) = self.frame {
-            svg.rect((x - 4, y - half - 4), (width + 8, 2 * half + 8), 8, PAPER, Pen(colour, 2.0, SOLID));
+        if let Some(frame) = self.frame {
+            pixels::rect(drawing, (x - 4, y - half - 4), (width + 8, 2 * half + 8), 8, Style::hollow(frame, 2.0));
         }
-        svg.rect((x, y - half), (width, 2 * half), 5, fill, pen);
+        pixels::rect(drawing, (x, y - half), (width, 2 * half), 5, style);
         let corner = self.corner_width();
-        svg.centred((x + (width - corner) / 2, y), &self.text, BOLD, INK);
-        svg.text((x + width - corner - 3, y - half + 8), &self.corner, SMALL, INK);
+        pixels::centred(drawing, (x + (width - corner) / 2, y), &self.text, BOLD, Ink::Text);
+        pixels::text(drawing, (x + width - corner - 3, y - half + 8), &self.corner, SMALL, Ink::Text);
         if self.look == Look::Replaced {
-            svg.line((x + 2, y + half - 2), (x + width - 2, y - half + 2), Pen(ALARM, 1.4, SOLID));
+            pixels::line(drawing, (x + 2, y + half - 2), (x + width - 2, y - half + 2), Stroke::solid(Ink::Alarm, 1.4));
         }
     }
 }
 
 /// Draws the sign of a message around a point. A command has a cell instead.
-pub fn draw_glyph(svg: &mut Svg, glyph: Glyph, (x, y): At) {
-    let pen = |colour| Pen(colour, 1.8, SOLID);
+pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
+    let stroke = |ink| Stroke::solid(ink, 1.8);
     match glyph {
-        Glyph::Ask | Glyph::Yes => svg.circle((x, y), 9, INK, NO_PEN),
-        Glyph::Stored => svg.circle((x, y), 8, PAPER, Pen(INK, 1.4, SOLID)),
-        Glyph::No => svg.rect((x - 8, y - 8), (16, 16), 2, ALARM, NO_PEN),
-        Glyph::Commit => svg.rect((x - 5, y - 5), (10, 10), 2, HAIR, Pen(INK, 1.4, SOLID)),
-        Glyph::Plain | Glyph::Command => svg.head((x - 8, y), (x + 4, y), SOFT, NO_PEN),
+        Glyph::Ask | Glyph::Yes => pixels::circle(drawing, (x, y), 9, Style::filled(Ink::Text)),
+        Glyph::Stored => pixels::circle(drawing, (x, y), 8, Style::hollow(Ink::Text, 1.4)),
+        Glyph::No => pixels::rect(drawing, (x - 8, y - 8), (16, 16), 2, Style::filled(Ink::Alarm)),
+        Glyph::Commit => {
+            pixels::rect(drawing, (x - 5, y - 5), (10, 10), 2, Style::tinted(Ink::Soft, Stroke::solid(Ink::Text, 1.4)))
+        }
+        Glyph::Plain | Glyph::Command => pixels::head(drawing, (x - 8, y), (x + 4, y), Ink::Soft),
     }
     match glyph {
-        Glyph::Ask => svg.centred((x, y), "?", BOLD, PAPER),
-        Glyph::Yes => svg.path((x - 4, y), "l3 3l5 -6", NONE, pen(PAPER)),
-        Glyph::Stored => svg.path((x - 4, y), "l3 3l5 -6", NONE, pen(INK)),
-        Glyph::No => svg.cross((x, y), 4, pen(PAPER)),
+        Glyph::Ask => pixels::centred(drawing, (x, y), "?", BOLD, Ink::Paper),
+        Glyph::Yes => pixels::path(drawing, (x - 4, y), SMALL_TICK, stroke(Ink::Paper)),
+        Glyph::Stored => pixels::path(drawing, (x - 4, y), SMALL_TICK, stroke(Ink::Text)),
+        Glyph::No => pixels::cross(drawing, (x, y), 4, stroke(Ink::Paper)),
         Glyph::Commit | Glyph::Plain | Glyph::Command => {}
     }
 }
@@ -109,26 +115,26 @@ impl Symbol {
     }
 
     /// Draws it to the right of a point. A cell and an arrow take all of `width`, and a cell reaches `half` up and down.
-    pub fn draw(&self, svg: &mut Svg, (x, y): At, width: i32, half: i32) {
+    pub fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half: i32) {
         let middle = (x + width / 2, y);
         match self {
             Symbol::Empty => {}
-            Symbol::Cell(cell) => cell.draw(svg, (x, y), width, half),
-            Symbol::Words(words) => svg.text((x, y), words, BODY, SOFT),
+            Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half),
+            Symbol::Words(words) => pixels::text(drawing, (x, y), words, BODY, Ink::Soft),
             Symbol::Yes(words) => {
-                svg.path((x, y), "l4 5l8 -10", NONE, Pen(INK, 2.0, SOLID));
-                svg.text((x + 18, y), words, BODY, SOFT);
+                pixels::path(drawing, (x, y), TICK, Stroke::solid(Ink::Text, 2.0));
+                pixels::text(drawing, (x + 18, y), words, BODY, Ink::Soft);
             }
-            Symbol::No => svg.cross(middle, 6, Pen(ALARM, 2.8, SOLID)),
+            Symbol::No => pixels::cross(drawing, middle, 6, Stroke::solid(Ink::Alarm, 2.8)),
             Symbol::Coin(result) => {
-                svg.circle((x + 11, y), 11, PAPER, Pen(INK, 1.4, SOLID));
-                svg.centred((x + 11, y), result, BODY, INK);
+                pixels::circle(drawing, (x + 11, y), 11, Style::hollow(Ink::Text, 1.4));
+                pixels::centred(drawing, (x + 11, y), result, BODY, Ink::Text);
             }
             Symbol::Arrow => {
-                svg.line((x, y), (x + width, y), Pen(INK, 1.2, SOLID));
-                svg.head((x, y), (x + width, y), INK, NO_PEN);
+                pixels::line(drawing, (x, y), (x + width, y), Stroke::solid(Ink::Text, 1.2));
+                pixels::head(drawing, (x, y), (x + width, y), Ink::Text);
             }
-            Symbol::Sign(glyph) => draw_glyph(svg, *glyph, middle),
+            Symbol::Sign(glyph) => draw_glyph(drawing, *glyph, middle),
         }
     }
 }

@@ -1,9 +1,9 @@
 //! What a space–time diagram shows of a range of a run, before anything has a place.
 
 use super::clocks::Causality;
-use super::shapes::Ink;
 use crate::beats::faces::Face;
 use crate::beats::{Beat, BeatClaim};
+use crate::drawing::Ink;
 use crate::protocols::narration::Part;
 use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{MessageKind, NodeId, Purpose};

@@ -8,11 +8,11 @@ use super::clocks::{self, ClockKind};
 use super::content::{Content, Heading, Mark, MarkKind, Message, Title, Weight};
 use super::layout::{Axis, Frame, Label, Layout, lay_out};
 use super::milestones::Milestones;
-use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use super::transcript::Transcript;
 use super::{markers, story, words};
 use crate::beats::{self, Beat, BeatClaim};
-use crate::geometry::{Point, point};
+use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::scenario::{Intervention, Scenario};
@@ -105,6 +105,17 @@ impl Window {
     }
 }
 
+/// Items for the page. They are not offered to programs.
+#[doc(hidden)]
+pub mod internal {
+    use super::{Drawing, History, Session, Window};
+
+    /// Returns the diagram as a display list, and the event under the pointer.
+    pub fn draw(history: &mut History, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
+        history.draw(session, window)
+    }
+}
+
 /// Lays out the history, frame after frame.
 #[derive(Default)]
 pub struct History {
@@ -124,7 +135,7 @@ pub struct History {
 
 impl History {
     /// Returns the diagram, and the event under the pointer.
-    pub fn lay_out(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
+    pub(crate) fn draw(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         if window.rounds {
             return self.in_rounds(session, window);
         }

@@ -1,9 +1,9 @@
 //! The markers of a space–time diagram, and its legend. Each marker differs from the others in shape or line, so none depends
 //! on colour.
 
-use super::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use super::{payload, words};
-use crate::geometry::{Point, point};
+use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;

@@ -1,7 +1,7 @@
 //! Space–time diagrams, and what the history says: how a command was committed, or what has happened so far.
 //!
 //! ```text
-//! milestones ─┬─ columns ──────────┬─ shapes     `history` chooses the contents for the page, and `figure` for paper.
+//! milestones ─┬─ columns ──────────┬─ drawing    `history` chooses the contents for the page, and `figure` for paper.
 //! transcript ─┴─ content → layout ─┘
 //! ```
 
@@ -19,10 +19,11 @@ pub(crate) mod markers;
 pub(crate) mod milestones;
 pub(crate) mod payload;
 pub mod rounds;
-pub mod shapes;
 pub(crate) mod story;
 pub(crate) mod transcript;
 pub mod words;
+
+pub use crate::released::shapes;
 
 use crate::events::detail::EventDetail;
 use crate::spacetime::rounds::Rounds;

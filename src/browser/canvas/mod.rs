@@ -1,5 +1,6 @@
 //! Painters for what moves in each frame. They work outside the virtual DOM.
 
+mod drawing;
 mod flights;
 mod signs;
 mod spacetime;

@@ -2,6 +2,7 @@
 
 use super::{Palette, Surface};
 use consensus_presentation::geometry::{Point, Rect};
+use consensus_presentation::internal::drawing::Path;
 use consensus_presentation::stage::layout::Mark;
 use consensus_presentation::stage::signs::Glyph;
 
@@ -83,11 +84,10 @@ fn sign(surface: &Surface, palette: &Palette, mark: &Mark) {
         _ => fill_and_stroke(surface, line, line),
     }
     ctx.set_line_width((0.18 * half).max(2.0));
-    let tick = [(-1.0, 0.0), (-0.3, 0.75), (1.0, -0.75)];
     match glyph {
         Glyph::Ask => inscribe(surface, palette, "?", at, 1.3 * half, &palette.on_mark),
-        Glyph::Yes => strokes(surface, &[&tick], at, 0.42 * half, &palette.on_mark),
-        Glyph::Stored => strokes(surface, &[&tick], at, 0.42 * half, &palette.ink),
+        Glyph::Yes => stroke(surface, &tick(at, 0.42 * half), &palette.on_mark),
+        Glyph::Stored => stroke(surface, &tick(at, 0.42 * half), &palette.ink),
         Glyph::No => cross(surface, at, 0.36 * half, &palette.on_mark),
         _ => {}
     }
@@ -145,26 +145,23 @@ fn inscribe(surface: &Surface, palette: &Palette, text: &str, at: Point, size: f
 
 /// Adds an arrowhead to the path.
 pub fn arrowhead(surface: &Surface, tip: Point, direction: Point, length: f64) {
-    let (x, y) = (direction.x * length, direction.y * length);
-    surface.ctx.move_to(tip.x, tip.y);
-    surface.ctx.line_to(tip.x - x + 0.45 * y, tip.y - y - 0.45 * x);
-    surface.ctx.line_to(tip.x - x - 0.45 * y, tip.y - y + 0.45 * x);
+    let back = Point { x: -direction.x, y: -direction.y };
+    surface.trace(&Path::arrowhead(tip, back, length, 0.9 * length));
 }
 
 pub fn cross(surface: &Surface, at: Point, arm: f64, colour: &str) {
-    strokes(surface, &[&[(-1.0, -1.0), (1.0, 1.0)], &[(1.0, -1.0), (-1.0, 1.0)]], at, arm, colour);
+    stroke(surface, &Path::cross(at, arm), colour);
 }
 
-/// Strokes lines around a point.
-fn strokes(surface: &Surface, lines: &[&[(f64, f64)]], at: Point, size: f64, colour: &str) {
-    let ctx = &surface.ctx;
-    ctx.begin_path();
-    for line in lines {
-        for (i, (x, y)) in line.iter().enumerate() {
-            let (x, y) = (at.x + x * size, at.y + y * size);
-            if i == 0 { ctx.move_to(x, y) } else { ctx.line_to(x, y) }
-        }
-    }
-    ctx.set_stroke_style_str(colour);
-    ctx.stroke();
+/// Returns a check mark that reaches `arm` from its middle to each side.
+fn tick(middle: Point, arm: f64) -> Path {
+    let corner = |x: f64, y: f64| Point { x: middle.x + x * arm, y: middle.y + y * arm };
+    Path::through(corner(-1.0, 0.0), [corner(-0.3, 0.75), corner(1.0, -0.75)])
+}
+
+fn stroke(surface: &Surface, path: &Path, colour: &str) {
+    surface.ctx.begin_path();
+    surface.trace(path);
+    surface.ctx.set_stroke_style_str(colour);
+    surface.ctx.stroke();
 }

@@ -1,13 +1,11 @@
 //! Paints the history to the left of the nodes, in their rows. [`History`] lays it out.
 
-use super::{Paint, Palette, Scene, Surface};
+use super::{Paint, Scene, Surface, drawing};
 use consensus_presentation::geometry::Point;
 use consensus_presentation::internal::axis::Axis;
 use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::history::{FAR_US, History, Window, following};
-use consensus_presentation::spacetime::shapes::{Align, Form, Ink, Shape, Style};
+use consensus_presentation::spacetime::history::{self, FAR_US, History, Window, following};
 use std::cell::{Cell, RefCell};
-use std::f64::consts::TAU;
 use std::rc::Rc;
 use web_sys::Element;
 
@@ -88,9 +86,6 @@ impl Viewport {
 /// The margins: none on the left, and the room above the rows.
 pub const LEFT: f64 = 0.0;
 pub const TOP: f64 = 26.0;
-/// The opacity of what recedes, and of the background of a time without a leader.
-const FAINT: f64 = 0.3;
-const SHADE: f64 = 0.13;
 
 /// The painter.
 pub struct SpaceTime {
@@ -135,68 +130,6 @@ impl SpaceTime {
         self.fitted = (window.width, moment);
         self.viewport.width.set(window.width);
     }
-
-    /// Paints shapes of one style in one stroke, because strokes are slow.
-    fn shapes(&self, shapes: &[Shape], style: Style, palette: &Palette) {
-        let ctx = &self.surface.ctx;
-        ctx.set_global_alpha(match style {
-            Style { fill: Some(Ink::Shade), .. } => SHADE,
-            Style { faint: true, .. } => FAINT,
-            _ => 1.0,
-        });
-        if let Some(ink) = style.fill {
-            ctx.set_fill_style_str(colour(palette, ink));
-        }
-        ctx.begin_path();
-        for shape in shapes {
-            self.trace(&shape.form, palette);
-        }
-        if style.fill.is_some() {
-            ctx.fill();
-        }
-        if let Some(stroke) = style.stroke {
-            ctx.set_stroke_style_str(colour(palette, stroke.ink));
-            ctx.set_line_width(stroke.width);
-            self.surface.dash(stroke.dashes);
-            ctx.stroke();
-        }
-    }
-
-    /// Adds an outline to the path, or writes a text.
-    fn trace(&self, form: &Form, palette: &Palette) {
-        let ctx = &self.surface.ctx;
-        match form {
-            Form::Line(from, to) => {
-                ctx.move_to(from.x, from.y);
-                ctx.line_to(to.x, to.y);
-            }
-            Form::Polygon(corners) => {
-                corners.iter().take(1).for_each(|first| ctx.move_to(first.x, first.y));
-                corners.iter().skip(1).for_each(|corner| ctx.line_to(corner.x, corner.y));
-                ctx.close_path();
-            }
-            Form::Circle(at, radius) => {
-                ctx.move_to(at.x + radius, at.y);
-                let _ = ctx.arc(at.x, at.y, *radius, 0.0, TAU);
-            }
-            Form::Box(area, radius) => {
-                let (width, height) = (area.right - area.left, area.bottom - area.top);
-                if ctx.round_rect_with_f64(area.left, area.top, width, height, *radius).is_err() {
-                    ctx.rect(area.left, area.top, width, height);
-                }
-            }
-            Form::Text(text) => {
-                ctx.set_font(&format!("{} {}px {}", if text.bold { 650 } else { 400 }, text.size, palette.font));
-                ctx.set_text_align(match text.align {
-                    Align::Left => "left",
-                    Align::Middle => "center",
-                    Align::Right => "right",
-                });
-                let (at, width) = (text.anchor(), text.area.right - text.area.left);
-                let _ = ctx.fill_text_with_max_width(&text.words, at.x, at.y + 0.5, width);
-            }
-        }
-    }
 }
 
 impl Paint for SpaceTime {
@@ -215,25 +148,10 @@ impl Paint for SpaceTime {
         let viewport = &self.viewport;
         let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
         window.from = viewport.fixed.get().unwrap_or(following(present, window.width));
-        let (drawing, hover) = self.history.lay_out(session, &window);
+        let (diagram, hover) = history::internal::draw(&mut self.history, session, &window);
         viewport.from.set(window.from);
         viewport.back.set(window.back.min(self.history.most_back()));
         viewport.hover.set(hover);
-        self.surface.ctx.set_text_baseline("middle");
-        for shapes in drawing.shapes.chunk_by(|a, b| a.style == b.style) {
-            self.shapes(shapes, shapes[0].style, scene.palette);
-        }
-    }
-}
-
-fn colour(palette: &Palette, ink: Ink) -> &str {
-    match ink {
-        Ink::Paper => &palette.paper,
-        Ink::Text => &palette.ink,
-        Ink::Soft => &palette.soft,
-        Ink::Guide => &palette.way,
-        Ink::Shade | Ink::Alarm => &palette.no,
-        Ink::Vote => &palette.vote,
-        Ink::Command(colour) => palette.own(Some(colour)).1,
+        drawing::paint(&self.surface, scene.palette, &diagram.shapes);
     }
 }

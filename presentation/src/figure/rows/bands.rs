@@ -2,8 +2,9 @@
 
 use super::logs;
 use super::table::{GAP, Table};
+use crate::drawing::{Ink, Stroke};
+use crate::figure::pixels;
 use crate::figure::sheet::Sheet;
-use crate::figure::svg::{ALARM, INK, Pen, SOLID};
 use crate::protocols::logs::Logs;
 use crate::stage::layout::{Board, CommitLine, Note, NoteKind};
 use crate::stage::words as stage;
@@ -11,7 +12,8 @@ use crate::text::{BODY, SMALL};
 
 /// The height of a line of words.
 const LINE: i32 = 20;
-const COMMIT_PEN: Pen = Pen(INK, 2.5, SOLID);
+const COMMIT_LINE: Stroke = Stroke::solid(Ink::Text, 2.5);
+const WALL: Stroke = Stroke { ink: Ink::Alarm, width: 3.0, dashes: &[10.0, 5.0] };
 
 fn commit_lines<'a>(board: &'a Board, table: &Table) -> &'a [CommitLine] {
     if table.has_commit_lines { &board.commit_lines } else { &[] }
@@ -42,7 +44,7 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
         // Here the title is not bold, so it always needs a colon.
         let with_colon = |(title, rest): &(String, String)| format!("{}:{rest}", title.trim_end_matches(':'));
         let words: String = note.lines.iter().map(with_colon).collect();
-        sheet.svg.text((note.area.x as i32, height(note.area.middle().y)), &words, BODY, INK);
+        pixels::text(&mut sheet.drawing, (note.area.x as i32, height(note.area.middle().y)), &words, BODY, Ink::Text);
         sheet.width = sheet.width.max(note.area.right() as i32);
     }
     for line in commit_lines(board, table) {
@@ -50,17 +52,17 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
         let label = line.labelled.map(|side| logs::line_label(logs, side)).unwrap_or_default();
         let mut from = y + 2;
         if let Some((above, below)) = table.title_across(x, board.rows[0].area.y as i32).filter(|gap| from < gap.0) {
-            sheet.svg.line((x, from), (x, above), COMMIT_PEN);
+            pixels::line(&mut sheet.drawing, (x, from), (x, above), COMMIT_LINE);
             from = below;
         }
-        sheet.svg.line((x, from), (x, line.area.bottom() as i32 - 2), COMMIT_PEN);
-        sheet.svg.text((x + 7, y + LINE / 2), &label, BODY, INK);
+        pixels::line(&mut sheet.drawing, (x, from), (x, line.area.bottom() as i32 - 2), COMMIT_LINE);
+        pixels::text(&mut sheet.drawing, (x + 7, y + LINE / 2), &label, BODY, Ink::Text);
         sheet.width = sheet.width.max(x + 7 + BODY.width(&label));
     }
     let words = SMALL.width(stage::NO_MESSAGE_PASSES);
     for wall in board.walls.iter().map(|wall| wall.middle().y as i32) {
         sheet.width = sheet.width.max(3 * words);
-        sheet.svg.line((0, wall), (sheet.width - words - GAP, wall), Pen(ALARM, 3.0, &[10.0, 5.0]));
-        sheet.svg.text((sheet.width - words, wall), stage::NO_MESSAGE_PASSES, SMALL, ALARM);
+        pixels::line(&mut sheet.drawing, (0, wall), (sheet.width - words - GAP, wall), WALL);
+        pixels::text(&mut sheet.drawing, (sheet.width - words, wall), stage::NO_MESSAGE_PASSES, SMALL, Ink::Alarm);
     }
 }

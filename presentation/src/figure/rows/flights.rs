@@ -1,8 +1,9 @@
 //! The messages in flight: to the left of the nodes as the stage's layout places them, and a list below the rows.
 
+use crate::drawing::{Drawing, Form, Ink, Path, Stroke, Style};
 use crate::english::{nodes, upper};
+use crate::figure::pixels::{self, nearest};
 use crate::figure::sheet::Sheet;
-use crate::figure::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
 use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
 use crate::geometry::{Point, Rect};
@@ -58,32 +59,32 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
     let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
     // On paper nothing moves, so only a line tells where a message goes.
     for arc in flow.marks.iter().filter_map(|mark| mark.untraced).take(DETAILED) {
-        draw_arc(&mut sheet.svg, &arc, 1.0, Pen(SOFT, 0.5, SOLID));
+        draw_arc(&mut sheet.drawing, &arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
     }
-    flow.ways.iter().for_each(|way| draw_way(&mut sheet.svg, way));
+    flow.ways.iter().for_each(|way| draw_way(&mut sheet.drawing, way));
     for mark in &flow.marks {
         let (middle, Point { x, y }) = (mark.area.middle(), mark.direction);
         if mark.sign.glyph == Glyph::Plain {
-            let ahead = |distance: f64| at(Point { x: middle.x + distance * x, y: middle.y + distance * y });
-            sheet.svg.head(ahead(-40.0), ahead(4.0), SOFT, NO_PEN);
+            let ahead = |distance: f64| nearest(Point { x: middle.x + distance * x, y: middle.y + distance * y });
+            pixels::head(&mut sheet.drawing, ahead(-40.0), ahead(4.0), Ink::Soft);
         } else {
-            draw_sign(&mut sheet.svg, &mark.sign, mark.area, mark.font);
+            draw_sign(&mut sheet.drawing, &mark.sign, mark.area, mark.font);
         }
     }
     for label in &flow.labels {
         let (area, line) = (label.area, LINE * font);
-        draw_box(&mut sheet.svg, area, NO_PEN);
+        draw_box(&mut sheet.drawing, area, Style::filled(Ink::Paper));
         for (number, words) in label.lines.iter().enumerate() {
             let middle = Point { x: area.middle().x, y: area.y + (number as f64 + 0.5) * line };
-            sheet.svg.centred(at(middle), words, Font(font as i32, false), INK);
+            pixels::centred(&mut sheet.drawing, nearest(middle), words, Font(font as i32, false), Ink::Text);
         }
     }
     let cards = || inboxes.iter().flat_map(|inbox| &inbox.cards);
-    cards().for_each(|card| draw_card(&mut sheet.svg, card, board.sizes.card));
+    cards().for_each(|card| draw_card(&mut sheet.drawing, card, board.sizes.card));
     for arrow in inboxes.iter().filter_map(|inbox| inbox.arrow) {
-        let [from, to] = [arrow.x, arrow.right()].map(|x| at(Point { x, y: arrow.middle().y }));
-        sheet.svg.line(from, (to.0 - 4, to.1), Pen(INK, 1.4, SOLID));
-        sheet.svg.head(from, to, INK, NO_PEN);
+        let [from, to] = [arrow.x, arrow.right()].map(|x| nearest(Point { x, y: arrow.middle().y }));
+        pixels::line(&mut sheet.drawing, from, (to.0 - 4, to.1), Stroke::solid(Ink::Text, 1.4));
+        pixels::head(&mut sheet.drawing, from, to, Ink::Text);
     }
     let to_crashed = traffic.moving.iter().any(|message| !world.up().contains(message.to));
     for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
@@ -95,46 +96,61 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
     }
 }
 
-fn at(point: Point) -> At {
-    (point.x.round() as i32, point.y.round() as i32)
+fn draw_box(drawing: &mut Drawing, area: Rect, style: Style) {
+    pixels::rect(
+        drawing,
+        nearest(Point { x: area.x, y: area.y }),
+        nearest(Point { x: area.width, y: area.height }),
+        5,
+        style,
+    );
 }
 
-fn draw_box(svg: &mut Svg, area: Rect, pen: Pen) {
-    svg.rect(at(Point { x: area.x, y: area.y }), at(Point { x: area.width, y: area.height }), 5, PAPER, pen);
-}
-
-/// Draws a way up to the part `end` of its length.
-fn draw_arc(svg: &mut Svg, arc: &Arc, end: f64, pen: Pen) {
-    let rest: String = arc.points(0.0, end).skip(1).map(|point| format!("L{:.1} {:.1}", point.x, point.y)).collect();
-    svg.path(at(arc.at(0.0)), &rest, NONE, pen);
+/// Draws the first part of a way. `end` is a fraction of its length.
+fn draw_arc(drawing: &mut Drawing, arc: &Arc, end: f64, stroke: Stroke) {
+    let path = Path::through(pixels::point(nearest(arc.at(0.0))), arc.points(0.0, end).skip(1));
+    drawing.add(Form::Path(path), Style::stroked(stroke));
 }
 
 /// Draws the way of a message.
-fn draw_way(svg: &mut Svg, way: &Way) {
+fn draw_way(drawing: &mut Drawing, way: &Way) {
     let WayKind::Message(_, colour) = way.kind else { return };
-    let (line, end) = (own(colour).1, way.reach());
-    draw_arc(svg, &way.arc, end, Pen(line, 1.2, if end < 1.0 { DOTTED } else { SOLID }));
+    let (ink, end) = (Ink::of_command(colour), way.reach());
+    draw_arc(drawing, &way.arc, end, if end < 1.0 { Stroke::dotted(ink, 1.2) } else { Stroke::solid(ink, 1.2) });
     match way.end {
-        End::Stop(part) => svg.cross(at(way.arc.at(part)), 4, Pen(ALARM, 2.0, SOLID)),
-        _ => svg.head(at(way.arc.at(1.0 - 10.0 / way.arc.length())), at(way.arc.at(1.0)), line, NO_PEN),
+        End::Stop(part) => pixels::cross(drawing, nearest(way.arc.at(part)), 4, Stroke::solid(Ink::Alarm, 2.0)),
+        _ => pixels::head(drawing, nearest(way.arc.at(1.0 - 10.0 / way.arc.length())), nearest(way.arc.at(1.0)), ink),
     }
 }
 
-fn draw_sign(svg: &mut Svg, sign: &Sign, area: Rect, font: f64) {
+fn draw_sign(drawing: &mut Drawing, sign: &Sign, area: Rect, font: f64) {
     if sign.glyph != Glyph::Command {
-        return draw_glyph(svg, sign.glyph, at(area.middle()));
+        return draw_glyph(drawing, sign.glyph, nearest(area.middle()));
     }
-    draw_box(svg, area, Pen(own(sign.colour).1, 1.4, SOLID));
-    svg.centred(at(area.middle()), sign.name.as_deref().unwrap_or("–"), Font(font as i32, true), INK);
+    draw_box(drawing, area, Style::hollow(Ink::of_command(sign.colour), 1.4));
+    pixels::centred(
+        drawing,
+        nearest(area.middle()),
+        sign.name.as_deref().unwrap_or("–"),
+        Font(font as i32, true),
+        Ink::Text,
+    );
 }
 
-fn draw_card(svg: &mut Svg, card: &Card, font: f64) {
-    draw_box(svg, card.area, if card.late { Pen(ALARM, 1.4, DASHED) } else { Pen(INK, 1.4, SOLID) });
+fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {
+    let border = if card.late { Stroke::dashed(Ink::Alarm, 1.4) } else { Stroke::solid(Ink::Text, 1.4) };
+    draw_box(drawing, card.area, Style::outlined(border));
     let [sign, title, kinds, sender] = card.parts;
     if let Some(own) = &card.face.sign {
-        draw_sign(svg, own, sign, font);
+        draw_sign(drawing, own, sign, font);
     }
-    svg.centred(at(title.middle()), &card.face.title, Font(font as i32, card.face.sign.is_none()), INK);
-    svg.centred(at(kinds.middle()), &card.face.kinds, Font(font as i32, false), INK);
-    svg.centred(at(sender.middle()), &card.face.sender, Font(font as i32, false), SOFT);
+    pixels::centred(
+        drawing,
+        nearest(title.middle()),
+        &card.face.title,
+        Font(font as i32, card.face.sign.is_none()),
+        Ink::Text,
+    );
+    pixels::centred(drawing, nearest(kinds.middle()), &card.face.kinds, Font(font as i32, false), Ink::Text);
+    pixels::centred(drawing, nearest(sender.middle()), &card.face.sender, Font(font as i32, false), Ink::Soft);
 }

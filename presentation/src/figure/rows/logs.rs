@@ -1,9 +1,9 @@
 //! The logs of a replicated log as a table.
 
 use super::table::Table;
+use crate::drawing::Ink;
 use crate::english::upper;
 use crate::figure::sheet::Sheet;
-use crate::figure::svg::ALARM;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
 use crate::protocols::logs::{self, Logs, Look};
@@ -25,7 +25,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
         let epoch = if numbered && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
         Symbol::Cell(Cell {
             corner: epoch + if cell.again { AGAIN } else { "" },
-            frame: cell.differs.then_some(ALARM),
+            frame: cell.differs.then_some(Ink::Alarm),
             ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
         })
     };
@@ -45,7 +45,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
     let sample = Cell::sample(Look::Confirmed);
     if cells().any(|cell| cell.differs) {
-        sheet.explain(Symbol::Cell(Cell { frame: Some(ALARM), ..sample.clone() }), words::DIFFERS);
+        sheet.explain(Symbol::Cell(Cell { frame: Some(Ink::Alarm), ..sample.clone() }), words::DIFFERS);
     }
     if numbered && newest > 0 {
         let meaning = format!("written in {}", stage::epoch(cluster.epoch_word, newest));

@@ -8,10 +8,11 @@ mod logs;
 mod pictures;
 mod table;
 
+use super::pixels::{self, At};
 use super::sheet::Sheet;
-use super::svg::{ALARM, At, DASHED, DOTTED, INK, NO_PEN, NONE, PAPER, Pen, SOFT, SOLID, Svg, own};
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
+use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use crate::perspective::{KnownWorlds, Perspective};
 use crate::protocols::faces::Faces;
 use crate::protocols::logs::Logs;
@@ -109,7 +110,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     let role_x = board.rows[0].role_area.x as i32 - cut;
     let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
     sheet.width = table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board)) + 16) + 6;
-    table.headings(&mut sheet.svg, board.rows[0].area.y as i32);
+    table.headings(&mut sheet.drawing, board.rows[0].area.y as i32);
     let rise = bands::rise(&board, &table);
     bands::draw(&mut sheet, &board, &table, &logs, rise);
     for side in &cluster.sides {
@@ -120,7 +121,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     }
     let half_cell = HALF_CELL.min(board.sizes.row as i32 / 2 - if table.links.is_empty() { 4 } else { 6 });
     for link in &table.links {
-        draw_link(&mut sheet.svg, link, &table, &board, half_cell);
+        draw_link(&mut sheet.drawing, link, &table, &board, half_cell);
     }
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
@@ -130,14 +131,25 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         let (node, [role, more]) = (nodes[place], &roles[place]);
         let (x, y) = (row.disc.middle().x as i32 - cut, row.disc.middle().y as i32);
         if row.face > 0 {
-            sheet.svg.line((x, y - board.sizes.row as i32 + radius), (x, y - radius), Pen(ALARM, 6.0, SOLID));
+            pixels::line(
+                &mut sheet.drawing,
+                (x, y - board.sizes.row as i32 + radius),
+                (x, y - radius),
+                Stroke::solid(Ink::Alarm, 6.0),
+            );
         }
-        draw_node(&mut sheet.svg, node, (x, y), radius, !board.sizes.many);
+        draw_node(&mut sheet.drawing, node, (x, y), radius, !board.sizes.many);
         let apart = if role.is_empty() || more.is_empty() { 0 } else { half_cell / 2 + 1 };
-        sheet.svg.text((role_x, y - apart), role, BOLD, if node.status == Status::Crashed { ALARM } else { INK });
-        sheet.svg.text((role_x, y + apart), more, SMALL, SOFT);
+        pixels::text(
+            &mut sheet.drawing,
+            (role_x, y - apart),
+            role,
+            BOLD,
+            if node.status == Status::Crashed { Ink::Alarm } else { Ink::Text },
+        );
+        pixels::text(&mut sheet.drawing, (role_x, y + apart), more, SMALL, Ink::Soft);
         for column in &table.columns {
-            column.symbols[place].draw(&mut sheet.svg, (column.x, y), column.width, half_cell);
+            column.symbols[place].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
         let (symbols, part) = (table.describe(place, &|symbol| spoken(symbol, lists)), part(place));
         let name = stage::node(node, epoch_word) + &part.map(|part| format!(", {part}")).unwrap_or_default();
@@ -151,7 +163,8 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
         flights::list(&mut sheet, &flights);
     }
-    sheet.svg.move_down(rise);
+    let drawn = std::mem::take(&mut sheet.drawing);
+    sheet.drawing.append_group(drawn, pixels::point((0, rise)));
     sheet.height = board.height as i32 + rise;
     sheet
 }
@@ -181,27 +194,27 @@ fn role(cluster: &Cluster, node: &Node, part: Option<String>, epoch_word: &str, 
     [if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status }, more.join(", ")]
 }
 
-fn draw_node(svg: &mut Svg, node: &Node, at: At, radius: i32, named: bool) {
-    let (fill, pen, name) = match node.status {
-        Status::Leads => (INK, Pen(INK, 2.0, SOLID), PAPER),
-        Status::Follows => (PAPER, Pen(INK, 2.0, SOLID), INK),
-        Status::Asks | Status::Recovers => (PAPER, Pen(INK, 2.0, DASHED), INK),
-        Status::Paused | Status::NotStarted => (PAPER, Pen(SOFT, 2.0, DOTTED), SOFT),
-        Status::Crashed => (PAPER, Pen(ALARM, 1.2, SOLID), SOFT),
+fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
+    let (fill, stroke, name) = match node.status {
+        Status::Leads => (Ink::Text, Stroke::solid(Ink::Text, 2.0), Ink::Paper),
+        Status::Follows => (Ink::Paper, Stroke::solid(Ink::Text, 2.0), Ink::Text),
+        Status::Asks | Status::Recovers => (Ink::Paper, Stroke::dashed(Ink::Text, 2.0), Ink::Text),
+        Status::Paused | Status::NotStarted => (Ink::Paper, Stroke::dotted(Ink::Soft, 2.0), Ink::Soft),
+        Status::Crashed => (Ink::Paper, Stroke::solid(Ink::Alarm, 1.2), Ink::Soft),
     };
-    svg.circle(at, radius, fill, pen);
+    pixels::circle(drawing, at, radius, Style { stroke: Some(stroke), ..Style::filled(fill) });
     if node.status == Status::Crashed {
-        svg.cross(at, radius - 2, Pen(ALARM, 2.0, SOLID));
+        pixels::cross(drawing, at, radius - 2, Stroke::solid(Ink::Alarm, 2.0));
     }
     if named {
         if node.status == Status::Crashed {
-            svg.circle(at, radius - 5, PAPER, NO_PEN);
+            pixels::circle(drawing, at, radius - 5, Style::filled(Ink::Paper));
         }
-        svg.centred(at, &node.id.to_string(), BOLD, name);
+        pixels::centred(drawing, at, &node.id.to_string(), BOLD, name);
     }
 }
 
-fn draw_link(svg: &mut Svg, link: &Link, table: &Table, board: &Board, half_cell: i32) {
+fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, half_cell: i32) {
     let middle = |(node, column): (NodeId, usize)| {
         let y = board.rows.iter().find(|row| row.node == node).map_or(0.0, |row| row.area.middle().y);
         (table.columns[column].x + table.columns[column].width / 2, y as i32)
@@ -210,13 +223,20 @@ fn draw_link(svg: &mut Svg, link: &Link, table: &Table, board: &Board, half_cell
     let down = (y1 - y0).signum();
     let (y0, y1) = (y0 + down * half_cell, y1 - down * half_cell);
     if link.colour.is_some() {
-        return svg.line((x0, y0), (x1, y1), Pen(own(link.colour).1, 1.6, SOLID));
+        return pixels::line(drawing, (x0, y0), (x1, y1), Stroke::solid(Ink::of_command(link.colour), 1.6));
     }
     // The arrow keeps to the gaps: between the rows, and before the group of its end.
     let group = table.columns[..=link.to.1].iter().rev().find(|column| column.group.is_some());
     let (gap, turn) = (group.map_or(x1, |column| column.x - GAP), down * (board.sizes.row as i32 / 2 - half_cell));
-    svg.path((x0, y0), &format!("v{turn}H{gap}V{}H{x1}V{y1}", y1 - turn), NONE, Pen(INK, 1.6, SOLID));
-    svg.head((x1, y1 - turn), (x1, y1), INK, NO_PEN);
+    let segments = [
+        Segment::VerticalBy(turn.into()),
+        Segment::HorizontalTo(gap.into()),
+        Segment::VerticalTo((y1 - turn).into()),
+        Segment::HorizontalTo(x1.into()),
+        Segment::VerticalTo(y1.into()),
+    ];
+    pixels::path(drawing, (x0, y0), &segments, Stroke::solid(Ink::Text, 1.6));
+    pixels::head(drawing, (x1, y1 - turn), (x1, y1), Ink::Text);
 }
 
 /// Returns a symbol in words. `entry`: a cell is an entry of a log.

@@ -2,9 +2,9 @@
 
 use super::table::{Link, Table};
 use crate::colour::Label;
+use crate::drawing::Ink;
 use crate::english::thousands;
 use crate::figure::sheet::Sheet;
-use crate::figure::svg::INK;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
 use crate::protocols::ben_or::votes::{Reason, Votes};
@@ -95,7 +95,7 @@ fn acceptance(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Sy
     match &acceptor.accepted {
         Some(value) => {
             let cell = Cell::value(value, if decided { Look::Confirmed } else { Look::Waiting });
-            Symbol::Cell(Cell { frame: acceptor.frame.map(|_| INK), ..cell })
+            Symbol::Cell(Cell { frame: acceptor.frame.map(|_| Ink::Text), ..cell })
         }
         None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
         None if acceptor.too_late && (acceptor.promised || !detailed) => Symbol::No,

@@ -1,6 +1,7 @@
 //! What stands beside the nodes, as columns of symbols. Each column is as wide as its content, so nothing overprints.
 
-use crate::figure::svg::{INK, SOFT, Svg};
+use crate::drawing::{Drawing, Ink};
+use crate::figure::pixels;
 use crate::figure::symbol::Symbol;
 use crate::text::{BODY, BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
@@ -97,14 +98,16 @@ impl Table {
     }
 
     /// Draws the headings above the height `bottom`.
-    pub fn headings(&self, svg: &mut Svg, bottom: i32) {
+    pub fn headings(&self, drawing: &mut Drawing, bottom: i32) {
         for (place, line) in (0..).zip(self.heading_lines()) {
             let y = bottom - self.heading_height() + HEADING * place + HEADING / 2;
             for column in &self.columns {
                 match (line, &column.group) {
-                    (0, Some([title, _])) => svg.text((column.x, y), title, BOLD, INK),
-                    (1, Some([_, subtitle])) => svg.text((column.x, y), subtitle, BODY, INK),
-                    (2, _) => svg.centred((column.x + column.width / 2, y), &column.label, SMALL, SOFT),
+                    (0, Some([title, _])) => pixels::text(drawing, (column.x, y), title, BOLD, Ink::Text),
+                    (1, Some([_, subtitle])) => pixels::text(drawing, (column.x, y), subtitle, BODY, Ink::Text),
+                    (2, _) => {
+                        pixels::centred(drawing, (column.x + column.width / 2, y), &column.label, SMALL, Ink::Soft)
+                    }
                     _ => {}
                 }
             }

@@ -1,13 +1,12 @@
 //! What stands below the strips of a space–time diagram: the legend, and the numbered sentences.
 
-use super::paint;
+use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
 use crate::english::upper;
 use crate::figure::excerpt::Excerpt;
 use crate::figure::sheet::Sheet;
 use crate::geometry::point;
 use crate::spacetime::content::MarkKind;
 use crate::spacetime::markers::{self, Marker};
-use crate::spacetime::shapes::{Align, Form, Ink, Style, Text, line_height};
 use crate::text::SMALL;
 use consensus_engine::simulation::World;
 use std::collections::BTreeSet;
@@ -39,7 +38,7 @@ pub fn write(sheet: &mut Sheet, world: &World, excerpt: &Excerpt, used: &BTreeSe
         bottom = bottom.max(y);
         sheet.description += &format!("{number}: {sentence} ");
     }
-    paint::paint(&mut sheet.svg, &below, 0.0);
+    sheet.drawing.append(below);
     sheet.height = bottom as i32 - 2;
     if excerpt.sentences.is_empty() {
         let marks = excerpt.content.marks.iter().filter(|mark| mark.kind != MarkKind::Folded);

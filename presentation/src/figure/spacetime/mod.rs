@@ -1,17 +1,16 @@
 //! A space–time diagram on paper: strips of the width of the page, the legend, and the numbered sentences.
 
 mod foot;
-mod paint;
 pub mod rounds;
 mod spacing;
 
 use super::excerpt::Excerpt;
 use super::sheet::{self, Sheet};
 use super::words;
-use crate::geometry::point;
+use crate::drawing::{Align, Drawing, Ink, Text};
+use crate::geometry::{Area, point};
 use crate::spacetime::content::Heading;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
-use crate::spacetime::shapes::{Align, Area, Drawing, Ink, Text};
 use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
@@ -238,8 +237,8 @@ impl Diagram<'_> {
         }
         let mut y = 0.0;
         for strip in strips {
-            paint::paint(&mut sheet.svg, &names, y);
-            paint::paint(&mut sheet.svg, &strip.drawing, y);
+            sheet.drawing.append_lower(names.clone(), y);
+            sheet.drawing.append_lower(strip.drawing.clone(), y);
             y += self.bottom() + AXIS;
         }
         let used = strips.iter().flat_map(|strip| strip.markers.iter().copied()).collect();

@@ -1,16 +1,16 @@
 //! A space–time diagram on the axis of rounds. Its columns wrap into strips, like the words of a text.
 
-use super::{PAGE_MM, blank, foot, lane, paint};
+use super::{PAGE_MM, blank, foot, lane};
 use crate::beats::{Beat, BeatClaim};
+use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
 use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
 use crate::figure::sheet::Sheet;
 use crate::figure::words;
-use crate::geometry::point;
+use crate::geometry::{Area, point};
 use crate::protocols;
 use crate::spacetime::columns::{Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
-use crate::spacetime::shapes::{Align, Area, Form, Ink, Style, Text, line_height};
 use crate::spacetime::words::CLIENT;
 use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
@@ -139,7 +139,7 @@ impl Page<'_> {
             strip.drawing.write(Text::new(&name, point(0.0, *y), Align::Left, BOLD), Ink::Text);
         }
         let has_numbers = self.number(&mut strip, area, &columns);
-        paint::paint(&mut sheet.svg, &strip.drawing, self.y);
+        sheet.drawing.append_lower(std::mem::take(&mut strip.drawing), self.y);
         self.y += area.bottom + if has_numbers { NUMBERS } else { 0.0 } + if is_last { 6.0 } else { 18.0 };
         strip
     }

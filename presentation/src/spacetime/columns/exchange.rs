@@ -3,8 +3,8 @@
 use super::closure::closed;
 use super::grouping::Grouping;
 use super::source::Source;
+use crate::drawing::Ink;
 use crate::spacetime::content::{MarkKind, Message};
-use crate::spacetime::shapes::Ink;
 use crate::spacetime::transcript::{Deed, DeedKind};
 use crate::spacetime::{payload, words};
 use crate::state::{origin, run};

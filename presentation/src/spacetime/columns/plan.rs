@@ -1,7 +1,7 @@
 //! Gives each sending, arrival and note its column, and its place in it.
 
 use super::exchange::{Arrow, Exchange, Lane, NoteKind};
-use crate::spacetime::shapes::Ink;
+use crate::drawing::Ink;
 use crate::spacetime::words;
 use crate::text::Font;
 use indexmap::IndexSet;

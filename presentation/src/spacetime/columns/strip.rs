@@ -2,10 +2,10 @@
 
 use super::exchange::{Arrow, End, Lane, NoteKind};
 use super::plan::{Action, FLIGHT, MARKER, Plan, Step};
-use crate::geometry::{Point, point};
+use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use crate::spacetime::content::{Span, State};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker};
-use crate::spacetime::shapes::{Align, Area, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use crate::text::Font;
 use std::collections::BTreeSet;
 use std::ops::Range;

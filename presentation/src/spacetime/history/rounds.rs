@@ -1,10 +1,10 @@
 //! The history on the axis of rounds: the last rounds before the present.
 
 use super::{BEFORE, FONT, History, KEPT, NEAR, Window, explain_hover};
-use crate::geometry::point;
+use crate::drawing::{Align, Drawing, Ink, Text, line_height};
+use crate::geometry::{Area, point};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
-use crate::spacetime::shapes::{Align, Area, Drawing, Ink, Text, line_height};
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::{markers, words};
 use crate::text::{Font, SMALL};

@@ -2,10 +2,10 @@
 
 use super::{Draft, Frame, Label};
 use crate::beats::faces::Face;
-use crate::geometry::{Point, point};
+use crate::drawing::{Drawing, Form, Stroke, Style};
+use crate::geometry::{Area, Point, point};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
-use crate::spacetime::shapes::{Area, Drawing, Form, Stroke, Style};
 use consensus_engine::simulation::MessageStatus;
 
 /// The horizontal length of an arrow that shows only the beginning or the end of a message's way.

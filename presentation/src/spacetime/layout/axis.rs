@@ -1,9 +1,9 @@
 //! The horizontal axis: where each event stands, and the numbers below the diagram.
 
 use super::{Draft, Frame};
+use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::english::seconds;
 use crate::geometry::point;
-use crate::spacetime::shapes::{Align, Ink, Stroke, Text, line_height};
 use crate::spacetime::words;
 use std::collections::BTreeMap;
 

@@ -2,9 +2,9 @@
 
 use super::Draft;
 use super::labels::Rank;
+use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::english::shortened_lists;
-use crate::geometry::{Point, point};
-use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use indexmap::IndexSet;
 
 /// The widest gap between two messages of one bracket.

@@ -1,8 +1,8 @@
 //! The labels of a diagram. A broadcast has one label, and so have the equal replies to it. A kind of message always has the
 //! same name.
 
+use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
-use crate::spacetime::shapes::Ink;
 use crate::text::Font;
 use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
 use indexmap::IndexMap;

@@ -1,10 +1,10 @@
 //! The nodes' lines, what lasts on them, the markers of events, and the headings above.
 
 use super::{Draft, space};
-use crate::geometry::point;
+use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
+use crate::geometry::{Area, point};
 use crate::spacetime::content::{Mark, MarkKind, Span, State, Title};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker, VIOLATION};
-use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height};
 use crate::text::Font;
 
 /// The radius of a heading's number.

@@ -18,8 +18,8 @@ pub(crate) use labels::Label;
 
 use super::content::Content;
 use super::markers::Marker;
-use super::shapes::{Area, Drawing};
-use crate::geometry::{Point, point};
+use crate::drawing::Drawing;
+use crate::geometry::{Area, Point, point};
 use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Trace;

@@ -1,7 +1,6 @@
 //! What is taken in a diagram.
 
-use crate::geometry::Point;
-use crate::spacetime::shapes::Area;
+use crate::geometry::{Area, Point};
 
 /// The areas that nothing may cover, and the lines that labels avoid where they can.
 #[derive(Default)]

@@ -3,8 +3,8 @@
 use super::folds::Folded;
 use super::labels::{AT_ONCE, Label, Rank};
 use super::{Cramped, Draft, space};
-use crate::geometry::{Point, point};
-use crate::spacetime::shapes::{Align, Area, Form, Ink, Stroke, Style, Text, line_height};
+use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use consensus_engine::protocol::NodeId;
 
 /// The distance between a node's line and the nearest label.

@@ -1,11 +1,11 @@
 //! Logical clocks: a dot and a label at each event, and bands over the causal past and future of the chosen one.
 
 use super::{Draft, space};
-use crate::geometry::{Point, point};
+use crate::drawing::{Align, Ink, Stroke, Text, line_height};
+use crate::geometry::{Area, Point, point};
 use crate::spacetime::clocks::counts;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
-use crate::spacetime::shapes::{Align, Area, Ink, Stroke, Text, line_height};
 use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 

@@ -1,0 +1,86 @@
+//! How shapes are painted. A style names the roles of its colours, so one drawing suits both colour schemes and paper.
+
+/// The role of a colour. The painter knows the colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ink {
+    Paper,
+    Text,
+    Soft,
+    /// Lines that guide the eye.
+    Guide,
+    /// The background of a time without a leader.
+    Shade,
+    /// Faults, refusals and violations.
+    Alarm,
+    /// The messages of an election.
+    Vote,
+    /// The messages that carry a command with this colour.
+    Command(u8),
+}
+
+impl Ink {
+    /// Returns the ink of a command. A command without a client has no colour, and is grey.
+    pub(crate) fn of_command(colour: Option<u8>) -> Ink {
+        colour.map_or(Ink::Soft, Ink::Command)
+    }
+}
+
+/// How a line is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Stroke {
+    pub ink: Ink,
+    pub width: f64,
+    /// The lengths of dashes and gaps; empty for a solid line.
+    pub dashes: &'static [f64],
+}
+
+impl Stroke {
+    pub(crate) const fn solid(ink: Ink, width: f64) -> Stroke {
+        Stroke { ink, width, dashes: &[] }
+    }
+
+    pub(crate) const fn dashed(ink: Ink, width: f64) -> Stroke {
+        Stroke { ink, width, dashes: &[5.0, 3.0] }
+    }
+
+    pub(crate) const fn dotted(ink: Ink, width: f64) -> Stroke {
+        Stroke { ink, width, dashes: &[2.0, 3.0] }
+    }
+}
+
+/// How a shape is painted.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Style {
+    pub fill: Option<Ink>,
+    pub stroke: Option<Stroke>,
+    /// Whether it is translucent, because other shapes matter more.
+    pub faint: bool,
+    /// Whether the fill is the pale variant of its ink, like the inside of a committed entry.
+    pub pale: bool,
+}
+
+impl Style {
+    pub(crate) fn filled(ink: Ink) -> Style {
+        Style { fill: Some(ink), ..Style::default() }
+    }
+
+    pub(crate) fn stroked(stroke: Stroke) -> Style {
+        Style { stroke: Some(stroke), ..Style::default() }
+    }
+
+    /// Returns the style of an outline that is filled with the colour of the paper.
+    pub(crate) fn outlined(stroke: Stroke) -> Style {
+        Style { stroke: Some(stroke), ..Style::filled(Ink::Paper) }
+    }
+
+    /// Returns [`Style::outlined`] with a solid line.
+    pub(crate) fn hollow(ink: Ink, width: f64) -> Style {
+        Style::outlined(Stroke::solid(ink, width))
+    }
+
+    /// Returns the style of an outline that is filled with the pale variant of `fill`.
+    pub(crate) fn tinted(fill: Ink, stroke: Stroke) -> Style {
+        Style { stroke: Some(stroke), pale: true, ..Style::filled(fill) }
+    }
+}

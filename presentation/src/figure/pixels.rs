@@ -1,0 +1,70 @@
+//! Adds shapes to a drawing at whole pixels. The rows and the sheet around a figure are laid out in integers.
+
+use crate::drawing::{Align, Drawing, Form, Ink, Path, Segment, Shape, Stroke, Style, Text};
+use crate::geometry::{Area, Point};
+use crate::text::Font;
+
+/// A point: x, and y downwards.
+pub type At = (i32, i32);
+
+/// The length and the width of an arrowhead.
+const HEAD: (f64, f64) = (8.0, 6.0);
+
+pub fn point((x, y): At) -> Point {
+    Point { x: x.into(), y: y.into() }
+}
+
+/// Returns the pixel that is nearest to a point.
+pub fn nearest(point: Point) -> At {
+    (point.x.round() as i32, point.y.round() as i32)
+}
+
+fn add(drawing: &mut Drawing, form: Form, style: Style) {
+    drawing.shapes.push(Shape { form, style, whole_pixels: true });
+}
+
+/// Draws a rectangle with its upper left corner at a point.
+pub fn rect(drawing: &mut Drawing, (x, y): At, (width, height): At, radius: i32, style: Style) {
+    let area = Area { left: x.into(), top: y.into(), right: (x + width).into(), bottom: (y + height).into() };
+    add(drawing, Form::Box(area, radius.into()), style);
+}
+
+pub fn circle(drawing: &mut Drawing, middle: At, radius: i32, style: Style) {
+    add(drawing, Form::Circle(point(middle), radius.into()), style);
+}
+
+pub fn line(drawing: &mut Drawing, from: At, to: At, stroke: Stroke) {
+    add(drawing, Form::Line(point(from), point(to)), Style::stroked(stroke));
+}
+
+pub fn path(drawing: &mut Drawing, start: At, segments: &[Segment], stroke: Stroke) {
+    add(drawing, Form::Path(Path { start: point(start), segments: segments.to_vec() }), Style::stroked(stroke));
+}
+
+pub fn cross(drawing: &mut Drawing, middle: At, arm: i32, stroke: Stroke) {
+    add(drawing, Form::Path(Path::cross(point(middle), arm.into())), Style::stroked(stroke));
+}
+
+/// Draws the head of an arrow that comes from `from` and ends at `tip`. Its other corners lie between pixels.
+pub fn head(drawing: &mut Drawing, from: At, tip: At, ink: Ink) {
+    let Point { x, y } = point((from.0 - tip.0, from.1 - tip.1));
+    let length = (x * x + y * y).sqrt().max(1.0);
+    let head = Path::arrowhead(point(tip), Point { x: x / length, y: y / length }, HEAD.0, HEAD.1);
+    drawing.add(Form::Path(head.closed()), Style::filled(ink));
+}
+
+/// Writes a text that begins at a point, which is at half its height.
+pub fn text(drawing: &mut Drawing, at: At, words: &str, font: Font, ink: Ink) {
+    write(drawing, Text::new(words, point(at), Align::Left, font), ink);
+}
+
+/// Writes a text around a point.
+pub fn centred(drawing: &mut Drawing, at: At, words: &str, font: Font, ink: Ink) {
+    write(drawing, Text::new(words, point(at), Align::Middle, font), ink);
+}
+
+fn write(drawing: &mut Drawing, text: Text, ink: Ink) {
+    if !text.words.is_empty() {
+        add(drawing, Form::Text(text), Style::filled(ink));
+    }
+}
