@@ -19,6 +19,24 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+/// Closes the open inbox when its last message has left, so that it `is_shown` no longer. It also closes when the run has
+/// `solved` a challenge, because the result needs all rows in sight.
+#[hook]
+pub fn use_auto_close(opened: &UseStateHandle<Option<NodeId>>, is_shown: bool, solved: bool) {
+    let setter = opened.setter();
+    use_effect_with((**opened, is_shown), move |(_, is_shown)| {
+        if !is_shown {
+            setter.set(None);
+        }
+    });
+    let setter = opened.setter();
+    use_effect_with(solved, move |solved| {
+        if *solved {
+            setter.set(None);
+        }
+    });
+}
+
 /// Returns the sign of a message.
 pub fn sign(sign: &Sign) -> Html {
     let own = colour_class(sign.colour);
@@ -38,7 +56,7 @@ pub fn sign(sign: &Sign) -> Html {
     }
 }
 
-/// Returns a place in the rows as one in the row that begins at the height `top`.
+/// Converts an area of the board to the coordinates of the row that begins at the height `top`.
 fn within(area: Rect, top: f64) -> Rect {
     Rect::new(area.x, area.y - top, area.width, area.height)
 }
@@ -77,7 +95,7 @@ pub struct InboxProps {
     pub inbox: layout::Inbox,
     /// At least one.
     pub messages: Vec<Waiting>,
-    /// Whether the visitor is the network.
+    /// Whether the visitor delivers the messages.
     pub by_hand: bool,
     /// The height at which the row begins.
     pub top: f64,
@@ -86,7 +104,7 @@ pub struct InboxProps {
     pub on_open: UseStateSetter<Option<NodeId>>,
 }
 
-/// The cards, and the arrow from them to their node. Where the visitor is the network, the arrow opens the list.
+/// The cards, and the arrow from them to their node. If the visitor delivers the messages, the arrow opens the list.
 #[component]
 pub fn Inbox(InboxProps { inbox, messages, by_hand, top, open, on_open }: &InboxProps) -> Html {
     let (actions, node) = (use_actions(), messages[0].to);
