@@ -12,11 +12,12 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 
 /// The most events before an excerpt in which causes are searched, and the most after it in which its rounds may end.
-const BEHIND: u32 = 600;
-const AHEAD: u32 = 400;
+const BEFORE: u32 = 600;
+const AFTER: u32 = 400;
 
 impl Excerpt {
-    /// Closes it. `reads_on`: whether it may then end later. Returns a world that has all its events, and its rounds.
+    /// Adds the causes. With `reads_on`, the excerpt may also end later.
+    /// Returns a world that has all its events, and its rounds.
     pub fn close(
         &mut self,
         session: &Session,
@@ -25,8 +26,8 @@ impl Excerpt {
         reads_on: bool,
     ) -> (World, Exchange) {
         let events = self.content.events.clone();
-        let ahead = if reads_on && session.world().monitor().violated().is_none() { AHEAD } else { 0 };
-        let mut transcript = Transcript::new(session, events.start.saturating_sub(BEHIND));
+        let ahead = if reads_on && session.world().monitor().violated().is_none() { AFTER } else { 0 };
+        let mut transcript = Transcript::new(session, events.start.saturating_sub(BEFORE));
         transcript.read(events.end + ahead);
         let (world, mut milestones) = (transcript.world(), Milestones::default());
         milestones.read(world);

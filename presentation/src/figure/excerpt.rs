@@ -29,7 +29,7 @@ const IN_FULL: usize = 18;
 /// Which messages are wanted.
 pub struct Filter<'a> {
     pub options: &'a Options,
-    /// The places of the chosen kinds.
+    /// The indices of the chosen kinds.
     pub kinds: Option<&'a [u8]>,
     /// Whether heartbeats are wanted unless the options say otherwise.
     pub heartbeats: bool,

@@ -50,7 +50,7 @@ impl Extent {
                 let searched = end.saturating_sub(SEARCHED_EVENTS);
                 let mut beats = beats::between(session, searched..end);
                 beats.drain(..beats.len().saturating_sub(RECENT_BEATS));
-                // A beat that tells of answers needs their question.
+                // If the first beat is about replies, the range begins with their request.
                 let told = beats.first().into_iter().flat_map(|beat| {
                     let sent = beat.messages.iter().map(|told| session.world().trace().messages[told.id as usize].sent);
                     sent.filter(|sent| *sent >= beat.events.start).chain([beat.events.end.saturating_sub(1)])

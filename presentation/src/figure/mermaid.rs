@@ -37,12 +37,12 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
     }
     // Mermaid's arrows are level. In the order of their ends, each node receives its messages in the true order.
     let mut by_end: IndexMap<u32, Vec<usize>> = IndexMap::new();
-    for (place, message) in content.messages.iter().enumerate() {
-        by_end.entry(message.record.ended).or_default().push(place);
+    for (index, message) in content.messages.iter().enumerate() {
+        by_end.entry(message.record.ended).or_default().push(index);
     }
     let mut marks = content.marks.iter().peekable();
     for event in content.events.clone().chain([MessageRecord::IN_FLIGHT]) {
-        let ending = || by_end.get(&event).into_iter().flatten().map(|place| &content.messages[*place]);
+        let ending = || by_end.get(&event).into_iter().flatten().map(|index| &content.messages[*index]);
         // What a node does in an event comes after what it receives, and before what it sends.
         for arrived in [true, false] {
             for message in ending().filter(|message| (message.record.status == MessageStatus::Arrived) == arrived) {

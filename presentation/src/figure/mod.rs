@@ -132,7 +132,7 @@ pub struct Figure<'a> {
     options: Options,
     /// Whether it names the rule that a broken variant skips.
     pub(crate) names_rule: bool,
-    /// The places of the chosen kinds of message.
+    /// The indices of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
     /// The finished figure and the advice, once they are made.

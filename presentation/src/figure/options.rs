@@ -31,14 +31,14 @@ impl Options {
         self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some() || self.bare || self.rounds
     }
 
-    /// Returns the places of the chosen kinds among those of `protocol`. An error is one sentence.
+    /// Returns the indices of the chosen kinds among those of `protocol`. An error is one sentence.
     pub(super) fn kinds(&self, protocol: &AnyProtocol) -> Result<Option<Vec<u8>>, String> {
         let kinds = protocol.message_kinds();
-        let place = |name: &String| {
+        let index_of = |name: &String| {
             let exact = kinds.iter().position(|kind| kind.name == name);
             let found = exact.or_else(|| kinds.iter().position(|kind| kind.name.eq_ignore_ascii_case(name.trim())));
-            found.map(|place| place as u8).ok_or_else(|| words::no_such_kind(protocol, name))
+            found.map(|index| index as u8).ok_or_else(|| words::no_such_kind(protocol, name))
         };
-        self.messages.as_ref().map(|names| names.iter().map(place).collect()).transpose()
+        self.messages.as_ref().map(|names| names.iter().map(index_of).collect()).transpose()
     }
 }

@@ -49,7 +49,7 @@ fn fitting(session: &Session, opening: u32) -> Option<(Extent, Sheet)> {
         let early = whole.events.start < opening;
         // Nothing that follows a lie can be understood without it.
         let lie = whole.beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Lies { .. }));
-        let beats = &whole.beats[..lie.map_or(whole.beats.len(), |place| place + 1)];
+        let beats = &whole.beats[..lie.map_or(whole.beats.len(), |index| index + 1)];
         let starts = beats.iter().map(|beat| beat.events.start).filter(|first| !early || *first < opening);
         let starts: Vec<u32> = starts.collect();
         for first in starts.iter().step_by(starts.len().div_ceil(TRIES).max(1)).skip(1) {

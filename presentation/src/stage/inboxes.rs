@@ -15,17 +15,17 @@ pub struct Waiting {
     pub sign: Sign,
     /// Whether it has taken longer than the network's bound.
     pub late: bool,
-    /// Whether something can come of it; see [`matters`](super::flights::matters).
+    /// Whether it can have an effect; see [`matters`](super::flights::matters).
     pub matters: bool,
 }
 
-/// All that the rows and the legend need to know about the messages. It changes less often than their places do.
+/// All that the rows and the legend need to know about the messages. It changes less often than their positions do.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Inboxes {
     /// The messages that wait, the oldest first.
     pub waiting: Vec<Waiting>,
-    /// Whether the visitor is the network, so that a click delivers a message.
+    /// Whether the visitor delivers the messages, each with a click.
     pub by_hand: bool,
     /// Whether messages often wait in this run. The ways then keep clear of the inboxes, even of empty ones.
     pub expected: bool,

@@ -1,4 +1,4 @@
-//! The messages of one frame, before they have places: which move, which wait, and what is written beside them.
+//! The messages of one frame, before they are laid out: which move, which wait, and what is written beside them.
 
 use super::inboxes::{Inboxes, Waiting};
 use super::receiver::{self, is_all_to_all};
@@ -21,7 +21,7 @@ pub const DETAILED: usize = 80;
 const LABELLED: usize = 24;
 /// The most messages with news whose whole ways are drawn while the run stands still.
 const TRACED: usize = 9;
-/// For how long a message is seen that a cut has stopped, ms, and how far back such messages are looked for.
+/// How long a message stays visible after a cut link has stopped it, ms, and how far back such messages are searched.
 const STOPPED_MS: f64 = 900.0;
 const STOPPED_AMONG: usize = 60;
 
@@ -78,18 +78,18 @@ impl Moving {
 #[derive(Clone, Debug)]
 pub(crate) struct Caption {
     pub text: String,
-    /// The places of the messages in [`Traffic::moving`].
+    /// The indices of the messages in [`Traffic::moving`].
     pub of: Vec<usize>,
 }
 
 impl Caption {
-    /// Returns a caption for each different text among those of the messages at these places.
+    /// Returns a caption for each different text among those of the messages at these indices.
     fn shared<'a>(texts: impl Iterator<Item = (usize, &'a str)>) -> Vec<Caption> {
         let mut captions: Vec<Caption> = Vec::new();
-        for (place, text) in texts {
+        for (index, text) in texts {
             match captions.iter_mut().find(|caption| caption.text == text) {
-                Some(caption) => caption.of.push(place),
-                None => captions.push(Caption { text: text.to_owned(), of: vec![place] }),
+                Some(caption) => caption.of.push(index),
+                None => captions.push(Caption { text: text.to_owned(), of: vec![index] }),
             }
         }
         captions
@@ -296,7 +296,7 @@ impl Traffic {
         };
         let pointed = moving.iter().position(|(message, _)| Some(message.flight.id) == pointed);
         let quoted = pointed.or_else(|| moving.iter().position(is_followed));
-        self.captions.extend(quoted.map(|place| Caption { text: quote(world, &moving[place].0), of: vec![place] }));
+        self.captions.extend(quoted.map(|index| Caption { text: quote(world, &moving[index].0), of: vec![index] }));
         if moving.len() > LABELLED {
             return;
         }
@@ -304,13 +304,13 @@ impl Traffic {
             let due = |flight: &InFlight| words::due(&short_seconds(flight.arrives_at.saturating_sub(scene.shown)));
             let mut all: Vec<_> = moving.iter().map(|(message, _)| message.flight).enumerate().collect();
             all.sort_by_key(|(_, flight)| flight.arrives_at);
-            self.captions.extend(all.iter().map(|(place, flight)| Caption { text: due(flight), of: vec![*place] }));
+            self.captions.extend(all.iter().map(|(index, flight)| Caption { text: due(flight), of: vec![*index] }));
         } else if scene.named || self.still && quoted.is_none() {
             // The messages of one kind have one sign, and one label explains it.
             let news = moving.iter().enumerate().filter(|(_, (message, _))| message.news != News::No);
-            let unquoted = news.filter(|(place, _)| !self.moving[*place].idle && Some(*place) != quoted);
+            let unquoted = news.filter(|(index, _)| !self.moving[*index].idle && Some(*index) != quoted);
             let names =
-                unquoted.map(|(place, (message, _))| (place, run::message_kind(world, message.flight.kind).name));
+                unquoted.map(|(index, (message, _))| (index, run::message_kind(world, message.flight.kind).name));
             self.captions.extend(Caption::shared(names));
         }
     }
@@ -373,19 +373,19 @@ fn part(scene: &Scene<'_>, flight: &InFlight) -> f64 {
 /// Puts each message that will be late behind those that overtake it on its link. A still picture shows no speeds, so the message
 /// in front must be the one that arrives first.
 fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
-    for place in 0..moving.len() {
-        let own = moving[place].0.flight;
+    for index in 0..moving.len() {
+        let own = moving[index].0.flight;
         let overtakes = |other: &InFlight| {
             (other.from, other.to) == (own.from, own.to) && !world.is_late(other) && other.arrives_at < own.arrives_at
         };
         if world.is_late(own) {
             let ahead = moving.iter().filter(|(message, _)| overtakes(message.flight)).map(|(_, part)| part / 3.0);
-            moving[place].1 = ahead.fold(moving[place].1, f64::min);
+            moving[index].1 = ahead.fold(moving[index].1, f64::min);
         }
     }
 }
 
-/// Returns what a message says. What a message of a program means, only its author knows.
+/// Returns what a message says. It does not interpret the messages of a JavaScript protocol.
 fn quote(world: &World, message: &Flight<'_>) -> String {
     if world.scenario().protocol.source().is_some() {
         return run::message_kind(world, message.flight.kind).name.to_owned();

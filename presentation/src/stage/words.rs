@@ -97,13 +97,13 @@ pub fn is_of_client(name: &str) -> bool {
 /// What one of two nodes that disagree about a log has committed.
 pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
     let found = broken.disagreement.as_ref()?;
-    let place = found.sides.iter().position(|(side, _)| *side == node)?;
-    let more = match (place, found.told) {
+    let index = found.sides.iter().position(|(side, _)| *side == node)?;
+    let more = match (index, found.told) {
         (0, true) => "and told the client".to_owned(),
         (0, false) => String::new(),
         _ => format!("{} later", english::short_seconds(found.later)),
     };
-    Some((format!("committed {}", found.sides[place].1), more))
+    Some((format!("committed {}", found.sides[index].1), more))
 }
 
 /// Returns the words before what a broken guarantee says. Too many liars are outside every protocol's model.
@@ -131,7 +131,7 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
 }
 
 /// Returns the words after "Committed" at a commit line. `earlier`: there are earlier entries than those that are shown.
-pub(crate) fn committed_place(line: &Line, earlier: bool) -> &'static str {
+pub(crate) fn committed_extent(line: &Line, earlier: bool) -> &'static str {
     match line {
         Line { after: 0, .. } if earlier => FURTHER_LEFT,
         Line { known_elsewhere: true, stands_still: true, .. } => BY_OTHERS,
@@ -139,7 +139,7 @@ pub(crate) fn committed_place(line: &Line, earlier: bool) -> &'static str {
     }
 }
 
-/// Returns what the entries behind a commit line wait for, and whether their side can commit none of them.
+/// Returns what the entries after a commit line wait for, and whether their side can commit none of them.
 pub(crate) fn waits(line: &Line, holders: Option<&Holders>) -> Option<(String, bool)> {
     match (line.stands_still, holders) {
         (true, _) if line.waiting > 0 => Some((waiting(line.waiting), true)),
@@ -409,6 +409,6 @@ pub fn status(node: &Node) -> String {
 }
 
 /// The mark of a node that the learner bets on, as the first one, the second one, and so on.
-pub fn your_bet(place: usize) -> String {
-    if place == 0 { "your bet".to_owned() } else { format!("your bet number {}", place + 1) }
+pub fn your_bet(index: usize) -> String {
+    if index == 0 { "your bet".to_owned() } else { format!("your bet number {}", index + 1) }
 }

@@ -16,7 +16,7 @@ use yew::Callback;
 const NEAR: f64 = 32.0;
 /// The dashes of a way that nothing passes.
 const DASH: &[f64] = &[2.0, 7.0];
-/// How much is seen of the ring around a node that a beat is about.
+/// The opacity of the ring around a node that a beat is about.
 const RING: f64 = 0.22;
 
 /// What the stage and its painter share.
@@ -40,7 +40,7 @@ impl Shared {
 pub struct Flights {
     surface: Surface,
     shared: Rc<Shared>,
-    /// Is told with each view which messages wait, and whether time passes.
+    /// Gets the waiting messages with each view, and whether time passes.
     on_inboxes: Callback<(Inboxes, bool)>,
     /// The last node that the pointer was on. It stays while the pointer moves on to that node's messages.
     receiver: Option<NodeId>,

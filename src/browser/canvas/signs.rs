@@ -6,9 +6,9 @@ use consensus_presentation::internal::drawing::Path;
 use consensus_presentation::stage::layout::Mark;
 use consensus_presentation::stage::signs::Glyph;
 
-/// The part of its colour that a command has before it is committed.
+/// The opacity of a command's colour before the command is committed.
 const TINT: f64 = 0.35;
-/// How much is seen of a message that steps back, and of a heartbeat.
+/// The opacity of a faint message, and of a heartbeat.
 const FAINT: f64 = 0.3;
 const PLAIN: f64 = 0.6;
 /// The corners of a hexagon with the radius 1.
@@ -32,7 +32,7 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
         ctx.set_line_width(3.0);
         fill_and_stroke(surface, &palette.paper, &palette.ink);
     }
-    // Among many messages, a change of the colour and a fill take longer than an arrowhead.
+    // Changing the colour and filling are slow, so all arrowheads of one colour are filled together.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
     plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
     for alike in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {

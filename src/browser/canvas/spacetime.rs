@@ -93,7 +93,7 @@ pub struct SpaceTime {
     stage: Element,
     viewport: Rc<Viewport>,
     history: History,
-    /// The width that the painter has chosen, and the time and the width of the canvas for which it has.
+    /// The width that [`SpaceTime::fit`] has chosen last, with the time and the width of the canvas at that moment.
     fitted: (u64, Option<(u64, f64)>),
 }
 

@@ -58,5 +58,5 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
 
 /// Returns the words at the commit line of a side. They stand above what is not committed, so they begin with an arrow.
 pub fn line_label(logs: &Logs, side: usize) -> String {
-    format!("← {} {}", stage::CONFIRMED.0, stage::committed_place(&logs.lines[side], logs.earlier))
+    format!("← {} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs.earlier))
 }

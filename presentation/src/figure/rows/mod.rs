@@ -1,6 +1,6 @@
-//! The rows of the stage at one moment. All facts come from the views that the page shows, and the places of rows, nodes,
-//! bands and messages from the stage's layout. Only the columns are paper's own: the stage fits them into a given width, and
-//! shortens or hides names for that, whereas a figure grows until every name is whole.
+//! The rows of the stage at one moment. All facts come from the views that the page shows, and the positions of rows, nodes,
+//! bands and messages from the stage's layout. Only the columns differ: the stage shortens or hides names to fit a given width,
+//! whereas a figure grows until every name is whole.
 
 mod bands;
 mod flights;
@@ -64,7 +64,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     // The stage keeps one column free for the next command.
     let mut logs = Logs::of(&perspective, &cluster, columns + 1, None);
     let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
-    if disputed.is_some_and(|place| !logs.columns.contains(&place)) {
+    if disputed.is_some_and(|position| !logs.columns.contains(&position)) {
         logs = Logs::of(&perspective, &cluster, columns + 1, disputed);
     }
     let picture = Picture::of(&perspective, &cluster, &past, columns);
@@ -81,7 +81,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         Picture::Votes(votes) => pictures::votes(&mut table, &mut sheet, votes),
         Picture::Orders(orders) => pictures::orders(&mut table, &mut sheet, orders, &cluster),
     }
-    // The open work beside a picture of rounds is only seats, which a figure lacks.
+    // Beside a picture of rounds, the stage shows open work only as seats. A figure has no seats.
     let work = OpenWork::of(world, viewer).filter(|_| matches!(picture, Picture::Lists | Picture::Orders(_)));
     if disputed.is_some() {
         // One line cannot stand for two different logs.
@@ -104,8 +104,8 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     // Without messages, their space is cut off.
     let cut = if flights.is_empty() { board.rows[0].disc.middle().x as i32 - radius - 2 } else { 0 };
     let nodes: Vec<&Node> = cluster.nodes.iter().chain(second.iter().map(|face| &face.node)).collect();
-    let part = |place: usize| Some(part(faces.as_ref()?, nodes[place].id, usize::from(place >= cluster.nodes.len())));
-    let role = |place: usize| role(&cluster, nodes[place], part(place), epoch_word, board.sizes.many);
+    let part = |index: usize| Some(part(faces.as_ref()?, nodes[index].id, usize::from(index >= cluster.nodes.len())));
+    let role = |index: usize| role(&cluster, nodes[index], part(index), epoch_word, board.sizes.many);
     let roles: Vec<_> = (0..nodes.len()).map(role).collect();
     let role_x = board.rows[0].role_area.x as i32 - cut;
     let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
@@ -127,8 +127,8 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
         let own = second.iter().position(|face| row.face > 0 && face.node.id == row.node);
-        let place = own.map_or(row.node.index(), |own| cluster.nodes.len() + own);
-        let (node, [role, more]) = (nodes[place], &roles[place]);
+        let index = own.map_or(row.node.index(), |own| cluster.nodes.len() + own);
+        let (node, [role, more]) = (nodes[index], &roles[index]);
         let (x, y) = (row.disc.middle().x as i32 - cut, row.disc.middle().y as i32);
         if row.face > 0 {
             pixels::line(
@@ -149,9 +149,9 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         );
         pixels::text(&mut sheet.drawing, (role_x, y + apart), more, SMALL, Ink::Soft);
         for column in &table.columns {
-            column.symbols[place].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
+            column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(place, &|symbol| spoken(symbol, lists)), part(place));
+        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists)), part(index));
         let name = stage::node(node, epoch_word) + &part.map(|part| format!(", {part}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
@@ -184,8 +184,8 @@ fn part(faces: &Faces, node: NodeId, face: usize) -> String {
     faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
 }
 
-/// Returns the two lines beside a node: what it does, and its `part` among liars, its epoch and its delay. One of `many` has its
-/// name there, too.
+/// Returns the two lines beside a node. The first says what it does, after its name if the nodes are `many`. The second gives
+/// its `part` among liars, its epoch and its delay.
 fn role(cluster: &Cluster, node: &Node, part: Option<String>, epoch_word: &str, many: bool) -> [String; 2] {
     let mut more = Vec::from_iter(part);
     more.extend((!epoch_word.is_empty() && node.epoch > 0).then(|| stage::epoch(epoch_word, node.epoch)));

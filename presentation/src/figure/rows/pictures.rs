@@ -111,8 +111,8 @@ pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
     for round in &knowledge.rounds {
         starts.push((round.number, table.columns.len()));
         table.group(&said::round(round.number, round.over), "");
-        for (place, label) in knowledge.values.iter().enumerate() {
-            let knows = |node: NodeId| round.known[node.index()].as_ref().is_some_and(|known| known[place]);
+        for (index, label) in knowledge.values.iter().enumerate() {
+            let knows = |node: NodeId| round.known[node.index()].as_ref().is_some_and(|known| known[index]);
             table.column("", &|node| value(knows(node).then_some(label)));
         }
         if !round.behind.is_empty() || knowledge.values.is_empty() {
@@ -121,8 +121,8 @@ pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
         }
     }
     decisions(table, &knowledge.decisions);
-    if let Some((place, steps)) = &knowledge.hidden {
-        let column = |round: u64| starts.iter().find(|(number, _)| *number == round).map(|(_, first)| first + place);
+    if let Some((index, steps)) = &knowledge.hidden {
+        let column = |round: u64| starts.iter().find(|(number, _)| *number == round).map(|(_, first)| first + index);
         for step in steps {
             if let (Some(from), Some(to)) = (column(step.round - 1), column(step.round)) {
                 table.links.push(Link { from: (step.from, from), to: (step.to, to), colour: None });
@@ -137,8 +137,8 @@ pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
 /// Ben-Or: a group for each round, with the estimate and what leads to the next one.
 pub fn votes(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
     use ben_or::words as said;
-    for (place, (round, tally)) in votes.rounds.iter().enumerate() {
-        let vote = |node: NodeId| votes.votes[node.index()][place].as_ref();
+    for (index, (round, tally)) in votes.rounds.iter().enumerate() {
+        let vote = |node: NodeId| votes.votes[node.index()][index].as_ref();
         table.group(&said::vote(*round), &said::tally(*tally));
         table.column("", &|node| value(vote(node).map(|vote| &vote.value)));
         table.column("", &|node| match vote(node).and_then(|vote| vote.next.zip(vote.becomes.as_ref())) {
@@ -155,13 +155,13 @@ pub fn votes(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
     }
 }
 
-/// Broadcasts: a column for each place in the order of delivery.
+/// Broadcasts: a column for each position in the order of delivery.
 pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
     use broadcast::words as said;
     let sequence = |node: NodeId| &orders.sequences[node.index()];
     table.group(words::DELIVERED, if orders.earlier { stage::EARLIER } else { "" });
-    for place in 0..sequence(NodeId(0)).messages.len() {
-        table.column("", &|node| value(sequence(node).messages[place].as_ref()));
+    for index in 0..sequence(NodeId(0)).messages.len() {
+        table.column("", &|node| value(sequence(node).messages[index].as_ref()));
     }
     table.column("", &|node| match sequence(node) {
         sequence if sequence.is_out_of_sight() => Symbol::Words(said::behind(sequence)),
@@ -179,7 +179,7 @@ pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &C
 /// The greatest number of chips of one node.
 const CHIPS: usize = 5;
 
-/// Adds the open work of the nodes behind their lists.
+/// Adds the open work of the nodes after their lists.
 pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     let of = |node: NodeId| &work.nodes[node.index()];
     let cell = |chip: &Chip| {
@@ -190,8 +190,8 @@ pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
         return;
     }
     table.group(work.title, "");
-    for place in 0..most.min(CHIPS) {
-        table.column("", &|node| of(node).chips.get(place).map_or(Symbol::Empty, cell));
+    for index in 0..most.min(CHIPS) {
+        table.column("", &|node| of(node).chips.get(index).map_or(Symbol::Empty, cell));
     }
     table.column("", &|node| {
         let more = of(node).chips.len().checked_sub(CHIPS).filter(|more| *more > 0).map(|more| format!("+{more}"));

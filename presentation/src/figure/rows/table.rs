@@ -99,8 +99,8 @@ impl Table {
 
     /// Draws the headings above the height `bottom`.
     pub fn headings(&self, drawing: &mut Drawing, bottom: i32) {
-        for (place, line) in (0..).zip(self.heading_lines()) {
-            let y = bottom - self.heading_height() + HEADING * place + HEADING / 2;
+        for (index, line) in (0..).zip(self.heading_lines()) {
+            let y = bottom - self.heading_height() + HEADING * index + HEADING / 2;
             for column in &self.columns {
                 match (line, &column.group) {
                     (0, Some([title, _])) => pixels::text(drawing, (column.x, y), title, BOLD, Ink::Text),

@@ -25,9 +25,9 @@ pub fn write(sheet: &mut Sheet, world: &World, excerpt: &Excerpt, used: &BTreeSe
     let columns = if excerpt.brief { (whole / COLUMN).max(1.0) as usize } else { 1 };
     let (top, width, rows) = (y, whole / columns as f64, sentences.len().div_ceil(columns));
     let mut bottom = y;
-    for (place, sentence) in sentences.iter().enumerate() {
-        y = if place % rows == 0 { top } else { y };
-        let (at, number) = (point((place / rows) as f64 * width + 8.5, y + 8.5), (place + 1).to_string());
+    for (index, sentence) in sentences.iter().enumerate() {
+        y = if index % rows == 0 { top } else { y };
+        let (at, number) = (point((index / rows) as f64 * width + 8.5, y + 8.5), (index + 1).to_string());
         below.add(Form::Circle(at, 8.0), Style::hollow(Ink::Text, 0.9));
         below.write(Text::new(&number, at, Align::Middle, SMALL), Ink::Text);
         for line in SMALL.wrap(sentence, width as i32 - 24) {

@@ -30,10 +30,10 @@ const TRIES: usize = 15_000;
 /// How often all labels that still have no place get more space at once. That moves the ends of the strips, which can
 /// cramp other labels, so it may take many rounds.
 const LAST_RESORTS: usize = 100;
-/// The length of axis that it is worth to uncover an arrow, and to find a place for a label.
+/// The cost of a hidden arrow and of a missing label, in pixels of axis. The axis grows while that costs less.
 const HIDDEN: f64 = 70.0;
 const MISSING: f64 = 2000.0;
-/// The least horizontal length of an arrow on an axis of time that nobody has asked for.
+/// The least horizontal length of an arrow for which the default axis is time.
 const LEGIBLE: f64 = 8.0;
 /// The least distance between the numbers of two sentences on such an axis.
 const NUMBERS_APART: f64 = 18.0;
@@ -150,7 +150,7 @@ impl Diagram<'_> {
         let mut delays = arrived.map(|record| events[record.ended as usize].at - events[record.sent as usize].at);
         // Numbers that are closer give way to each other, and may change their order.
         let apart = |pair: &[Heading]| {
-            let [earlier, later] = [0, 1].map(|place| events[pair[place].event as usize].at);
+            let [earlier, later] = [0, 1].map(|index| events[pair[index].event as usize].at);
             (later - earlier) as f64 * self.scale() >= NUMBERS_APART
         };
         self.is_timed()
@@ -171,8 +171,8 @@ impl Diagram<'_> {
             // On one long strip, more space changes its neighbourhood only. Wrapping then cramps a few labels at the edges.
             self.make_space(&mut spacing, Spacing::unwrapped, |_| true);
             let mut layouts = self.make_space(&mut spacing, Spacing::strips, |label| label.flaws.is_none());
-            // In a long range, the search ends before every label has had its turn. And its space does not count at the
-            // ends of a strip.
+            // Labels can still be missing: in a long range the search ends early, and padding has no effect at the ends of
+            // a strip.
             for _ in 0..LAST_RESORTS {
                 let missing: Vec<_> = cramped(&layouts).filter(|label| label.flaws.is_none()).collect();
                 if missing.is_empty() {
@@ -187,8 +187,7 @@ impl Diagram<'_> {
         })
     }
 
-    /// Gives more space to the labels that are `troubled`, one after the other, where that is worth the length. Returns the
-    /// strips.
+    /// Tries more padding for each `troubled` label in turn, and keeps it if that lowers the cost. Returns the strips.
     fn make_space(
         &self,
         spacing: &mut Spacing,

@@ -72,8 +72,8 @@ pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: b
     Some(Drawn { sheet, advice, is_clear })
 }
 
-/// Returns the beats that say what no arrow shows: a fault, or the rule behind a step. Each rule is told once, and so is
-/// the reason to deliver.
+/// Returns the beats that say what no arrow shows: a fault, or the rule behind a step. Only the first beat of each rule
+/// counts, and only the first delivery with a reason.
 fn unseen(beats: &[Beat]) -> Vec<Beat> {
     let mut rules = IndexSet::new();
     let is_unseen = |beat: &&Beat| match &beat.claim {
@@ -144,7 +144,7 @@ impl Page<'_> {
         strip
     }
 
-    /// Writes the number of each sentence below the step of which it tells. Returns whether the strip has any.
+    /// Writes the number of each sentence below the step that it describes. Returns whether the strip has any.
     fn number(&self, strip: &mut Strip, area: Area, columns: &Range<usize>) -> bool {
         let place = |(heading, number): (&Heading, usize)| {
             let (event, _) = self.plan.nearest(heading.event).filter(|(_, column)| columns.contains(column))?;

@@ -202,7 +202,7 @@ impl Spacing {
         let costs = fitting.map(|(_, ((last, place), (next, _)))| {
             let ends = self.events.range(next..).flat_map(|(_, needs)| &needs.ends);
             let cut = ends.filter(|(sent, _)| (first..*next).contains(sent));
-            // A strip more costs as much as several cut arrows.
+            // One more strip costs as much as several cut arrows.
             let strips = (rest - filled((last, place))).ceil();
             let after_heading = if self.events[last].heading { 0.0 } else { 0.5 };
             let uneven = (filled((last, place)) - rest / rest.ceil()).abs();

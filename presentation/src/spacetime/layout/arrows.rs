@@ -15,7 +15,7 @@ const HEADS: usize = 400;
 /// The place of a second face's square along its arrow. In the middle, it would often lie on the line of a third node.
 const SQUARE: f64 = 0.42;
 
-/// An arrow. Its marker tells its ends.
+/// An arrow. Its marker determines how its ends are drawn.
 struct Arrow<'a> {
     message: &'a Message,
     from: Point,

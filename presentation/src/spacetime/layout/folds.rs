@@ -47,16 +47,16 @@ impl Draft<'_> {
         messages.sort_by(|a, b| a.x.total_cmp(&b.x));
         let mut groups: Vec<Vec<Folded>> = messages.chunk_by(|a, b| b.x - a.x <= GAP).map(<[_]>::to_vec).collect();
         while groups.len() > 1
-            && let Some(place) = (0..groups.len()).find(|place| self.words_of(&groups, *place).is_none())
+            && let Some(index) = (0..groups.len()).find(|index| self.words_of(&groups, *index).is_none())
         {
             let gap = |right: &usize| ends(&groups[*right]).0 - ends(&groups[right - 1]).1;
-            let joints = (place.max(1)..=(place + 1).min(groups.len() - 1)).min_by(|a, b| gap(a).total_cmp(&gap(b)));
+            let joints = (index.max(1)..=(index + 1).min(groups.len() - 1)).min_by(|a, b| gap(a).total_cmp(&gap(b)));
             let right = joints.unwrap_or(1);
             let joined = groups.remove(right);
             groups[right - 1].extend(joined);
         }
-        for (place, group) in groups.iter().enumerate() {
-            let (Some(text), (left, right), band) = (self.words_of(&groups, place), ends(group), self.band()) else {
+        for (index, group) in groups.iter().enumerate() {
+            let (Some(text), (left, right), band) = (self.words_of(&groups, index), ends(group), self.band()) else {
                 continue;
             };
             let [from, to] =
@@ -71,11 +71,11 @@ impl Draft<'_> {
     }
 
     /// Returns the longest words of a group that keep to its half of the gaps on both sides.
-    fn words_of(&self, groups: &[Vec<Folded>], place: usize) -> Option<Text> {
-        let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[place]));
-        let left = groups[..place].last().map_or(band.left, |before| (ends(before).1 + first + APART) / 2.0);
-        let right = groups.get(place + 1).map_or(band.right, |after| (last + ends(after).0 - APART) / 2.0);
-        let names = names(&groups[place]);
+    fn words_of(&self, groups: &[Vec<Folded>], index: usize) -> Option<Text> {
+        let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[index]));
+        let left = groups[..index].last().map_or(band.left, |before| (ends(before).1 + first + APART) / 2.0);
+        let right = groups.get(index + 1).map_or(band.right, |after| (last + ends(after).0 - APART) / 2.0);
+        let names = names(&groups[index]);
         let widest =
             f64::from(font.width(names.last()?)).max(WIDER * (last - first + 2.0 * OVERHANG)).min(right - left);
         let words = names.into_iter().find(|words| f64::from(font.width(words)) <= widest)?;

@@ -43,13 +43,13 @@ pub(crate) struct Frame<'a> {
     pub end: f64,
     /// The longest arrow. A message that takes longer is drawn as two short arrows.
     pub longest: f64,
-    /// The most arrows of which a label may hide a part. One that tells an outcome may hide twice as many.
+    /// The most arrows that a label may partly hide. The label of an outcome may hide twice as many.
     pub most_hidden: usize,
-    /// Whether labels that lack a clear place at their line are folded into brackets. Paper makes space instead.
+    /// Whether labels that lack a clear place at their line are folded into brackets. A figure makes space instead.
     pub folds: bool,
     /// The position of the line of the present, if there is one. No label crosses it.
     pub present: Option<f64>,
-    /// Whether lasting states have words.
+    /// Whether the times without a leader and the times in which nodes are down get labels.
     pub worded: bool,
     /// Whether the time of a leader is a block, and events have no labels.
     pub far: bool,

@@ -18,8 +18,8 @@ const TIERS: u32 = 4;
 const FOLDING_TIERS: u32 = 2;
 /// The most events that are tried for one label.
 const ANCHORS: usize = 4;
-/// In a frame that folds: the least distance from the next labelled event on its line at which a label can be told to belong
-/// to its own. Routine comes in long series, so it needs more.
+/// The least distance between two labelled events on one line, in a frame that folds. Between closer events, a label could
+/// belong to either. Routine messages come in long series, so they need more.
 const DISTINCT: f64 = 14.0;
 const DISTINCT_ROUTINE: f64 = 32.0;
 /// The distance within which two events stand at one place.

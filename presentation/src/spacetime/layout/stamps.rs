@@ -9,7 +9,7 @@ use crate::spacetime::markers::{BAND, Marker};
 use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 
-/// The least distance from the next event of its node at which a label can be told to belong to its own.
+/// The least distance between two events of a node that get labels. Between closer ones, a label could belong to either.
 const DISTINCT: f64 = 8.0;
 /// The distance of a label from its line. It clears the ring of the chosen event.
 const CLEAR: f64 = 9.5;

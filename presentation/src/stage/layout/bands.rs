@@ -30,7 +30,7 @@ pub enum NoteKind {
     Wall,
     /// What is to the left of the commit line.
     Committed,
-    /// What the entries to the right of it wait for, and whether they wait in vain.
+    /// What the entries to the right of it wait for, and whether their side cannot commit them.
     Waits(bool),
     /// The index of a column, or the word for it.
     Index,
@@ -49,7 +49,7 @@ pub struct Note {
     pub kind: NoteKind,
 }
 
-/// The line behind the last committed entry of a side.
+/// The line after the last committed entry of a side.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct CommitLine {
@@ -162,17 +162,17 @@ impl<'a> Bands<'a> {
         if self.has_commit_lines()
             && let Some(line) = self.content.logs.lines.get(side)
         {
-            for (place, (own, after)) in faces::commit_lines(self.content, rows, line.after).into_iter().enumerate() {
+            for (index, (own, after)) in faces::commit_lines(self.content, rows, line.after).into_iter().enumerate() {
                 let x = match after {
                     0 => sizes.list() - sizes.gap / 2.0,
                     after => self.column(after - 1, sizes) + sizes.column + sizes.gap / 2.0,
                 };
                 let (x, width) = (x.min(self.room.width - 3.0), if line.stands_still { 5.0 } else { 3.0 });
-                let top = if place == 0 { y } else { own[0].area.y };
+                let top = if index == 0 { y } else { own[0].area.y };
                 let area = Rect::new(x - width / 2.0, top, width, own[own.len() - 1].area.bottom() - top);
-                let labelled = (place == 0).then_some(side);
+                let labelled = (index == 0).then_some(side);
                 self.commit_lines.push(CommitLine { area, stands_still: line.stands_still, after, labelled });
-                if label > 0.0 && place == 0 {
+                if label > 0.0 && index == 0 {
                     let leads = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
                     let holders = self.content.logs.holders.iter().find(leads);
                     self.label_line(&Line { after, ..line.clone() }, holders, Point { x, y }, sizes);
@@ -198,9 +198,9 @@ impl<'a> Bands<'a> {
 
     /// Places the words on both sides of a commit line, whose upper end is `at`.
     fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point, sizes: &Sizes) {
-        let (committed, place) = (words::CONFIRMED.0, words::committed_place(line, self.content.logs.earlier));
+        let (committed, extent) = (words::CONFIRMED.0, words::committed_extent(line, self.content.logs.earlier));
         let mut left = at.x;
-        for rest in [format!(" {place}"), String::new()] {
+        for rest in [format!(" {extent}"), String::new()] {
             let label = (committed.to_owned(), rest);
             let x = at.x - BESIDE - self.width(&label);
             // The ways of the messages need the gutter.
@@ -244,7 +244,7 @@ impl<'a> Bands<'a> {
         }
     }
 
-    /// Places at the left edge which nodes a node reaches, if its inbox leaves room for that.
+    /// Places the note on the nodes that a node reaches, at the left edge, if its inbox leaves room.
     fn note_reach(&mut self, row: &Row, sizes: &Sizes) {
         let (content, font) = (self.content, self.room.font);
         let Some(reached) = content.cluster.nodes[row.node.index()].reaches else { return };

@@ -148,7 +148,7 @@ impl Inbox {
 
 impl Maker {
     /// Returns at most `most` cards, which say as much as `room` allows. One card with a count is always possible.
-    /// `each`: a card for each message is worth more than words on a few.
+    /// With `each`, it prefers a card for each message to fewer cards with more words.
     fn fit(&self, waiting: &[&Waiting], most: usize, room: f64, each: bool) -> Vec<Card> {
         let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= room;
         let details = [Detail::Named, Detail::Signed, Detail::Short];

@@ -1,4 +1,4 @@
-//! What the stage shows, before anything has a place.
+//! What the stage shows, before it is laid out.
 
 use super::entry::Entry;
 use crate::command::CommandView;
@@ -154,9 +154,9 @@ impl<'a> Content<'a> {
         };
         let pair = if self.forking_liar().is_none() { self.disagreement() } else { None };
         let is_other = |node: NodeId| pair.is_none_or(|found| found.sides.iter().all(|(own, _)| *own != node));
-        let place = |node: NodeId| self.split_faces().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
+        let rank = |node: NodeId| self.split_faces().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
         for nodes in &mut groups {
-            nodes.sort_by_key(|node| (is_other(*node), place(*node)));
+            nodes.sort_by_key(|node| (is_other(*node), rank(*node)));
         }
         groups
     }

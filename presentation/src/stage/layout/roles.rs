@@ -62,7 +62,7 @@ pub(super) fn lines(
         facts.push((words::hears(faces.heard_by(id), sizes.many), RoleKind::Fact));
     }
     let bet = content.bets.iter().position(|bet| *bet == id);
-    facts.extend(bet.map(|place| (words::your_bet(place), RoleKind::Bet)));
+    facts.extend(bet.map(|index| (words::your_bet(index), RoleKind::Bet)));
     // The list of a crashed node shows its disk.
     let is_empty = |list: &List| !list.earlier && list.before.is_none() && list.cells.iter().all(Option::is_none);
     let has_no_log = node.status == Status::Crashed

@@ -52,7 +52,7 @@ impl Seating<'_> {
         let labels: Vec<_> = self.work.tallies.iter().map(|tally| self.labels(tally)).collect();
         let lengths = 0..labels.first().map_or(0, |labels| labels.len());
         let mut choices = self.forms().flat_map(|form| lengths.clone().map(move |length| (form, length)));
-        let placed = |(form, length): (Form, usize)| self.place(lines, form, &|place| labels[place][length].clone());
+        let placed = |(form, length): (Form, usize)| self.place(lines, form, &|index| labels[index][length].clone());
         choices.find_map(placed).unwrap_or_default()
     }
 
@@ -84,8 +84,8 @@ impl Seating<'_> {
     fn place(&self, lines: &[Rect], form: Form, label: &dyn Fn(usize) -> String) -> Option<Vec<PlacedTally>> {
         let (font, is_stacked) = (self.font, lines.len() >= self.work.tallies.len());
         let mut taken = 0.0;
-        let place = |(place, &Tally { names: [name, _], have, need, heard, .. }): (usize, &Tally)| {
-            let (line, label, tight) = (lines[if is_stacked { place } else { 0 }], label(place), form == Form::Tight);
+        let place = |(index, &Tally { names: [name, _], have, need, heard, .. }): (usize, &Tally)| {
+            let (line, label, tight) = (lines[if is_stacked { index } else { 0 }], label(index), form == Form::Tight);
             let of = |have: usize| format!("{} of {need}", have.min(need));
             let (seats, count, width) = if form == Form::Count {
                 (Vec::new(), Some(of(have)), text::width(&of(need), font, true))

@@ -52,7 +52,7 @@ impl WorkArea {
         let count = if is_stacked { work.tallies.len().max(1) } else { 1 };
         let top = (area.middle().y - (above + count as f64 * line) / 2.0).floor().max(area.y);
         let lines: Vec<Rect> =
-            (0..count).map(|place| Rect::new(left, top + above + place as f64 * line, width, line)).collect();
+            (0..count).map(|index| Rect::new(left, top + above + index as f64 * line, width, line)).collect();
         let mut x = left;
         let place = |chip: Chip| {
             let area = Rect::new(x, top, chip_width(&chip, font), above);

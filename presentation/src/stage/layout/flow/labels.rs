@@ -23,7 +23,7 @@ const ABOVE: f64 = 2.5;
 pub struct Label {
     pub area: Rect,
     pub lines: Vec<String>,
-    /// The place in [`Flow::marks`] of the message beside which it stands.
+    /// The index in [`Flow::marks`] of the message beside which it stands.
     pub mark: usize,
 }
 

@@ -75,7 +75,7 @@ pub struct Mark {
     pub direction: Point,
     /// Whether an arrowhead in front of the sign shows that.
     pub pointed: bool,
-    /// Whether it steps back, because nothing will come of it or because another message is selected.
+    /// Whether it is translucent, because it will have no effect or because another message is selected.
     pub faint: bool,
     pub selected: bool,
     /// Its way, unless that is among [`Flow::ways`].
@@ -165,9 +165,9 @@ impl Flow {
         let mut placed: Vec<(&Moving, f64)> = Vec::new();
         // Signs choose their places before arrowheads do.
         let (signs, plain): (Vec<usize>, Vec<usize>) =
-            (0..marks.len()).partition(|place| traffic.moving[*place].sign.glyph != Glyph::Plain);
-        for place in signs.into_iter().chain(plain) {
-            let (message, arc, stop) = (&traffic.moving[place], &arcs[place], stops[place]);
+            (0..marks.len()).partition(|index| traffic.moving[*index].sign.glyph != Glyph::Plain);
+        for index in signs.into_iter().chain(plain) {
+            let (message, arc, stop) = (&traffic.moving[index], &arcs[index], stops[index]);
             let mut mark = Mark::new(gutter, &message.sign);
             let (first, last) = mark.clear_range(arc, stop);
             let wanted = if told { last.min(0.5) } else { first + (last - first) * message.part };
@@ -197,7 +197,7 @@ impl Flow {
             mark.faint = !mark.selected && (message.idle || has_selected);
             (mark.id, mark.direction, mark.pointed) = (message.id, arc.direction(part), !told);
             mark.untraced = (!message.traced).then_some(*arc);
-            marks[place] = Some(mark);
+            marks[index] = Some(mark);
             if message.traced {
                 let end = stop.map_or(End::Arrowhead, End::Stop);
                 self.ways.push(Way { arc: *arc, kind: WayKind::Message(message.sign.glyph, message.sign.colour), end });
