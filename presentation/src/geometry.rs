@@ -1,5 +1,7 @@
 //! Points and rectangles, in CSS pixels.
 
+pub use crate::released::area::Area;
+
 /// A point. `y` grows downwards.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
@@ -23,42 +25,7 @@ pub(crate) fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
-/// A rectangle by its edges, as the diagrams need it.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Area {
-    pub left: f64,
-    pub top: f64,
-    pub right: f64,
-    pub bottom: f64,
-}
-
-impl Area {
-    /// Returns the rectangle of this size around a point.
-    pub(crate) fn around(Point { x, y }: Point, width: f64, height: f64) -> Area {
-        Area { left: x - width / 2.0, top: y - height / 2.0, right: x + width / 2.0, bottom: y + height / 2.0 }
-    }
-
-    /// Returns whether the two have more than an edge in common.
-    pub fn overlaps(&self, other: &Area) -> bool {
-        self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
-    }
-
-    /// Returns whether `other` lies inside.
-    pub fn contains(&self, other: &Area) -> bool {
-        self.left <= other.left && other.right <= self.right && self.top <= other.top && other.bottom <= self.bottom
-    }
-
-    pub(crate) fn middle(&self) -> Point {
-        Point { x: (self.left + self.right) / 2.0, y: (self.top + self.bottom) / 2.0 }
-    }
-
-    /// Returns it with a margin on the left and on the right.
-    pub(crate) fn widened(self, margin: f64) -> Area {
-        Area { left: self.left - margin, right: self.right + margin, ..self }
-    }
-}
-
-/// A rectangle by its upper left corner and its size, as the page's elements need it.
+/// A rectangle by its upper left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Rect {
@@ -71,6 +38,11 @@ pub struct Rect {
 impl Rect {
     pub fn new(x: f64, y: f64, width: f64, height: f64) -> Rect {
         Rect { x, y, width, height }
+    }
+
+    /// Returns the rectangle with these edges.
+    pub(crate) fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+        Rect::new(left, top, right - left, bottom - top)
     }
 
     /// Returns the rectangle with this middle.
@@ -93,6 +65,11 @@ impl Rect {
     /// Returns the rectangle with a margin on each side.
     pub fn grown(self, margin: f64) -> Rect {
         Rect::new(self.x - margin, self.y - margin, self.width + 2.0 * margin, self.height + 2.0 * margin)
+    }
+
+    /// Returns the rectangle with a margin on the left and on the right.
+    pub(crate) fn widened(self, margin: f64) -> Rect {
+        Rect { x: self.x - margin, width: self.width + 2.0 * margin, ..self }
     }
 
     /// Returns whether two rectangles share more than an edge.

@@ -17,7 +17,7 @@ pub use style::{Ink, Stroke, Style};
 pub(crate) use text::line_height;
 pub use text::{Align, Text};
 
-use crate::geometry::{Area, Point};
+use crate::geometry::{Point, Rect};
 
 /// The outline of a shape.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ pub enum Form {
     /// The middle and the radius.
     Circle(Point, f64),
     /// A rectangle, and the radius of its corners.
-    Box(Area, f64),
+    Box(Rect, f64),
     Text(Text),
     /// An origin, and shapes whose coordinates are relative to it. They have their own styles.
     Group(Point, Vec<Shape>),
@@ -42,9 +42,7 @@ impl Form {
             Form::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += by),
             Form::Path(path) => path.move_down(by),
             Form::Circle(at, _) | Form::Group(at, _) => at.y += by,
-            Form::Box(area, _) | Form::Text(Text { area, .. }) => {
-                (area.top, area.bottom) = (area.top + by, area.bottom + by)
-            }
+            Form::Box(area, _) | Form::Text(Text { area, .. }) => area.y += by,
         }
     }
 }
@@ -64,7 +62,7 @@ pub struct Drawing {
     /// From back to front.
     pub shapes: Vec<Shape>,
     /// The space of the markers on the nodes' lines and of the crosses of lost messages.
-    pub(crate) marks: Vec<Area>,
+    pub(crate) marks: Vec<Rect>,
 }
 
 impl Drawing {

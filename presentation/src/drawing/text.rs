@@ -1,15 +1,14 @@
 //! The texts of a drawing.
 
-use crate::geometry::{Area, Point};
+use crate::geometry::{Point, Rect};
 use crate::text::Font;
 
 /// One line of text.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Text {
     pub words: String,
     /// The space that it needs in the widest common font.
-    pub area: Area,
+    pub area: Rect,
     pub size: f64,
     pub bold: bool,
     /// The side of its area at which it is aligned. This shows in a narrower font.
@@ -33,7 +32,7 @@ impl Text {
             Align::Middle => at.x,
             Align::Right => at.x - width / 2.0,
         };
-        let area = Area::around(Point { x, ..at }, width, line_height(font));
+        let area = Rect::around(Point { x, ..at }, width, line_height(font));
         Text { words: words.to_owned(), area, size, bold: font.1, align }
     }
 
@@ -41,9 +40,9 @@ impl Text {
     pub fn anchor(&self) -> Point {
         let middle = self.area.middle();
         match self.align {
-            Align::Left => Point { x: self.area.left, ..middle },
+            Align::Left => Point { x: self.area.x, ..middle },
             Align::Middle => middle,
-            Align::Right => Point { x: self.area.right, ..middle },
+            Align::Right => Point { x: self.area.right(), ..middle },
         }
     }
 

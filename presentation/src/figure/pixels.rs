@@ -1,7 +1,7 @@
 //! Adds shapes to a drawing at whole pixels. The rows and the sheet around a figure are laid out in integers.
 
 use crate::drawing::{Align, Drawing, Form, Ink, Path, Segment, Shape, Stroke, Style, Text};
-use crate::geometry::{Area, Point};
+use crate::geometry::{Point, Rect};
 use crate::text::Font;
 
 /// A point: x, and y downwards.
@@ -25,7 +25,7 @@ fn add(drawing: &mut Drawing, form: Form, style: Style) {
 
 /// Draws a rectangle with its upper left corner at a point.
 pub fn rect(drawing: &mut Drawing, (x, y): At, (width, height): At, radius: i32, style: Style) {
-    let area = Area { left: x.into(), top: y.into(), right: (x + width).into(), bottom: (y + height).into() };
+    let area = Rect::new(x.into(), y.into(), width.into(), height.into());
     add(drawing, Form::Box(area, radius.into()), style);
 }
 

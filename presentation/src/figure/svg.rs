@@ -37,8 +37,7 @@ fn element(Shape { form, style, whole_pixels }: &Shape) -> String {
         Form::Path(path) => format!(r#"path d="{}""#, path_data(path, &number)),
         Form::Circle(at, radius) => format!(r#"circle cx="{}" cy="{}" r="{radius}""#, number(at.x), number(at.y)),
         Form::Box(area, radius) => {
-            let [x, y, width, height, radius] =
-                [area.left, area.top, area.right - area.left, area.bottom - area.top, *radius].map(number);
+            let [x, y, width, height, radius] = [area.x, area.y, area.width, area.height, *radius].map(number);
             format!(r#"rect x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}""#)
         }
         Form::Text(text) => {

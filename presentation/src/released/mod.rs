@@ -2,6 +2,7 @@
 //! released path.
 
 pub mod account;
+pub mod area;
 pub mod claim;
 pub mod deck;
 pub mod presenter;

@@ -1,12 +1,13 @@
-//! The shapes of the history, as [`History::lay_out`] returns them. The core's display list also has paths and groups.
+//! The shapes of the history, as [`History::lay_out`] returns them. The core's display list also has paths and groups, and
+//! uses another rectangle.
 
 use crate::drawing;
-use crate::geometry::Point;
+use crate::geometry::{Point, Rect};
 use crate::spacetime::history::{History, Window};
 use consensus_engine::session::Session;
 
-pub use crate::drawing::{Align, Ink, Stroke, Style, Text};
-pub use crate::geometry::Area;
+pub use super::area::Area;
+pub use crate::drawing::{Align, Ink, Stroke, Style};
 
 /// The outline of a shape.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,6 +20,32 @@ pub enum Form {
     /// A rectangle, and the radius of its corners.
     Box(Area, f64),
     Text(Text),
+}
+
+/// One line of text.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Text {
+    pub words: String,
+    /// The space that it needs in the widest common font.
+    pub area: Area,
+    pub size: f64,
+    pub bold: bool,
+    /// The side of its area at which it is aligned. This shows in a narrower font.
+    pub align: Align,
+}
+
+impl Text {
+    /// Returns the point on its side `align`, at half its height.
+    pub fn anchor(&self) -> Point {
+        let Area { left, top, right, bottom } = self.area;
+        let x = match self.align {
+            Align::Left => left,
+            Align::Middle => (left + right) / 2.0,
+            Align::Right => right,
+        };
+        Point { x, y: (top + bottom) / 2.0 }
+    }
 }
 
 /// Something to paint.
@@ -53,7 +80,8 @@ impl History {
     /// Returns the diagram, and the event under the pointer.
     pub fn lay_out(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         let (drawing::Drawing { shapes, marks }, hover) = self.draw(session, window);
-        (Drawing { shapes: shapes.into_iter().filter_map(released).collect(), marks }, hover)
+        let shapes = shapes.into_iter().filter_map(released).collect();
+        (Drawing { shapes, marks: marks.into_iter().map(edges).collect() }, hover)
     }
 }
 
@@ -63,9 +91,15 @@ fn released(shape: drawing::Shape) -> Option<Shape> {
         drawing::Form::Line(from, to) => Form::Line(from, to),
         drawing::Form::Polygon(corners) => Form::Polygon(corners),
         drawing::Form::Circle(middle, radius) => Form::Circle(middle, radius),
-        drawing::Form::Box(area, radius) => Form::Box(area, radius),
-        drawing::Form::Text(text) => Form::Text(text),
+        drawing::Form::Box(area, radius) => Form::Box(edges(area), radius),
+        drawing::Form::Text(drawing::Text { words, area, size, bold, align }) => {
+            Form::Text(Text { words, area: edges(area), size, bold, align })
+        }
         drawing::Form::Path(_) | drawing::Form::Group(..) => return None,
     };
     Some(Shape { form, style: shape.style })
+}
+
+fn edges(rect: Rect) -> Area {
+    Area { left: rect.x, top: rect.y, right: rect.right(), bottom: rect.bottom() }
 }

@@ -12,7 +12,7 @@ use super::transcript::Transcript;
 use super::{markers, story, words};
 use crate::beats::{self, Beat, BeatClaim};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::scenario::{Intervention, Scenario};
@@ -180,7 +180,7 @@ impl History {
         let margin = 8.0 + 2.0 * line_height(FONT);
         // The brackets of folded labels keep clear of the labels below the last line.
         let bottom = last + margin + 5.0;
-        let area = Area { left: 0.0, top: (first - margin).max(0.0), right: window.size.0, bottom };
+        let area = Rect::from_edges(0.0, (first - margin).max(0.0), window.size.0, bottom);
         let axis = if window.steps {
             Axis::Steps { origin, scale: scale * STEP as f64 }
         } else {
@@ -190,7 +190,7 @@ impl History {
             trace,
             axis,
             area,
-            header: area.top,
+            header: area.y,
             rows: &window.rows,
             lane,
             font: FONT,
@@ -203,7 +203,7 @@ impl History {
             far,
         };
         let mut layout = lay_out(&content, &Label::all(&content, head.scenario().protocol), &frame);
-        let corner = point(2.0, area.bottom + 10.0 + line_height(FONT));
+        let corner = point(2.0, area.bottom() + 10.0 + line_height(FONT));
         let (legend, _) = markers::legend(&layout.markers, head.scenario().protocol, corner, window.size.0 - 4.0, FONT);
         layout.drawing.append(legend);
         let choosable =
@@ -451,10 +451,10 @@ fn explain_hover(drawing: &mut Drawing, session: &Session, window: &Window, even
     let width = f64::from(lines.iter().map(|line| FONT.width(line)).max().unwrap_or(0)) + 12.0;
     let height = line_height(FONT) * lines.len() as f64 + 12.0;
     let middle = point((at.x + 10.0 + width / 2.0).min(window.size.0 - 1.0 - width / 2.0), at.y - 8.0 - height / 2.0);
-    let card = Area::around(middle, width, height);
+    let card = Rect::around(middle, width, height);
     drawing.add(Form::Box(card, 6.0), Style::hollow(Ink::Text, 1.0));
     for (line, words) in lines.iter().enumerate() {
-        let y = card.top + 6.0 + line_height(FONT) * (line as f64 + 0.5);
+        let y = card.y + 6.0 + line_height(FONT) * (line as f64 + 0.5);
         drawing.write(Text::new(words, point(middle.x, y), Align::Middle, FONT), Ink::Text);
     }
 }

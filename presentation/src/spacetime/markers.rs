@@ -3,7 +3,7 @@
 
 use super::{payload, words};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
@@ -74,12 +74,12 @@ impl Marker {
     }
 
     /// Returns the space that it needs on a node's line.
-    pub fn area(self, at: Point) -> Area {
+    pub fn area(self, at: Point) -> Rect {
         match self {
-            Marker::Heartbeat => Area::around(at, 4.0, 10.0),
-            Marker::Lost => Area::around(at, 7.0, 7.0),
-            Marker::Timeout => Area::around(at, 9.0, 11.0),
-            _ => Area::around(at, 11.0, 11.0),
+            Marker::Heartbeat => Rect::around(at, 4.0, 10.0),
+            Marker::Lost => Rect::around(at, 7.0, 7.0),
+            Marker::Timeout => Rect::around(at, 9.0, 11.0),
+            _ => Rect::around(at, 11.0, 11.0),
         }
     }
 
@@ -105,7 +105,7 @@ impl Marker {
             }
             Marker::Event => drawing.add(Form::Circle(at, 2.8), Style::filled(Ink::Text)),
             Marker::SecondFace => {
-                drawing.add(Form::Box(Area::around(at, 5.5, 5.5), 0.0), Style::hollow(Ink::Text, 1.1))
+                drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::hollow(Ink::Text, 1.1))
             }
             Marker::Restart => drawing.add(Form::Circle(at, 4.5), Style::hollow(Ink::Text, 2.0)),
             Marker::Delivery => {
@@ -131,14 +131,14 @@ impl Marker {
     }
 
     /// Draws the band of a causal past, which is solid, or of a causal future, which is hatched.
-    pub fn draw_band(self, drawing: &mut Drawing, area: Area) {
+    pub fn draw_band(self, drawing: &mut Drawing, area: Rect) {
         match self {
             Marker::Past => drawing.add(Form::Box(area, 0.0), Style { faint: true, ..Style::filled(Ink::Soft) }),
             Marker::Future => {
                 let stroke = Stroke::solid(Ink::Soft, 0.7);
                 drawing.add(Form::Box(area, 0.0), Style::stroked(stroke));
-                for x in (0..((area.right - area.left) / BAND) as u32).map(|line| area.left + BAND * f64::from(line)) {
-                    drawing.line(point(x, area.bottom), point(x + BAND, area.top), stroke);
+                for x in (0..(area.width / BAND) as u32).map(|line| area.x + BAND * f64::from(line)) {
+                    drawing.line(point(x, area.bottom()), point(x + BAND, area.y), stroke);
                 }
             }
             _ => {}
@@ -176,7 +176,7 @@ impl Marker {
             }
             Marker::Quorum => {
                 let middle = point(middle.x + 6.0, from.y);
-                drawing.add(Form::Box(Area::around(middle, SAMPLE + 12.0, 14.0), 5.0), Style::hollow(Ink::Text, 0.9));
+                drawing.add(Form::Box(Rect::around(middle, SAMPLE + 12.0, 14.0), 5.0), Style::hollow(Ink::Text, 0.9));
                 drawing.write(Text::new("k of n", middle, Align::Middle, Font(11, false)), Ink::Text);
                 return SAMPLE + 14.0;
             }
@@ -185,7 +185,7 @@ impl Marker {
                 drawing.add(Form::Line(from, to), Style { faint: true, ..style });
             }
             Marker::Past | Marker::Future | Marker::Concurrent => {
-                self.draw_band(drawing, Area::around(middle, SAMPLE, 2.0 * BAND));
+                self.draw_band(drawing, Rect::around(middle, SAMPLE, 2.0 * BAND));
                 drawing.line(from, to, Stroke::solid(Ink::Soft, 1.0));
                 Marker::Event.draw(drawing, middle);
             }
@@ -202,7 +202,7 @@ impl Marker {
             Marker::Fault => drawing.line(from, to, FAULT),
             Marker::Violation => drawing.line(from, to, VIOLATION),
             Marker::Leaderless => {
-                drawing.add(Form::Box(Area::around(middle, SAMPLE, 12.0), 0.0), Style::filled(Ink::Shade))
+                drawing.add(Form::Box(Rect::around(middle, SAMPLE, 12.0), 0.0), Style::filled(Ink::Shade))
             }
             _ => {
                 self.draw(drawing, beside);

@@ -67,9 +67,8 @@ fn trace(surface: &Surface, palette: &Palette, form: &Form) {
             let _ = ctx.arc(at.x, at.y, *radius, 0.0, TAU);
         }
         Form::Box(area, radius) => {
-            let (width, height) = (area.right - area.left, area.bottom - area.top);
-            if ctx.round_rect_with_f64(area.left, area.top, width, height, *radius).is_err() {
-                ctx.rect(area.left, area.top, width, height);
+            if ctx.round_rect_with_f64(area.x, area.y, area.width, area.height, *radius).is_err() {
+                ctx.rect(area.x, area.y, area.width, area.height);
             }
         }
         Form::Text(text) => {
@@ -79,7 +78,7 @@ fn trace(surface: &Surface, palette: &Palette, form: &Form) {
                 Align::Middle => "center",
                 Align::Right => "right",
             });
-            let (at, width) = (text.anchor(), text.area.right - text.area.left);
+            let (at, width) = (text.anchor(), text.area.width);
             let _ = ctx.fill_text_with_max_width(&text.words, at.x, at.y + 0.5, width);
         }
     }

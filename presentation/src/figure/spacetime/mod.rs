@@ -8,7 +8,7 @@ use super::excerpt::Excerpt;
 use super::sheet::{self, Sheet};
 use super::words;
 use crate::drawing::{Align, Drawing, Ink, Text};
-use crate::geometry::{Area, point};
+use crate::geometry::{Rect, point};
 use crate::spacetime::content::Heading;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
 use crate::text::{BOLD, SMALL};
@@ -114,7 +114,7 @@ impl Diagram<'_> {
         let frame = Frame {
             trace: self.world.trace(),
             axis,
-            area: Area { left: NAMES, top: self.header, right, bottom: self.bottom() },
+            area: Rect::from_edges(NAMES, self.header, right, self.bottom()),
             header: self.header,
             rows: &self.rows,
             lane: self.lane,

@@ -7,7 +7,7 @@ use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
 use crate::figure::sheet::Sheet;
 use crate::figure::words;
-use crate::geometry::{Area, point};
+use crate::geometry::{Rect, point};
 use crate::protocols;
 use crate::spacetime::columns::{Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
@@ -129,7 +129,7 @@ impl Page<'_> {
         let clients = self.plan.exchange.has_clients().then_some(top - 6.0);
         let first = clients.map_or(top, |y| y + 38.0);
         let rows: Vec<f64> = (0..nodes).map(|node| first + lane * node as f64).chain(clients).collect();
-        let area = Area { left: NAMES, top: 0.0, right: sheet.width.into(), bottom: rows[nodes - 1] + OUTSIDE };
+        let area = Rect::from_edges(NAMES, 0.0, sheet.width.into(), rows[nodes - 1] + OUTSIDE);
         let is_last = columns.end == self.plan.columns();
         let mut strip = self
             .plan
@@ -140,12 +140,12 @@ impl Page<'_> {
         }
         let has_numbers = self.number(&mut strip, area, &columns);
         sheet.drawing.append_lower(std::mem::take(&mut strip.drawing), self.y);
-        self.y += area.bottom + if has_numbers { NUMBERS } else { 0.0 } + if is_last { 6.0 } else { 18.0 };
+        self.y += area.bottom() + if has_numbers { NUMBERS } else { 0.0 } + if is_last { 6.0 } else { 18.0 };
         strip
     }
 
     /// Writes the number of each sentence below the step that it describes. Returns whether the strip has any.
-    fn number(&self, strip: &mut Strip, area: Area, columns: &Range<usize>) -> bool {
+    fn number(&self, strip: &mut Strip, area: Rect, columns: &Range<usize>) -> bool {
         let place = |(heading, number): (&Heading, usize)| {
             let (event, _) = self.plan.nearest(heading.event).filter(|(_, column)| columns.contains(column))?;
             Some((strip.events.iter().rfind(|(own, _)| *own == event)?.1.x + 7.0, number))
@@ -154,8 +154,8 @@ impl Page<'_> {
         places.sort_by(|a, b| a.0.total_cmp(&b.0));
         let mut free = 0.0_f64;
         for (count, (x, number)) in places.iter().enumerate() {
-            let latest = area.right - NUMBERS * (places.len() - count) as f64 + NUMBERS / 2.0;
-            let at = point(x.max(free).min(latest), area.bottom + 9.0);
+            let latest = area.right() - NUMBERS * (places.len() - count) as f64 + NUMBERS / 2.0;
+            let at = point(x.max(free).min(latest), area.bottom() + 9.0);
             strip.drawing.add(Form::Circle(at, 8.0), Style::hollow(Ink::Text, 0.9));
             strip.drawing.write(Text::new(&number.to_string(), at, Align::Middle, SMALL), Ink::Text);
             free = at.x + NUMBERS;

@@ -3,7 +3,7 @@
 use super::exchange::{Arrow, End, Lane, NoteKind};
 use super::plan::{Action, FLIGHT, MARKER, Plan, Step};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::spacetime::content::{Span, State};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker};
 use crate::text::Font;
@@ -22,7 +22,7 @@ const DESCENT: f64 = 10.0;
 /// Where a strip is drawn.
 pub(crate) struct Frame<'a> {
     /// The ends of the lines, and of the borders of the columns. The headings stand at the top.
-    pub area: Area,
+    pub area: Rect,
     /// The height of each node's line, and then that of the clients, if they have one.
     pub rows: &'a [f64],
     pub spans: &'a [Span],
@@ -54,11 +54,10 @@ impl Plan {
     /// Draws `columns`.
     pub fn draw(&self, columns: Range<usize>, frame: &Frame<'_>) -> Strip {
         let own = &self.columns[columns.clone()];
-        let spare = (frame.area.right - frame.area.left - self.width(columns.clone())).max(0.0);
+        let spare = (frame.area.width - self.width(columns.clone())).max(0.0);
         let rounds = own.iter().filter(|column| column.round.is_some()).count() as f64;
         let stretch = (spare / rounds.max(1.0)).min(STRETCH);
-        let mut edges =
-            vec![frame.area.left + if frame.align == Align::Right { spare - stretch * rounds } else { 0.0 }];
+        let mut edges = vec![frame.area.x + if frame.align == Align::Right { spare - stretch * rounds } else { 0.0 }];
         for column in own {
             edges.push(edges[edges.len() - 1] + column.width + if column.round.is_some() { stretch } else { 0.0 });
         }
@@ -90,8 +89,8 @@ impl Draft<'_> {
     /// Returns the ends of the lines.
     fn ends(&self) -> (f64, f64) {
         let right =
-            if self.frame.align == Align::Right { self.frame.area.right } else { self.edges[self.edges.len() - 1] };
-        (self.frame.area.left, right)
+            if self.frame.align == Align::Right { self.frame.area.right() } else { self.edges[self.edges.len() - 1] };
+        (self.frame.area.x, right)
     }
 
     fn mark(&mut self, marker: Marker, at: Point) {
@@ -102,11 +101,11 @@ impl Draft<'_> {
     fn headings(&mut self) {
         let (area, font) = (self.frame.area, self.plan.font);
         for (column, edges) in self.plan.columns[self.columns.clone()].iter().zip(self.edges.windows(2)) {
-            let border = Form::Line(point(edges[0], area.top), point(edges[0], area.bottom));
+            let border = Form::Line(point(edges[0], area.y), point(edges[0], area.bottom()));
             self.strip.drawing.add(border, Style { faint: true, ..Style::stroked(Stroke::solid(Ink::Guide, 1.0)) });
             let lines = [&column.name].into_iter().chain(&column.details).enumerate();
             for (line, words) in lines.filter(|(_, words)| !words.is_empty()) {
-                let at = point((edges[0] + edges[1]) / 2.0, area.top + (line_height(font) + 1.0) * (line as f64 + 0.5));
+                let at = point((edges[0] + edges[1]) / 2.0, area.y + (line_height(font) + 1.0) * (line as f64 + 0.5));
                 self.strip.drawing.write(Text::new(words, at, Align::Middle, Font(font.0, line == 0)), Ink::Text);
             }
         }
@@ -118,8 +117,8 @@ impl Draft<'_> {
         let told = arrows.filter(|(arrow, _)| arrow.id.is_some_and(|id| frame.told.contains(&id)));
         let columns: BTreeSet<usize> = told.map(|(_, start)| plan.steps[*start].column).collect();
         for place in columns.range(self.columns.clone()).map(|column| column - self.columns.start) {
-            let area = Area { left: self.edges[place], right: self.edges[place + 1], ..frame.area };
-            let area = Area { top: (area.top - 3.0).max(1.0), ..area };
+            let top = (frame.area.y - 3.0).max(1.0);
+            let area = Rect::from_edges(self.edges[place], top, self.edges[place + 1], frame.area.bottom());
             self.strip.drawing.add(Form::Box(area, 6.0), Style::stroked(Stroke::solid(Ink::Soft, 1.2)));
         }
     }
@@ -282,8 +281,8 @@ impl Draft<'_> {
                 self.frame.rows.iter().for_each(|y| self.mark(Marker::Folded, point(middle.x, *y)));
             }
             Action::Note(NoteKind::Network) => {
-                let top = self.frame.area.top + line_height(self.plan.font) + 4.0;
-                self.strip.drawing.line(point(middle.x, top), point(middle.x, self.frame.area.bottom), FAULT);
+                let top = self.frame.area.y + line_height(self.plan.font) + 4.0;
+                self.strip.drawing.line(point(middle.x, top), point(middle.x, self.frame.area.bottom()), FAULT);
             }
             Action::Note(NoteKind::Violation | NoteKind::Fault) => {
                 self.words(step, at.x, Stroke::solid(Ink::Alarm, 1.6))
@@ -303,10 +302,10 @@ impl Draft<'_> {
             return;
         }
         let height = line_height(font) * step.lines.len() as f64 + 5.0;
-        let area = Area::around(point(left + width / 2.0, self.frame.rows[step.lane]), width, height);
+        let area = Rect::around(point(left + width / 2.0, self.frame.rows[step.lane]), width, height);
         self.strip.drawing.add(Form::Box(area, 5.0), Style::hollow(border.ink, border.width));
         for (line, (words, bold)) in step.lines.iter().enumerate() {
-            let at = point(area.middle().x, area.top + 2.5 + line_height(font) * (line as f64 + 0.5));
+            let at = point(area.middle().x, area.y + 2.5 + line_height(font) * (line as f64 + 0.5));
             let ink = if border.ink == Ink::Alarm { Ink::Alarm } else { Ink::Text };
             self.strip.drawing.write(Text::new(words, at, Align::Middle, Font(font.0, *bold)), ink);
         }

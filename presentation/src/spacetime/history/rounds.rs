@@ -2,7 +2,7 @@
 
 use super::{BEFORE, FONT, History, KEPT, NEAR, Window, explain_hover};
 use crate::drawing::{Align, Drawing, Ink, Text, line_height};
-use crate::geometry::{Area, point};
+use crate::geometry::{Rect, point};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
 use crate::spacetime::transcript::Transcript;
@@ -68,14 +68,14 @@ impl History {
         let rows: Vec<f64> = window.rows.iter().copied().chain(clients).collect();
         let headings = (line_height(font) + 1.0) * plan.heading_lines() as f64;
         let top = (clients.map_or(first - OUTSIDE, |y| y - OUTSIDE / 2.0) - headings).max(0.0);
-        let area = Area { left: 0.5, top, right: window.size.0 - 0.5, bottom: last + OUTSIDE };
+        let area = Rect::from_edges(0.5, top, window.size.0 - 0.5, last + OUTSIDE);
         let frame = Frame { area, rows: &rows, spans, align: Align::Right, told: &moment.told };
         let mut strip = plan.draw(start..end, &frame);
         if let Some(y) = clients {
-            let at = point(area.right, y + 3.0 + line_height(font) / 2.0);
+            let at = point(area.right(), y + 3.0 + line_height(font) / 2.0);
             strip.drawing.write(Text::new(words::CLIENT, at, Align::Right, font), Ink::Soft);
         }
-        let corner = point(2.0, area.bottom + 10.0);
+        let corner = point(2.0, area.bottom() + 10.0);
         if plan.columns() == 0 {
             strip.drawing.write(Text::new(words::NO_ROUNDS, corner, Align::Left, font), Ink::Soft);
         }

@@ -3,7 +3,7 @@
 use super::{Draft, Frame, Label};
 use crate::beats::faces::Face;
 use crate::drawing::{Drawing, Form, Stroke, Style};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
 use consensus_engine::simulation::MessageStatus;
@@ -50,7 +50,7 @@ impl Frame<'_> {
 
     /// Returns the part of a line that lies within the area.
     fn clipped(&self, from: Point, to: Point) -> Option<(Point, Point)> {
-        let (left, right) = (self.area.left, self.area.right);
+        let (left, right) = (self.area.x, self.area.right());
         let at = |x: f64| point(x, from.y + (to.y - from.y) * (x - from.x) / (to.x - from.x));
         (to.x >= left && from.x <= right)
             .then(|| (if from.x < left { at(left) } else { from }, if to.x > right { at(right) } else { to }))
@@ -68,7 +68,7 @@ impl Draft<'_> {
         let mut heads = Vec::new();
         for Arrow { message, from, to, marker } in arrows {
             // The head stays clear of a thick line, and of a marker at its tip.
-            let at_marker = self.space.taken[..markers].iter().any(|area| area.overlaps(&Area::around(to, 1.0, 1.0)));
+            let at_marker = self.space.taken[..markers].iter().any(|area| area.meets(Rect::around(to, 1.0, 1.0)));
             let short_by = match marker {
                 Marker::Lost | Marker::InFlight => 0.0,
                 _ if at_marker => 6.5,
@@ -116,7 +116,7 @@ impl Draft<'_> {
                 Marker::Lost => _ = self.marker(marker, tip),
                 _ => {
                     markers::head(&mut ends, from, tip, ink, marker == Marker::InFlight);
-                    heads.extend((!faint).then(|| Area::around(back(short_by + HEAD / 2.0), 7.0, 7.0)));
+                    heads.extend((!faint).then(|| Rect::around(back(short_by + HEAD / 2.0), 7.0, 7.0)));
                 }
             }
             ends.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);

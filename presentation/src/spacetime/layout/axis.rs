@@ -57,10 +57,10 @@ impl Frame<'_> {
             let least = TICKS * f64::from(self.font.0) / scale;
             let mut steps = (0..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
             let step = steps.find(|step| *step as f64 >= least).unwrap_or(u64::MAX);
-            let first = (((self.area.left - origin) / scale).max(0.0).ceil() as u64).div_ceil(step);
+            let first = (((self.area.x - origin) / scale).max(0.0).ceil() as u64).div_ceil(step);
             let values = (first..).map(|count| count.saturating_mul(step));
             let ticks = values.map(|value| (origin + value as f64 * scale, name(value, step)));
-            ticks.take_while(|(x, _)| *x <= self.area.right).collect()
+            ticks.take_while(|(x, _)| *x <= self.area.right()).collect()
         };
         match self.axis {
             Axis::Time { origin, scale } => uniform(origin, scale * 1000.0, &|ms, step| match step {
@@ -87,13 +87,13 @@ impl Draft<'_> {
     pub(super) fn ticks(&mut self) {
         let (frame, stroke) = (self.frame, Stroke::solid(Ink::Guide, 1.0));
         let (area, mut written) = (frame.area, Vec::<Text>::new());
-        self.back.line(point(area.left, area.bottom), point(area.right, area.bottom), stroke);
+        self.back.line(point(area.x, area.bottom()), point(area.right(), area.bottom()), stroke);
         for (x, name) in frame.ticks(self.content.headings.iter().map(|heading| heading.event)) {
-            let at = point(x, area.bottom + 6.0 + line_height(frame.font) / 2.0);
+            let at = point(x, area.bottom() + 6.0 + line_height(frame.font) / 2.0);
             let text = Text::new(&name, at, Align::Middle, frame.font);
-            let apart = |other: &Text| !other.area.widened(16.0).overlaps(&text.area) && other.words != name;
-            if frame.spans(&text.area) && written.iter().all(apart) {
-                self.back.line(point(x, area.bottom), point(x, area.bottom + 4.0), stroke);
+            let apart = |other: &Text| !other.area.widened(16.0).meets(text.area) && other.words != name;
+            if frame.spans(text.area) && written.iter().all(apart) {
+                self.back.line(point(x, area.bottom()), point(x, area.bottom() + 4.0), stroke);
                 written.push(text);
             }
         }

@@ -4,7 +4,7 @@ use super::Draft;
 use super::labels::Rank;
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::english::shortened_lists;
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use indexmap::IndexSet;
 
 /// The widest gap between two messages of one bracket.
@@ -37,8 +37,9 @@ fn ends(messages: &[Folded]) -> (f64, f64) {
 
 impl Draft<'_> {
     /// Returns the space of the brackets and their words.
-    pub(super) fn band(&self) -> Area {
-        Area { top: self.frame.area.bottom - line_height(self.frame.font) - 1.0, ..self.frame.area }
+    pub(super) fn band(&self) -> Rect {
+        let (area, height) = (self.frame.area, line_height(self.frame.font) + 1.0);
+        Rect { y: area.bottom() - height, height, ..area }
     }
 
     /// Draws the brackets. One that has no space for a name joins its nearest neighbour.
@@ -59,8 +60,7 @@ impl Draft<'_> {
             let (Some(text), (left, right), band) = (self.words_of(&groups, index), ends(group), self.band()) else {
                 continue;
             };
-            let [from, to] =
-                [left - OVERHANG, right + OVERHANG].map(|x| point(x.clamp(band.left, band.right), band.top));
+            let [from, to] = [left - OVERHANG, right + OVERHANG].map(|x| point(x.clamp(band.x, band.right()), band.y));
             let up = |at: Point| point(at.x, at.y - OVERHANG);
             for (from, to) in [(up(from), from), (from, to), (to, up(to))] {
                 self.back.line(from, to, Stroke::solid(Ink::Text, 1.0));
@@ -73,14 +73,14 @@ impl Draft<'_> {
     /// Returns the longest words of a group that keep to its half of the gaps on both sides.
     fn words_of(&self, groups: &[Vec<Folded>], index: usize) -> Option<Text> {
         let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[index]));
-        let left = groups[..index].last().map_or(band.left, |before| (ends(before).1 + first + APART) / 2.0);
-        let right = groups.get(index + 1).map_or(band.right, |after| (last + ends(after).0 - APART) / 2.0);
+        let left = groups[..index].last().map_or(band.x, |before| (ends(before).1 + first + APART) / 2.0);
+        let right = groups.get(index + 1).map_or(band.right(), |after| (last + ends(after).0 - APART) / 2.0);
         let names = names(&groups[index]);
         let widest =
             f64::from(font.width(names.last()?)).max(WIDER * (last - first + 2.0 * OVERHANG)).min(right - left);
         let words = names.into_iter().find(|words| f64::from(font.width(words)) <= widest)?;
         let half = f64::from(font.width(&words)) / 2.0;
         let x = ((first + last) / 2.0).min(right - half).max(left + half);
-        Some(Text::new(&words, point(x, band.bottom - line_height(font) / 2.0), Align::Middle, font))
+        Some(Text::new(&words, point(x, band.bottom() - line_height(font) / 2.0), Align::Middle, font))
     }
 }

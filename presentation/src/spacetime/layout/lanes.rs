@@ -2,7 +2,7 @@
 
 use super::{Draft, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Area, point};
+use crate::geometry::{Rect, point};
 use crate::spacetime::content::{Mark, MarkKind, Span, State, Title};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker, VIOLATION};
 use crate::text::Font;
@@ -19,9 +19,9 @@ impl Draft<'_> {
     fn ends(&self, span: &Span) -> Option<(f64, f64)> {
         let frame = self.frame;
         // A solid line would say that the node comes back.
-        let open = if matches!(span.state, State::Down(_)) { frame.area.right } else { frame.end };
-        let left = self.change(span.from).max(frame.area.left);
-        let right = span.to.map_or(open, |to| self.change(to)).min(frame.area.right);
+        let open = if matches!(span.state, State::Down(_)) { frame.area.right() } else { frame.end };
+        let left = self.change(span.from).max(frame.area.x);
+        let right = span.to.map_or(open, |to| self.change(to)).min(frame.area.right());
         (left < right).then_some((left, right))
     }
 
@@ -37,11 +37,11 @@ impl Draft<'_> {
     /// Draws the line of the present. It ends above the words of the brackets.
     pub(super) fn present(&mut self) {
         let Some(x) = self.frame.present else { return };
-        let (top, end) = (point(x, self.frame.area.top), point(x, self.band().top - 4.0));
+        let (top, end) = (point(x, self.frame.area.y), point(x, self.band().y - 4.0));
         self.back.line(top, end, Stroke::solid(Ink::Text, 2.0));
         self.back.add(Form::Circle(end, 4.0), Style::filled(Ink::Text));
-        let line = Area { left: x - 1.0, right: x + 1.0, top: top.y, bottom: end.y };
-        self.space.taken.extend([line, Area::around(end, 8.0, 8.0)]);
+        let line = Rect::from_edges(x - 1.0, top.y, x + 1.0, end.y);
+        self.space.taken.extend([line, Rect::around(end, 8.0, 8.0)]);
     }
 
     /// Draws the times without a leader, the nodes' lines, and the times in which nodes lead or are down.
@@ -49,13 +49,13 @@ impl Draft<'_> {
         let (frame, area) = (self.frame, self.frame.area);
         let spans: Vec<_> = self.content.spans.iter().filter_map(|span| Some((span, self.ends(span)?))).collect();
         for (_, (left, right)) in spans.iter().filter(|(span, _)| matches!(span.state, State::Leaderless)) {
-            let shade = Area { left: *left, right: *right, ..area };
+            let shade = Rect { x: *left, width: right - left, ..area };
             self.back.add(Form::Box(shade, 0.0), Style::filled(Ink::Shade));
             self.shaded.push(shade);
             self.layout.markers.insert(Marker::Leaderless);
         }
         for (node, y) in frame.rows.iter().copied().enumerate() {
-            let (mut x, stroke) = (area.left, Stroke::solid(Ink::Soft, 1.0));
+            let (mut x, stroke) = (area.x, Stroke::solid(Ink::Soft, 1.0));
             for (span, (left, right)) in &spans {
                 if matches!(span.state, State::Down(down) if down.index() == node) {
                     self.back.line(point(x, y), point(*left, y), stroke);
@@ -64,7 +64,7 @@ impl Draft<'_> {
                     x = *right;
                 }
             }
-            self.back.line(point(x, y), point(area.right, y), stroke);
+            self.back.line(point(x, y), point(area.right(), y), stroke);
         }
         for (span, (left, right)) in spans {
             if let State::Lies(liar) = span.state {
@@ -75,7 +75,7 @@ impl Draft<'_> {
             let y = frame.y(node);
             self.layout.markers.insert(Marker::Leads);
             if frame.far {
-                self.block(span, Area::around(point((left + right) / 2.0, y), right - left, self.block_height()));
+                self.block(span, Rect::around(point((left + right) / 2.0, y), right - left, self.block_height()));
             } else {
                 self.back.line(point(left, y), point(right, y), LEADS);
             }
@@ -87,8 +87,8 @@ impl Draft<'_> {
     }
 
     /// Draws the time of a leader as a block, with the lines of its words that fit.
-    fn block(&mut self, span: &Span, block: Area) {
-        let (font, width) = (self.frame.font, block.right - block.left);
+    fn block(&mut self, span: &Span, block: Rect) {
+        let (font, width) = (self.frame.font, block.width);
         let block = block.widened((2.0 - width).max(0.0) / 2.0);
         self.back.add(Form::Box(block, 6.0_f64.min(width / 2.0)), Style::filled(Ink::Soft));
         let height = line_height(font) + 2.0;
@@ -96,7 +96,7 @@ impl Draft<'_> {
         let lines: Vec<_> = span.words.iter().take((self.block_height() / height) as usize).take_while(fits).collect();
         for (line, words) in lines.iter().enumerate() {
             let y = block.middle().y + height * (line as f64 - (lines.len() - 1) as f64 / 2.0);
-            let text = Text::new(words, point(block.left + 10.0, y), Align::Left, Font(font.0, line == 0));
+            let text = Text::new(words, point(block.x + 10.0, y), Align::Left, Font(font.0, line == 0));
             if self.space.take(text.area) {
                 self.front.write(text, Ink::Paper);
             }
@@ -128,8 +128,8 @@ impl Draft<'_> {
                 }
                 MarkKind::Violation | MarkKind::Network | MarkKind::NodeFault => {
                     let violation = mark.kind == MarkKind::Violation;
-                    let foot = if mark.kind == MarkKind::NodeFault { at } else { point(at.x, area.bottom) };
-                    let line = (point(at.x, area.top), foot);
+                    let foot = if mark.kind == MarkKind::NodeFault { at } else { point(at.x, area.bottom()) };
+                    let line = (point(at.x, area.y), foot);
                     // Faults that come together share a line.
                     if !self.space.guides.iter().any(|(_, end)| (end.x - at.x).abs() < 4.0 && end.y >= line.1.y) {
                         self.back.line(line.0, line.1, if violation { VIOLATION } else { FAULT });
@@ -154,7 +154,7 @@ impl Draft<'_> {
 
     /// Returns the middles of the lines of text that fit above the area, from the lowest one on.
     fn header_lines(&self) -> impl Iterator<Item = f64> + use<> {
-        let (top, height) = (self.frame.area.top, line_height(self.frame.font) + 6.0);
+        let (top, height) = (self.frame.area.y, line_height(self.frame.font) + 6.0);
         (0..(self.frame.header / height) as u32).map(move |line| top - height * (f64::from(line) + 0.5))
     }
 
@@ -173,7 +173,7 @@ impl Draft<'_> {
                     Title::Number(number) => places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|shift| {
                         let at = point(event.x + shift * (2.0 * NUMBER + 1.0), y);
                         let text = Text::new(&number.to_string(), at, Align::Middle, frame.font);
-                        (Area::around(at, 2.0 * NUMBER, 2.0 * NUMBER), text)
+                        (Rect::around(at, 2.0 * NUMBER, 2.0 * NUMBER), text)
                     })),
                     Title::Name(name) | Title::Aside(name) => {
                         places.extend([(Align::Left, -2.0), (Align::Right, 2.0)].map(|(align, by)| {
@@ -184,23 +184,23 @@ impl Draft<'_> {
                 }
             }
             let (left, right) = (event.x - 0.5, event.x + 0.5);
-            let pole = |area: &Area| Area { left, right, top: area.bottom, bottom: frame.area.top };
+            let pole = |area: Rect| Rect::from_edges(left, area.bottom(), right, frame.area.y);
             let numbered = matches!(heading.title, Title::Number(_));
-            let free = |(area, _): &(Area, Text)| {
-                frame.spans(area) && self.space.is_free(area) && (numbered || self.space.is_free(&pole(area)))
+            let free = |(area, _): &(Rect, Text)| {
+                frame.spans(*area) && self.space.is_free(*area) && (numbered || self.space.is_free(pole(*area)))
             };
             let Some((area, text)) = places.into_iter().find(free) else {
                 self.layout.left_out += 1;
                 continue;
             };
             self.space.taken.push(area);
-            let (stroke, corner) = (Stroke::solid(Ink::Guide, 0.7), point(event.x, frame.area.top));
+            let (stroke, corner) = (Stroke::solid(Ink::Guide, 0.7), point(event.x, frame.area.y));
             if numbered {
                 self.back.line(area.middle(), corner, stroke);
                 self.front.add(Form::Circle(area.middle(), NUMBER - 0.5), Style::hollow(Ink::Text, 0.9));
             } else {
-                self.back.line(point(event.x, area.bottom), corner, stroke);
-                self.space.taken.push(pole(&area));
+                self.back.line(point(event.x, area.bottom()), corner, stroke);
+                self.space.taken.push(pole(area));
             }
             if !self.space.guides.iter().any(|(_, end)| (end.x - event.x).abs() < 1.0 && end.y >= event.y) {
                 self.back.line(corner, event, stroke);
@@ -223,14 +223,14 @@ impl Draft<'_> {
                 State::Down(node) => {
                     let at = point(left + 12.0, frame.y(node) - 4.0 - line_height(frame.font) / 2.0);
                     let text = Text::new(words, at, Align::Left, frame.font);
-                    let fits = text.area.right < right && frame.lane > 2.0 * line_height(frame.font);
+                    let fits = text.area.right() < right && frame.lane > 2.0 * line_height(frame.font);
                     (fits.then_some(text).into_iter().collect(), Ink::Soft)
                 }
                 State::Leads(_) | State::Lies(_) => continue,
             };
             let free = |text: &Text| {
-                frame.spans(&text.area)
-                    && space::crossing(&self.space.arrows, &text.area) == 0
+                frame.spans(text.area)
+                    && space::crossing(&self.space.arrows, text.area) == 0
                     && self.space.take(text.area.widened(4.0))
             };
             if let Some(text) = places.into_iter().find(free) {

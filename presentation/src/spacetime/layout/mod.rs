@@ -19,7 +19,7 @@ pub(crate) use labels::Label;
 use super::content::Content;
 use super::markers::Marker;
 use crate::drawing::Drawing;
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Trace;
@@ -31,7 +31,7 @@ pub(crate) struct Frame<'a> {
     pub trace: &'a Trace,
     pub axis: Axis<'a>,
     /// The ends of the nodes' lines, and the space above and below them that labels may use.
-    pub area: Area,
+    pub area: Rect,
     /// The space for headings above the area.
     pub header: f64,
     /// The height of each node's line, by its number.
@@ -70,12 +70,12 @@ impl Frame<'_> {
     }
 
     pub fn shows(&self, x: f64) -> bool {
-        (self.area.left..=self.area.right).contains(&x)
+        (self.area.x..=self.area.right()).contains(&x)
     }
 
     /// Returns whether an area lies between the left and the right edge.
-    fn spans(&self, area: &Area) -> bool {
-        self.shows(area.left) && self.shows(area.right)
+    fn spans(&self, area: Rect) -> bool {
+        self.shows(area.x) && self.shows(area.right())
     }
 }
 
@@ -114,9 +114,9 @@ struct Draft<'a> {
     /// The labels of the messages that were sent earlier.
     arrivals: Vec<Label>,
     /// The times without a leader.
-    shaded: Vec<Area>,
+    shaded: Vec<Rect>,
     /// The labels so far, each with its event.
-    labelled: Vec<(Point, Area)>,
+    labelled: Vec<(Point, Rect)>,
     layout: Layout,
 }
 

@@ -4,7 +4,7 @@ use super::folds::Folded;
 use super::labels::{AT_ONCE, Label, Rank};
 use super::{Cramped, Draft, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use consensus_engine::protocol::NodeId;
 
 /// The distance between a node's line and the nearest label.
@@ -43,10 +43,10 @@ const CROWDING_COST: f64 = 1000.0;
 struct Spot<'a> {
     at: Point,
     lines: &'a [String],
-    area: Area,
+    area: Rect,
     align: Align,
     /// The line from the event to the label.
-    pole: Area,
+    pole: Rect,
     /// The numbers of arrows and of other lines that it hides.
     hides: (usize, usize),
     /// Whether it stands away from its line, where it can be taken for the label of another event.
@@ -123,18 +123,18 @@ impl Draft<'_> {
             let (width, height) = (label.width(lines, frame.font), line * lines.len() as f64);
             for (tier, side) in (0..tiers).flat_map(|tier| [(tier, -1.0), (tier, 1.0)]) {
                 let near = at.y + side * (CLEAR + f64::from(tier) * (line + 0.5));
-                let mut area = Area::around(point(at.x, near + side * height / 2.0), width, height);
+                let mut area = Rect::around(point(at.x, near + side * height / 2.0), width, height);
                 let is_covered =
                     |y: &f64| *y != at.y && (*y - at.y) * side > 0.0 && (*y - near) * side < height + CLEAR / 2.0;
                 if frame.rows.iter().any(is_covered) {
                     continue;
                 }
                 let (top, bottom) = if side < 0.0 { (near, at.y - CLEAR) } else { (at.y + CLEAR, near) };
-                let pole = Area { left: at.x - 1.0, right: at.x + 1.0, top, bottom };
+                let pole = Rect::from_edges(at.x - 1.0, top, at.x + 1.0, bottom);
                 // A label may join the others of its event, whose pole then carries it.
-                let joint = Area::around(point(at.x, near), 2.0 * SLACK, SLACK);
-                let stacked = self.labelled.iter().any(|(event, other)| *event == at && other.overlaps(&joint));
-                let pole = if stacked { Area { bottom: top, ..pole } } else { pole };
+                let joint = Rect::around(point(at.x, near), 2.0 * SLACK, SLACK);
+                let stacked = self.labelled.iter().any(|(event, other)| *event == at && other.meets(joint));
+                let pole = if stacked { Rect { height: 0.0, ..pole } } else { pole };
                 let astray = tier > 0 && !stacked;
                 if astray && frame.folds {
                     continue;
@@ -142,17 +142,17 @@ impl Draft<'_> {
                 let sides = |gap: f64| [(Align::Left, at.x + gap), (Align::Right, at.x - gap - width)];
                 let beside = [-SLACK, SLACK / 2.0, BESIDE_PRESENT, BESIDE_HEAD].map(sides);
                 for &(align, left) in [(Align::Middle, at.x - width / 2.0)].iter().chain(beside.as_flattened()) {
-                    let left = left.min(frame.area.right - width).max(frame.area.left);
+                    let left = left.min(frame.area.right() - width).max(frame.area.x);
                     if frame.folds && label.begins && left < at.x - (SLACK + 0.5) {
                         continue;
                     }
-                    (area.left, area.right) = (left, left + width);
-                    let free = space.is_free(&area.widened(APART)) && (tier == 0 || stacked || space.is_free(&pole));
-                    if !free || !frame.area.widened(0.01).contains(&area) {
+                    area.x = left;
+                    let free = space.is_free(area.widened(APART)) && (tier == 0 || stacked || space.is_free(pole));
+                    if !free || !frame.area.widened(0.01).contains(area) {
                         continue;
                     }
                     let hides =
-                        (space::crossing(&space.arrows, &area.widened(1.0)), space::crossing(&space.guides, &area));
+                        (space::crossing(&space.arrows, area.widened(1.0)), space::crossing(&space.guides, area));
                     let aside = (left - at.x).max(at.x - left - width) > SLACK;
                     if aside && frame.folds && !label.on_arrival
                         || hides.0 > frame.most_hidden.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 })
@@ -174,28 +174,29 @@ impl Draft<'_> {
     }
 
     /// Hides the lines in an area, but not the background.
-    pub(super) fn clear(&mut self, area: Area) {
+    pub(super) fn clear(&mut self, area: Rect) {
         self.front.add(Form::Box(area, 0.0), Style::filled(Ink::Paper));
-        for shade in self.shaded.iter().filter(|shade| shade.overlaps(&area)) {
-            let part = Area { left: area.left.max(shade.left), right: area.right.min(shade.right), ..area };
+        for shade in self.shaded.iter().filter(|shade| shade.meets(area)) {
+            let (left, right) = (area.x.max(shade.x), area.right().min(shade.right()));
+            let part = Rect { x: left, width: right - left, ..area };
             self.front.add(Form::Box(part, 0.0), Style::filled(Ink::Shade));
         }
     }
 
     fn label(&mut self, label: &Label, Spot { at, lines, area, align, pole, hides, .. }: &Spot<'_>) {
         let font = label.font(self.frame.font);
-        let near = if area.top > at.y { area.top } else { area.bottom };
-        if (near - at.y).abs() < CLEAR + 1.0 || pole.top < pole.bottom {
+        let near = if area.y > at.y { area.y } else { area.bottom() };
+        if (near - at.y).abs() < CLEAR + 1.0 || pole.height > 0.0 {
             self.back.line(*at, point(at.x, near), Stroke::solid(Ink::Soft, 0.7));
         }
         self.labelled.push((*at, *area));
         for (line, words) in lines.iter().enumerate() {
             let x = match align {
-                Align::Left => area.left,
+                Align::Left => area.x,
                 Align::Middle => area.middle().x,
-                Align::Right => area.right,
+                Align::Right => area.right(),
             };
-            let text = Text::new(words, point(x, area.top + line_height(font) * (line as f64 + 0.5)), *align, font);
+            let text = Text::new(words, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
             // The history has faint arrows behind it.
             if *hides != (0, 0) || self.frame.worded {
                 self.clear(text.area);
@@ -203,6 +204,6 @@ impl Draft<'_> {
             self.front.write(text, label.ink);
         }
         self.space.taken.push(*area);
-        self.space.taken.extend((pole.top < pole.bottom).then_some(*pole));
+        self.space.taken.extend((pole.height > 0.0).then_some(*pole));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Draft, space};
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
-use crate::geometry::{Area, Point, point};
+use crate::geometry::{Point, Rect, point};
 use crate::spacetime::clocks::counts;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
@@ -52,9 +52,9 @@ impl Draft<'_> {
             let future = chosen.future_begins[node.index()]
                 .map(|first| (Marker::Future, x(first) - overhang(first), frame.end + OVERHANG));
             for (marker, left, right) in past.into_iter().chain(future) {
-                let (left, right, y) = (left.max(frame.area.left), right.min(frame.area.right), frame.y(node));
+                let (left, right, y) = (left.max(frame.area.x), right.min(frame.area.right()), frame.y(node));
                 if left < right {
-                    marker.draw_band(&mut self.back, Area { left, right, top: y - BAND, bottom: y + BAND });
+                    marker.draw_band(&mut self.back, Rect::from_edges(left, y - BAND, right, y + BAND));
                 }
             }
         }
@@ -79,7 +79,7 @@ impl Draft<'_> {
             self.space.taken.push(text.area.widened(2.0));
             self.clear(text.area);
             if text.area.middle().y != at.y {
-                let near = at.y + CLEAR.copysign(text.area.top - at.y);
+                let near = at.y + CLEAR.copysign(text.area.y - at.y);
                 self.ends.line(at, point(at.x, near), Stroke::solid(Ink::Text, 1.0));
             }
             self.front.write(text, Ink::Text);
@@ -96,13 +96,12 @@ impl Draft<'_> {
         } else {
             // Between close lines, a label could belong to either. It stands on its own line, after its event.
             let beside = text(Align::Left, CLEAR, 0.0);
-            Vec::from_iter((beside.area.right + CLEAR < at.x + gap).then_some(beside))
+            Vec::from_iter((beside.area.right() + CLEAR < at.x + gap).then_some(beside))
         };
-        let labels = Area { bottom: self.band().top - 4.0, ..frame.area };
-        let free = |text: &Text| labels.contains(&text.area) && self.space.is_free(&text.area.widened(2.0));
-        let cost = |text: &Text| {
-            space::crossing(&self.space.arrows, &text.area) + 2 * usize::from(text.align != Align::Middle)
-        };
+        let labels = Rect { height: self.band().y - 4.0 - frame.area.y, ..frame.area };
+        let free = |text: &Text| labels.contains(text.area) && self.space.is_free(text.area.widened(2.0));
+        let cost =
+            |text: &Text| space::crossing(&self.space.arrows, text.area) + 2 * usize::from(text.align != Align::Middle);
         places.into_iter().filter(free).min_by_key(cost)
     }
 }
