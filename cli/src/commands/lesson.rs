@@ -97,8 +97,8 @@ fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<(), String> {
     let Slide { run, narration } = match entry {
         DeckEntry::Slide(slide) => slide,
         DeckEntry::File(name) => match Name::new(Part::Scenario, name).find(find)?.item {
-            Value::String(link) => Slide { run: Run::Link(link), narration: None },
-            scenario => Slide { run: Run::from_file(&scenario.to_string())?, narration: None },
+            Value::String(link) => Slide::of(Run::Link(link)),
+            scenario => Slide::of(Run::from_file(&scenario.to_string())?),
         },
     };
     let (recording, remark) = match run {

@@ -23,10 +23,12 @@ impl Deck {
 impl From<DeckFile> for Deck {
     fn from(DeckFile { title, entries }: DeckFile) -> Deck {
         let slide = |entry| match entry {
-            DeckEntry::Slide(internal::Slide { run: Run::Link(link), narration: Some(narration) }) => {
-                Slide::Run(Run::Link(format!("{link}{PARAMETER}{}", encode(&narration))))
-            }
-            DeckEntry::Slide(slide) => Slide::Run(slide.run),
+            DeckEntry::Slide(internal::Slide { run, narration }) => Slide::Run(match (&run, narration) {
+                (Run::Link(link), Some(narration)) if run.narration().as_ref() != Some(&narration) => {
+                    Run::Link(format!("{link}{PARAMETER}{}", encode(&narration)))
+                }
+                _ => run,
+            }),
             DeckEntry::File(path) => Slide::File(path),
         };
         Deck { title, slides: entries.into_iter().map(slide).collect() }
@@ -50,7 +52,7 @@ impl Run {
     /// Returns the caption and the stops of the slide, if its entry in the deck has them.
     pub fn narration(&self) -> Option<Narration> {
         let Run::Link(link) = self else { return None };
-        let json = json::parse(&BASE64URL.decode(link.rsplit_once(PARAMETER)?.1).ok()?).ok()?;
+        let json = json::parse(&BASE64URL.decode(link.rsplit_once(PARAMETER)?.1.trim_end()).ok()?).ok()?;
         Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 }

@@ -42,6 +42,6 @@ impl Place {
 impl Player {
     /// Takes the caption and the stops of the slide whose run has just been opened, if it has some.
     pub fn narrate(&mut self, slide: &Run) {
-        self.narrate_slide(&Slide { run: slide.clone(), narration: slide.narration() });
+        self.narrate_slide(&Slide::of(slide.clone()));
     }
 }

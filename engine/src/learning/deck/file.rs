@@ -35,6 +35,13 @@ pub struct Slide {
     pub narration: Option<Narration>,
 }
 
+impl Slide {
+    /// Returns the slide of a bare run. A link can carry a narration itself.
+    pub fn of(run: Run) -> Slide {
+        Slide { narration: run.narration(), run }
+    }
+}
+
 impl DeckFile {
     /// Reads the deck of a collection. Returns `None` if it lists no scenarios.
     pub fn from_json(text: &str) -> Result<Option<DeckFile>, String> {
@@ -70,7 +77,7 @@ fn entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, String> {
             shipped.scenario().map(Run::scenario)
         }
     };
-    Ok(DeckEntry::Slide(Slide { run: run.map_err(|sentence| format!("{path}: {sentence}"))?, narration: None }))
+    Ok(DeckEntry::Slide(Slide::of(run.map_err(|sentence| format!("{path}: {sentence}"))?)))
 }
 
 fn narrated(json: &Value, path: &Path<'_>) -> Result<Slide, String> {
