@@ -56,7 +56,7 @@ test("a draft in the form that 84d26dc stored is opened", async () => {
   await page.context().close();
 });
 
-for (const commit of ["4c40431", "d673a65", "94759b9", "9c5e5465"]) {
+for (const commit of ["4c40431", "d673a65", "94759b9", "9c5e5465", "cbdc340a"]) {
   test(`a link of ${commit} opens the same run on the page`, async () => {
     const { link, events, hash } = JSON.parse(stored(`${commit}/links.jsonl`).split("\n")[0]);
     const page = await open(stage, { address: `?view=embed${link}`, reducedMotion: "reduce" });
@@ -146,4 +146,36 @@ test("the learner's record of 9c5e5465 is whole, in the browser and from its fil
   await button(kept, "Open your solved run to hand it in").click();
   await headline(kept, /^Solved/);
   [kept, other].forEach(assertQuiet);
+});
+
+test("the learner's record of cbdc340a keeps the steps that are done, in the browser and from its file", async (t) => {
+  const progress = stored("cbdc340a/progress.json");
+  const [kept, other] = [await visit(t, "?page=lessons", stored("cbdc340a/learner.json")), await visit(t, "?page=lessons")];
+  await upload(other, progress);
+  for (const page of [kept, other]) {
+    await button(page, /^Continue: .*step 2 of/).waitFor();
+    assert.equal((await download(page, "Save your progress as a file")).toString(), progress);
+    assertQuiet(page);
+  }
+});
+
+test("a course of cbdc340a keeps its language and the name of its ID, in the editor and for students", async (t) => {
+  const lecturer = await visit(t, "?page=teach");
+  await openFile(lecturer, stored("cbdc340a/course.json"));
+  assert.equal((await download(lecturer, "Save your copy")).toString(), stored("cbdc340a/course.json"));
+  const student = await visit(t, "?page=lessons");
+  await upload(student, stored("cbdc340a/course-for-students.json"));
+  await student.locator("main :lang(de)", { hasText: "Übung" }).first().waitFor();
+  await student.locator("[data-challenge=unseat]").click();
+  await student.getByLabel(/Matrikelnummer/).waitFor();
+  [lecturer, student].forEach(assertQuiet);
+});
+
+test("a deck of bare links with a narration has each caption at the same moment", async (t) => {
+  const deck = JSON.parse(sample("deck"));
+  const bare = ({ link, ...narration }) => `${link}&narration=${Buffer.from(JSON.stringify(narration)).toString("base64url")}`;
+  const page = await visit(t, "");
+  await page.route("**/bare.json*", (route) => route.fulfill({ json: { ...deck, scenarios: deck.scenarios.map(bare) } }));
+  await page.goto(`${stage.host.url}?deck=bare.json`);
+  assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
 });

@@ -13,9 +13,14 @@ fn has(value: &Value, path: &[&str]) -> bool {
 
 #[test]
 fn released_command_lines_keep_their_exit_codes_and_fields() {
-    let folder = repository("tests/released/94759b9");
+    check_command_lines("94759b9", 42);
+    check_command_lines("cbdc340a", 8);
+}
+
+fn check_command_lines(commit: &str, count: usize) {
+    let folder = repository(&format!("tests/released/{commit}"));
     let lines = std::fs::read_to_string(format!("{folder}/commands.jsonl")).unwrap();
-    assert!(lines.lines().count() >= 42);
+    assert!(lines.lines().count() >= count);
     for line in lines.lines() {
         let released: Value = line.parse().unwrap();
         let strings = |name: &str| released[name].as_array().into_iter().flatten().map(|it| it.as_str().unwrap());
@@ -60,5 +65,36 @@ fn files_that_the_editors_of_9c5e5465_have_saved_play_without_mistakes() {
         let (code, _, notices) =
             outcome(&["grade", &path(name), solution.trim(), "--challenge", "raft-challenge-fffa"]);
         assert_eq!(code, 0, "{name}: {notices}");
+    }
+}
+
+/// Returns whether `now` has all that `then` had. Objects may have gained fields.
+fn extends(now: &Value, then: &Value) -> bool {
+    match (now, then) {
+        (Value::Object(_), Value::Object(then)) => then.iter().all(|(name, then)| extends(&now[name], then)),
+        (Value::Array(now), Value::Array(then)) => {
+            now.len() == then.len() && now.iter().zip(then).all(|(now, then)| extends(now, then))
+        }
+        _ => now == then,
+    }
+}
+
+#[test]
+fn a_trace_has_all_that_cbdc340a_has_printed() {
+    let path = |name: &str| repository(&format!("tests/released/cbdc340a/{name}"));
+    let (now, then) =
+        (good(&["trace", &path("trace-run.json")]), std::fs::read_to_string(path("trace.jsonl")).unwrap());
+    assert_eq!(now.lines().count(), then.lines().count());
+    for (now, then) in now.lines().zip(then.lines()) {
+        assert!(extends(&now.parse().unwrap(), &then.parse().unwrap()), "{now}\n{then}");
+    }
+}
+
+#[test]
+fn links_that_cbdc340a_has_stamped_count_for_the_same_version_of_their_task() {
+    let path = |name: &str| repository(&format!("tests/released/cbdc340a/{name}"));
+    for (task, class) in [("unseat-a-leader.json", "solved.csv"), ("two-leaders-in-one-term.json", "claimed.csv")] {
+        let rows: Value = good(&["grade", &path(task), "--submissions", &path(class), "--json"]).parse().unwrap();
+        assert_eq!([&rows[0]["status"], &rows[0]["flags"]], [&json!("met"), &json!([])], "{task}");
     }
 }

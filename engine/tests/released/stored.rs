@@ -2,6 +2,7 @@
 
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::grade::grade;
+use consensus_engine::learning::internal::{DeckEntry, DeckFile};
 use consensus_engine::learning::{Challenge, Collection, Deck, Lesson};
 use consensus_engine::scenario::{library, link};
 use consensus_engine::{Recording, Scenario, Session};
@@ -37,7 +38,7 @@ fn assert_same_run(recording: Result<Recording, String>, line: &Value, name: &st
 #[test]
 fn stored_scenarios_give_the_same_runs() {
     let lines = stored("scenarios.jsonl");
-    assert!(lines.len() >= 286);
+    assert!(lines.len() >= 365);
     for line in &lines {
         assert_same_run(Scenario::from_json(line["file"].to_string()).map(Recording::new), line, text(&line["name"]));
     }
@@ -46,7 +47,7 @@ fn stored_scenarios_give_the_same_runs() {
 #[test]
 fn stored_links_give_the_same_runs() {
     let lines = stored("links.jsonl");
-    assert!(lines.len() >= 66);
+    assert!(lines.len() >= 68);
     for line in &lines {
         let link = text(&line["link"]);
         assert_same_run(link::decode(link).map(|(recording, _)| recording), line, link);
@@ -56,7 +57,7 @@ fn stored_links_give_the_same_runs() {
 #[test]
 fn stored_lessons_play() {
     let lines = learning("lesson");
-    assert!(lines.len() >= 49);
+    assert!(lines.len() >= 79);
     for line in &lines {
         let played = Lesson::from_json(&line["file"].to_string()).and_then(|lesson| lesson.check());
         assert_eq!(played, Ok(()), "{}", line["file"]["id"]);
@@ -88,11 +89,26 @@ fn stored_captions_stand_at_the_same_moments() {
     assert_eq!(json!(moments), file("moments.json").parse::<Value>().unwrap()["deck"]);
 }
 
+/// A program of 9c5e5465 gets the slides of a deck as links, and can store those in a deck of its own.
+#[test]
+fn a_bare_link_with_a_narration_keeps_its_caption() {
+    let file = std::fs::read_to_string(repository().join("tests/released/9c5e5465/deck.json")).unwrap();
+    let deck = Deck::from_json(&file).unwrap().unwrap();
+    let link = |slide: &Slide| if let Slide::Run(Run::Link(link)) = slide { link.clone() } else { panic!("no link") };
+    let bare = json!({"version": 1, "title": deck.title, "scenarios": Vec::from_iter(deck.slides.iter().map(link))});
+    let narrations = |text: &str| {
+        let narration = |entry| if let DeckEntry::Slide(slide) = entry { slide.narration } else { None };
+        Vec::from_iter(DeckFile::from_json(text).unwrap().unwrap().entries.into_iter().map(narration))
+    };
+    assert_eq!(narrations(&bare.to_string()), narrations(&file));
+    assert_eq!(Deck::from_json(&bare.to_string()), Ok(Some(deck)));
+}
+
 /// Homework that was right stays right, against the lecturer's old file and against the challenge that is shipped today.
 #[test]
 fn stored_solutions_meet_their_challenges() {
     let lines = learning("challenge");
-    assert!(lines.len() >= 94);
+    assert!(lines.len() >= 123);
     for line in &lines {
         let id = text(&line["file"]["id"]);
         let shipped = std::fs::read_to_string(repository().join(format!("www/challenges/{id}.json"))).expect(id);
@@ -115,7 +131,7 @@ fn released_names_are_still_shipped() {
         assert!(repository().join(format!("www/lessons/{id}.json")).exists(), "{id}");
     }
     let file = |commit| std::fs::read_to_string(repository().join(format!("tests/released/{commit}/scenarios.jsonl")));
-    let scenarios = ["94759b9", "9c5e5465"].map(|commit| file(commit).unwrap()).concat();
+    let scenarios = ["94759b9", "9c5e5465", "cbdc340a"].map(|commit| file(commit).unwrap()).concat();
     for line in scenarios.lines().map(|line| line.parse::<Value>().unwrap()) {
         let name = text(&line["name"]);
         assert!(library::find(name.trim_start_matches("bugs/")).is_some(), "{name}");
