@@ -6,29 +6,34 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join, resolve } from "node:path";
 import { checksum } from "../www/scripts/loader/checksum.mjs";
 import {
-  BINDINGS, FILE_LIST, FIRST_PART, LICENCES, MANUAL, PROGRAM, REST, SECTIONS, SERVICE_WORKER, SINGLE_FILE,
+  BINDINGS, COPIES, FILE_LIST, FIRST_PART, LICENCES, MANUAL, PROGRAM, REST, SECTIONS, SERVICE_WORKER, SINGLE_FILE,
 } from "../www/scripts/loader/names.mjs";
 import { bundle, bundledPackages, PLACEHOLDER, WWW } from "./bundles.mjs";
-import { CLASSIC_SCRIPTS, DERIVED, DERIVED_FROM, FOLDERS, FOR_MANUAL, FOR_OTHERS, ON_FIRST_USE } from "./contents.mjs";
+import { CLASSIC_SCRIPTS, COPIED, DERIVED, DERIVED_FROM, FOLDERS, FOR_MANUAL, FOR_OTHERS, ON_FIRST_USE } from "./contents.mjs";
 import { filesIn } from "./folder.mjs";
 import { hostedPage } from "./html.mjs";
 import { licences } from "./licences/site.mjs";
 import { manual } from "./manual/build.mjs";
 import { singleFile } from "./single-file.mjs";
-import { split } from "./split.mjs";
+import { split, unsplit } from "./split/index.mjs";
 import { stampModule, stampProgram, stampStyles, unstampModule, unstampProgram } from "./stamps.mjs";
 
 const folder = resolve(process.argv[2] ?? process.env.TRUNK_STAGING_DIR ?? join(WWW, "../dist"));
 if (!existsSync(join(folder, PROGRAM))) {
-  console.error(`${folder} has no ${PROGRAM}. Build it first: cargo xtask build`);
+  console.error(`${folder} has no ${PROGRAM}. Build it first: trunk build`);
   process.exit(1);
 }
+
+/** A build without `--release` is not worth the time of a split or of the best compression. */
+const quick = process.env.TRUNK_PROFILE === "debug";
 
 /** @type {Map<string, Buffer>} */
 const data = new Map();
 for (const name of FOLDERS.filter((name) => existsSync(join(WWW, name)))) {
   for (const [path, bytes] of filesIn(join(WWW, name))) data.set(`${name}/${path}`, bytes);
 }
+const copied = [...data].filter(([name]) => COPIED.test(name)).map(([name, bytes]) => [name, bytes.toString()]);
+data.set(COPIES, Buffer.from(JSON.stringify(Object.fromEntries(copied))));
 for (const [name, derive] of Object.entries(DERIVED)) data.set(name, Buffer.from(await derive()));
 
 const { whole: program, parts } = programs();
@@ -62,8 +67,8 @@ for (const [name, bytes] of [...parts, /** @type {const} */ ([PROGRAM, program])
 for (const [name, text] of modules) site.set(name, stampModule(text, id));
 for (const [name, text] of entries) site.set(name, text.replaceAll(PLACEHOLDER, id));
 for (const [name, text] of styles) site.set(name, stampStyles(text, id));
-const packed = new Map([...data].filter(([name]) => !FOR_OTHERS.test(name))).set(PROGRAM, program);
-site.set(SINGLE_FILE, await singleFile({ id, modules, styles, data: packed }));
+const packed = new Map([...data].filter(([name]) => !FOR_OTHERS.test(name) && name !== COPIES)).set(PROGRAM, program);
+site.set(SINGLE_FILE, await singleFile({ id, modules, styles, data: packed, quick }));
 site.set(FILE_LIST, JSON.stringify({ build: id, files: checksums([...site]) }));
 
 const STORED_LATER = [...site.keys()].filter((name) => book.files.has(name) || book.pictures.has(name) || FOR_MANUAL.test(name));
@@ -80,16 +85,15 @@ for (const [name, content] of site) {
 /** Returns the program and its parts. A site that is complete has them already. */
 function programs() {
   const read = (/** @type {string} */ name) => unstampProgram(readFileSync(join(folder, name)), PLACEHOLDER);
-  if (!existsSync(join(folder, REST))) return split(read(PROGRAM));
+  if (!existsSync(join(folder, REST))) return (quick ? unsplit : split)(read(PROGRAM));
   return { whole: read(PROGRAM), parts: new Map([FIRST_PART, REST].map((name) => [name, read(name)])) };
 }
 
-/** Returns the JavaScript of wasm-bindgen, minified, with the two inner functions that `parts.js` needs. */
+/** Returns the JavaScript of wasm-bindgen, minified. */
 async function bindings() {
   const text = readFileSync(join(folder, BINDINGS), "utf8");
   const earlier = unstampModule(text);
-  const inner = "export { __wbg_get_imports as playgroundImports, __wbg_finalize_init as playgroundStart };";
-  return earlier === text ? (await transform(`${text}\n${inner}`, { minify: true, format: "esm" })).code : earlier;
+  return earlier === text ? (await transform(text, { minify: true, format: "esm" })).code : earlier;
 }
 
 /** @param {[string, Buffer | string][]} files */

@@ -6,13 +6,12 @@ import { serialize } from "parse5";
 import { bundle, headScript, inline, WWW } from "./bundles.mjs";
 import { append, create, elements, find, remove, replace, setAttribute } from "./dom.mjs";
 import { policyElement, template } from "./html.mjs";
-import { LARGE_BYTES } from "./split.mjs";
 
 /**
  * Returns the single file.
- * @param {{id: string, modules: Map<string, string>, styles: Map<string, string>, data: Map<string, Buffer>}} site
+ * @param {{id: string, modules: Map<string, string>, styles: Map<string, string>, data: Map<string, Buffer>, quick: boolean}} site
  */
-export async function singleFile({ id, modules, styles, data }) {
+export async function singleFile({ id, modules, styles, data, quick }) {
   const [head, script] = await Promise.all([headScript(""), oneScript(id, modules)]);
   const policy = [
     "default-src 'none'",
@@ -37,7 +36,7 @@ export async function singleFile({ id, modules, styles, data }) {
   replace(ownPolicy, ownPolicy, create("script", {}, head));
   remove(find(page, "script", { id: "boot" }));
   const files = [...data].map(([name, bytes]) => {
-    const base64 = gzipSync(bytes, { level: bytes.length > LARGE_BYTES ? 1 : 9 }).toString("base64");
+    const base64 = gzipSync(bytes, { level: quick ? 1 : 9 }).toString("base64");
     return create("script", { type: "text/plain", "data-file": name, "data-gzip": "" }, base64);
   });
   append(find(page, "body"), ...files, create("script", { id: "boot" }, script));

@@ -266,7 +266,7 @@ impl WorkerHandle {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
             if event.data().is_null() {
                 // `worker.js` asks for the program.
-                let _ = starting.post_message(&wasm_bindgen::module());
+                let _ = starting.post_message(&crate::parts::compiled());
             } else if let (Some(inner), Some(reply)) = (weak.upgrade(), read(&event.data())) {
                 hear(&inner, reply);
             }

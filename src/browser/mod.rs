@@ -8,6 +8,7 @@
 //! - `components`, `canvas`: what a person sees; canvases are drawn outside the virtual DOM.
 //! - `checker`: searches, in a worker or in slices on the page.
 //! - `files`, `storage`: the site's own files and bundles, loaded on demand; what the browser keeps.
+//! - `parts`: the two parts in which a hosted page loads the program.
 //! - `host`: what the page around a frame can do.
 //! - `js`: the engine for the JavaScript of other pages.
 
@@ -26,6 +27,7 @@ pub(crate) mod host;
 pub mod js;
 pub(crate) mod learner;
 pub(crate) mod panic_panel;
+pub(crate) mod parts;
 pub(crate) mod places;
 pub(crate) mod playback;
 pub(crate) mod results;

@@ -1,34 +1,33 @@
-// Joins the two parts into which `bundler/split.mjs` has split the Rust program.
+// Joins the two parts into which `bundler/split/` has cut the Rust program.
+
+/** @typedef {{first: WebAssembly.Module, rest?: WebAssembly.Module}} Parts */
 
 /**
- * @typedef {{first: WebAssembly.Module, rest?: WebAssembly.Module}} Parts
- *
- * @typedef {object} Bindings The JavaScript of wasm-bindgen, with two of its inner functions.
- * @property {() => WebAssembly.Imports} playgroundImports
- * @property {(instance: WebAssembly.Instance, module: Parts) => void} playgroundStart The page hands `module` to its worker.
- */
-
-/**
- * Starts the program. Returns the function that adds the rest, if `parts` lacks it.
- * @param {Bindings} bindings
+ * Starts the first part. Returns the function that adds the rest, if `parts` lacks it.
+ * @param {{default(options: {module_or_path: WebAssembly.Module}): Promise<unknown>, joinRest(): void}} bindings
  * @param {Parts} parts
  * @param {() => WebAssembly.Module} [restAtOnce] Is called if the program needs the rest before it has been added.
  */
 export async function startParts(bindings, parts, restAtOnce) {
-  const browser = bindings.playgroundImports();
-  /** @type {Record<string, any> | undefined} */
-  let functions;
-  /** @param {WebAssembly.Module | undefined} module */
-  function add(module) {
-    if (!module) throw new Error("The rest of the program is missing.");
-    parts.rest ??= module;
-    return (functions ??= new WebAssembly.Instance(module, { ...browser, first: first.exports }).exports);
+  /** @type {WebAssembly.Instance | undefined} */
+  let joined;
+  // `src/browser/parts.rs` calls these.
+  Reflect.set(globalThis, "playgroundParts", {
+    /** @param {WebAssembly.Exports} first */
+    join(first) {
+      parts.rest ??= restAtOnce?.();
+      if (!parts.rest) throw new Error("The rest of the program is missing.");
+      // The instance writes its functions into the first part's tables.
+      joined ??= new WebAssembly.Instance(parts.rest, { first });
+    },
+    modules: () => parts,
+  });
+  await bindings.default({ module_or_path: parts.first });
+  /** @param {WebAssembly.Module} rest */
+  function add(rest) {
+    parts.rest ??= rest;
+    bindings.joinRest();
   }
-  /** @param {string} name */
-  const forward = (name) => (/** @type {unknown[]} */ ...values) => (functions ?? add(restAtOnce?.()))[name](...values);
-  const names = WebAssembly.Module.imports(parts.first).filter(({ module }) => module === "rest").map(({ name }) => name);
-  const first = await WebAssembly.instantiate(parts.first, { ...browser, rest: Object.fromEntries(names.map((name) => [name, forward(name)])) });
   if (parts.rest) add(parts.rest);
-  bindings.playgroundStart(first, parts);
   return add;
 }
