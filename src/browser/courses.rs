@@ -1,10 +1,12 @@
 //! The course that the page shows: the shipped one, or a lecturer's.
 
 mod fetching;
+mod items;
 mod kept;
 pub mod store;
 
 pub use fetching::fetch;
+pub use items::{find_challenge, find_lesson};
 pub use kept::{Opened, keep_course, keep_file, keep_sheet, kept_course, kept_file, kept_sheet};
 
 use crate::route::{Destination, Route};
@@ -181,11 +183,19 @@ pub async fn load() -> Result<Course, String> {
     }
     let course = match address::parameter("lessons") {
         Some(address) => load_hosted(address).await?,
-        None => load_from(&site_address()).await?,
+        None if is_own() => load_from(&site_address()).await?,
+        None => load_shipped().await?,
     };
     ON_SITE.set(course.clone());
     yew::platform::spawn_local(store_workbench(course.exercises.clone()));
     Ok(course)
+}
+
+/// Loads the shipped course with two requests, for its lists. It lacks what the host's owner has edited in a lesson or a
+/// challenge, which [`find_lesson`] and [`find_challenge`] do have.
+pub async fn load_shipped() -> Result<Course, String> {
+    let course = read_in(Folder::Copies, &fetch(SHIPPED).await?, SHIPPED).await;
+    course.map_err(|sentence| format!("{SHIPPED}: {sentence}"))
 }
 
 /// Loads a lecturer's collection from the host, and keeps a copy. That copy stands in if a later version cannot be loaded.
@@ -225,13 +235,17 @@ pub async fn source(text: &str) -> Result<Source, String> {
 
 /// Reads a collection, and loads the files that it names. `source` is its address, and empty if it has none.
 pub async fn read(text: &str, source: &str) -> Result<Course, String> {
+    read_in(folder_of(source), text, source).await
+}
+
+async fn read_in(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, String> {
     let title = Collection::from_json(text)?.title;
     let mut file = json::parse(text.as_bytes())?;
     let (language, mut decks) = (language_in(&file), Vec::new());
     let scenarios = read_deck(text, source).await?;
     let scenarios = scenarios.map(|deck| if source.is_empty() { in_course(deck, 0, &language) } else { deck });
     file[Part::Scenario.field()] = Value::Null;
-    let shipped = gather(&mut file, folder_of(source), Shipped::Replace).await?;
+    let shipped = gather(&mut file, folder, Shipped::Replace).await?;
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
         decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| in_course(deck, number, &language)));
     }
@@ -296,15 +310,6 @@ async fn offered(course: &Course) -> Vec<Rc<Challenge>> {
     challenges
 }
 
-/// Loads a shipped lesson that a lecturer's course does not list. The playground's own suggestions lead to such lessons.
-pub async fn unlisted_lesson(id: &str) -> Option<Rc<Lesson>> {
-    if !is_own() {
-        return None;
-    }
-    let text = fetch(&format!("lessons/{}.json", escape(id))).await.ok()?;
-    Lesson::from_json(&text).ok().map(Rc::new)
-}
-
 /// Has the browser store what the exercises of a course need, so that they work offline after one visit.
 async fn store_workbench(exercises: Vec<ListedExercise>) {
     if !exercises.is_empty() && address::is_hosted() && !address::embedded() {
@@ -356,7 +361,7 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
             DeckEntry::File(name) if source.is_empty() => return Err(deck::words::needs_host(&name)),
             DeckEntry::File(name) => {
                 let text = fetching::text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
-                Slide { run: Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?, narration: None }
+                Slide::of(Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?)
             }
         });
     }

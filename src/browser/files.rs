@@ -10,6 +10,9 @@ extern "C" {
     #[wasm_bindgen(catch, js_name = file)]
     fn try_file(name: &str) -> Result<Promise, JsValue>;
 
+    #[wasm_bindgen(catch, js_name = copy)]
+    fn try_copy(name: &str) -> Result<Promise, JsValue>;
+
     #[wasm_bindgen(catch, js_name = load)]
     fn try_load(name: &str) -> Result<Promise, JsValue>;
 
@@ -20,6 +23,11 @@ extern "C" {
 /// Starts to fetch a file such as `lessons/paxos.json`. The promise gives a `Response`.
 pub fn file(name: &str) -> Promise {
     try_file(name).unwrap_or_else(|error| Promise::reject(&error))
+}
+
+/// Starts to get a shipped lesson or challenge as it was built. One request serves all of them.
+pub(crate) fn copy(name: &str) -> Promise {
+    try_copy(name).unwrap_or_else(|_| file(name))
 }
 
 /// Starts to import a bundle such as `editor.js`. The promise gives the module.

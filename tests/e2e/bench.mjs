@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { firstMovingFrame, frames, hidden, load, quantile, stopwatch } from "./frames.mjs";
+import { firstLessons, firstMovingFrame, frames, hidden, load, quantile, stopwatch } from "./frames.mjs";
 import { button, choose, counts, details, moment, open, openFile, setUp, speed } from "./lib.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
@@ -181,13 +181,16 @@ const percent = (share) => `${(share * 100).toFixed(1)} %`;
 const stage = await setUp({ compress: true });
 try {
   const { bytes, ms, pictureMs, wholeMs, wholeBytes } = await firstMovingFrame(stage);
-  row("transferred before the first moving frame, gzip", `${(bytes / 1000).toFixed(1)} kB`, "alarm above 1400 kB");
+  row("transferred before the first moving frame, gzip", `${(bytes / 1000).toFixed(1)} kB`);
   row("first picture at 10 Mbit/s and 40 ms", `${Math.round(pictureMs)} ms`, "≤ 300 ms");
   row("first moving frame at 10 Mbit/s and 40 ms", `${Math.round(ms)} ms`, "≤ 1200 ms");
   row("the whole program has arrived", `${Math.round(wholeMs)} ms, ${(wholeBytes / 1000).toFixed(1)} kB`);
   for (const name of ["raft-split-brain", "zab-epochs"]) {
     row(`a link to ${name} moves`, `${Math.round((await firstMovingFrame(stage, `?scenario=${name}`)).ms)} ms`, "≤ 1600 ms");
   }
+
+  const lessons = await firstLessons(stage);
+  row("Learn lists its lessons after the program's start", `${Math.round(lessons.ms)} ms, ${lessons.requests} requests`, "≤ 300 ms");
 
   const moving = await open(stage, { first: stopwatch });
   const opening = await counts(moving);

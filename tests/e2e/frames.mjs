@@ -37,6 +37,26 @@ export async function firstMovingFrame({ host, browser }, address = "") {
   return { bytes: transferred, ms, pictureMs, wholeMs, wholeBytes: bytes };
 }
 
+/** Opens *Learn* over the same connection. Returns the time from the program's first screen to the list, and the files for it. */
+export async function firstLessons({ host, browser }) {
+  const page = await browser.newPage();
+  await page.addInitScript(() => {
+    const note = () => {
+      if (document.querySelector("[data-event]")) window.startedAt ??= performance.now();
+      if (document.querySelector("[data-lesson]")) window.listedAt ??= performance.now();
+    };
+    new MutationObserver(note).observe(document, { subtree: true, childList: true });
+  });
+  const line = await slowLine(host.url, (10 * 1_000_000) / 8, 40);
+  let requests = 0;
+  page.on("request", (request) => (requests += Number(request.url().includes(".json"))));
+  await page.goto(`${line.url}?page=lessons`);
+  const ms = await (await page.waitForFunction(() => window.listedAt - window.startedAt)).jsonValue();
+  await page.close();
+  line.close();
+  return { ms, requests };
+}
+
 /** Returns a quantile: the part `q` of the values is not greater. */
 export function quantile(values, q) {
   const sorted = [...values].sort((a, b) => a - b);

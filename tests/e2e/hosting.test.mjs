@@ -91,6 +91,29 @@ test("a lesson that the host's owner edits after the first visit is also the one
   await page.getByText("Edited", { exact: true }).waitFor();
 });
 
+test("Learn needs two requests, and opens a lesson and a challenge as the host's owner has edited them", async (t) => {
+  const site = await hosted(t);
+  const edit = (name) => {
+    const path = join(site.folder, name);
+    writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), title: "Edited" }));
+  };
+  ["lessons/why-consensus.json", "challenges/unseat-a-leader.json"].forEach(edit);
+  const page = await open(site, { address: "?page=lessons", reducedMotion: "reduce" });
+  await page.locator("[data-lesson]").first().waitFor();
+  const data = site.host.requests.filter((path) => path.endsWith(".json"));
+  assert.deepEqual(data.map((path) => path.split("/").at(-1)), ["collection.json", "copies.json"]);
+  await page.locator("[data-lesson=why-consensus]").click();
+  await until(page, () => document.title.startsWith("Edited"));
+  await choose(page, "Challenges");
+  await page.locator("[data-challenge=unseat-a-leader]").click();
+  await until(page, () => document.title.startsWith("Edited"));
+  assertQuiet(page);
+
+  rmSync(join(site.folder, "copies.json"));
+  await page.goto(`${site.host.url}?page=lessons`);
+  await page.locator("[data-lesson=why-consensus]").getByText("Edited").waitFor();
+});
+
 test("an open page takes a file that the host's owner has edited, and refuses those of the next build", async (t) => {
   const site = await hosted(t);
   retitle(site.folder, "Edited");

@@ -6,6 +6,7 @@
  * sentence for the visitor.
  * @typedef {object} Source
  * @property {(name: string) => Promise<Response>} file
+ * @property {(name: string) => Promise<Response>} copy Returns a lesson or a challenge as it was built, with one request for all.
  * @property {(name: string) => Promise<any>} load
  * @property {() => Promise<WebAssembly.Module>} program Compiles the Rust program.
  * @property {{first(): Promise<WebAssembly.Module>, rest(): Promise<WebAssembly.Module>, restAtOnce(): WebAssembly.Module}} [parts]

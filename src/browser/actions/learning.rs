@@ -3,6 +3,7 @@
 mod versions;
 
 use super::Actions;
+use super::challenge::drafted;
 use super::navigation::Opening;
 use crate::courses::{self, Course};
 use crate::route::{Destination, Page, Route};
@@ -12,7 +13,7 @@ use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::grade::{belongs, grade};
 use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::lesson::{Answer, Exercise};
-use consensus_engine::learning::{Challenge, Document, Lesson, rescue};
+use consensus_engine::learning::{Challenge, Lesson, rescue};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Condition, Scheduler, link};
 use consensus_engine::session::Session;
@@ -46,34 +47,26 @@ impl Actions {
 
     /// Loads the lesson or the challenge of a route: from the collection, or from the file that was opened in this tab.
     pub(super) async fn find_activity(&self, route: &Route) -> Result<Opening, String> {
-        let (course, file) = (self.course().await, courses::kept_file());
-        let (actions, link) = (self.clone(), route.fragment());
-        let mut lessons: Vec<_> = course.iter().flat_map(|course| course.all_lessons().cloned()).collect();
-        let mut challenges: Vec<_> = course.iter().flat_map(|course| course.all_challenges().cloned()).collect();
-        match file {
-            Some(Document::Lesson(lesson)) => lessons.push(Rc::new(*lesson)),
-            Some(Document::Challenge(challenge)) => challenges.push(Rc::new(*challenge)),
-            _ => {}
-        }
-        challenges.extend(super::challenge::drafted());
-        let missing = course.err().unwrap_or_else(|| learning::words::NOT_IN_COLLECTION.to_owned());
-        let challenge = challenges.into_iter().find(|own| route.destination == Destination::Challenge(own.id.clone()));
-        Ok(match (&route.destination, challenge, route.run.is_some()) {
-            (Destination::Lesson(id, step) | Destination::ReleasedStep(id, step), ..) => {
-                let lesson = match lessons.into_iter().find(|lesson| lesson.id == *id) {
-                    Some(lesson) => lesson,
-                    None => courses::unlisted_lesson(id).await.ok_or(missing)?,
-                };
+        let (course, actions, link) = (self.course().await, self.clone(), route.fragment());
+        let missing = course.clone().err().unwrap_or_else(|| learning::words::NOT_IN_COLLECTION.to_owned());
+        let course = course.unwrap_or_default();
+        let challenge = match &route.destination {
+            Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) => {
+                let lesson = courses::find_lesson(&course, id).await?.ok_or(missing)?;
                 let step = (step + route.destination.added_steps(lesson.steps.len())).min(pages(&lesson) - 1);
-                Box::new(move || actions.set_step(lesson, step))
+                return Ok(Box::new(move || actions.set_step(lesson, step)));
             }
-            (_, Some(challenge), true) => Box::new(move || actions.resume_challenge(challenge, &link)),
-            (_, Some(challenge), false) => Box::new(move || actions.set_challenge(challenge)),
+            Destination::Challenge(id) => {
+                courses::find_challenge(&course, id).await?.or_else(|| drafted().find(|own| own.id == *id))
+            }
+            _ => None,
+        };
+        Ok(match (challenge, route.run.is_some()) {
+            (Some(challenge), true) => Box::new(move || actions.resume_challenge(challenge, &link)),
+            (Some(challenge), false) => Box::new(move || actions.set_challenge(challenge)),
             // The link of a student whose challenge came as a file shows the bare run.
-            (_, None, true) => {
-                Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(missing)))
-            }
-            (_, None, false) => return Err(missing),
+            (None, true) => Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(missing))),
+            (None, false) => return Err(missing),
         })
     }
 

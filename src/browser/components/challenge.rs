@@ -6,7 +6,7 @@ use super::headline::{deliveries, tools};
 use super::link::Link;
 use super::{help, homework};
 use crate::actions::{Actions, use_actions};
-use crate::route::{Filter, Page};
+use crate::route::{Destination, Filter, Page};
 use crate::state::{Activity, Overlay, Tool};
 use crate::{address, courses, dom, learner};
 use consensus_engine::learning::challenge::Solution;
@@ -197,7 +197,7 @@ fn next(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> 
     }
     let course = actions.state().course.clone()?.ok()?;
     let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
-    let onclick = actions.on_with(next.clone(), Actions::open_challenge);
+    let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::go);
     let class = if challenge.handout { "button second" } else { "button" };
     Some(
         html! { <button type="button" {class} id="next-challenge" {onclick}>{ words::internal::next_challenge(&next.title) }</button> },

@@ -5,7 +5,7 @@ use super::headline::{deliveries, tools};
 use super::link::Link;
 use super::{help, remember};
 use crate::actions::Actions;
-use crate::route::Page;
+use crate::route::{Destination, Page};
 use crate::state::{Activity, LessonProgress, State};
 use crate::{address, learner};
 use consensus_engine::learning::Challenge;
@@ -185,12 +185,12 @@ fn practice_card(actions: &Actions, &Practice { kind, seed }: &Practice) -> Opti
 /// A challenge that a lesson offers.
 fn card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>) -> Html {
     let lang = actions.language(&challenge.id);
-    let (actions, own, progress) = (actions.clone(), challenge.clone(), progress.clone());
+    let (actions, id, progress) = (actions.clone(), challenge.id.clone(), progress.clone());
     let onclick = move |_: MouseEvent| {
         if progress.is_last() {
             actions.end_lesson(&progress.lesson);
         }
-        actions.open_challenge(own.clone());
+        actions.go(Destination::Challenge(id.clone()));
     };
     html! {
         <li>

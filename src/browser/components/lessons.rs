@@ -6,7 +6,7 @@ use super::link::Link;
 use crate::actions::Actions;
 use crate::courses::Course;
 use crate::download::save;
-use crate::route::{Filter, Page};
+use crate::route::{Destination, Filter, Page};
 use crate::{learner, places};
 use consensus_engine::learning::class;
 use consensus_engine::learning::{Challenge, Lesson};
@@ -73,7 +73,7 @@ pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
 }
 
 fn open(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
-    actions.on_with((lesson.clone(), step), |actions, (lesson, step)| actions.open_step(lesson, step))
+    actions.on_with(Destination::Lesson(lesson.id.clone(), step), Actions::go)
 }
 
 /// Returns the button that goes on with the lessons, unless all are finished.
@@ -157,7 +157,7 @@ pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) ->
         html! {
             <li key={challenge.id.clone()}>
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
-                    onclick={actions.on_with(challenge.clone(), Actions::open_challenge)}>
+                    onclick={actions.on_with(Destination::Challenge(challenge.id.clone()), Actions::go)}>
                     <i class="flag" aria-hidden="true">{ if met { "⚑" } else { "⚐" } }</i>
                     <span lang={actions.language(&challenge.id)}>{ &challenge.title }<span class="soft" lang="en" translate="no">{ challenge.scenario.protocol.title }</span></span>
                     if met {

@@ -19,6 +19,8 @@ pub enum Folder<'a> {
     Own(&'a str),
     /// That of the shipped lessons. It also serves a collection that has no folder of its own.
     Shipped,
+    /// That of the shipped lessons, read from the build's [copies](files::copy).
+    Copies,
 }
 
 /// The answers to the requests for the files that a collection names.
@@ -31,13 +33,14 @@ pub struct Fetched {
 impl Fetched {
     /// Looks for all names at the same time, place after place. An error is one sentence.
     pub async fn for_names(collection: &Value, folder: Folder<'_>) -> Result<Fetched, String> {
+        let request = if matches!(folder, Folder::Copies) { files::copy } else { files::file };
         let (folder, shipped_first) = if let Folder::Own(own) = folder { (own, false) } else { ("lessons/", true) };
         let address = |place: &Place| format!("{}{}", if place.shipped { "" } else { folder }, escape(&place.path));
         let mut fetched = Fetched { files: Files::new(shipped_first), failures: Vec::new() };
         while let wanted = fetched.files.wanted(collection)
             && !wanted.is_empty()
         {
-            let requests: Vec<_> = wanted.iter().map(|place| JsFuture::from(files::file(&address(place)))).collect();
+            let requests: Vec<_> = wanted.iter().map(|place| JsFuture::from(request(&address(place)))).collect();
             for (place, request) in wanted.into_iter().zip(requests) {
                 let text = match request.await.map(Response::unchecked_from_js) {
                     Ok(response) if (400..500).contains(&response.status()) => {

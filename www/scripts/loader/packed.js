@@ -16,6 +16,7 @@ const files = inWorker ? new Map(Reflect.get(self, "packedFiles")) : readElement
 /** This file, before the program changes the document. It may hold a course, which a copy must not have. */
 const original = inWorker ? "" : `<!doctype html>${document.documentElement.outerHTML}`;
 
+/** @type {import("../files.js").Source} */
 export const source = provide({
   async file(name) {
     // `lessons/../challenges/x.json` is `challenges/x.json`; a path that leaves the folder is no packed file.
@@ -29,6 +30,8 @@ export const source = provide({
     }
     return fetch(name).catch(async (cause) => Promise.reject(await notLoaded(name, location.href, cause)));
   },
+
+  copy: (name) => source.file(name),
 
   load: (name) => bundles[name]?.() ?? Promise.reject(new Error(`${name} is not part of this file.`)),
 

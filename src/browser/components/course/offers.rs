@@ -34,7 +34,7 @@ pub(super) fn use_offers(actions: &Actions) -> Option<Rc<Vec<Offer>>> {
 
 /// Adds the shipped items that have to be loaded. An error is one sentence.
 async fn add_files(offers: &mut Vec<Offer>) -> Result<(), String> {
-    let shipped = courses::load_from(courses::SHIPPED).await?;
+    let shipped = courses::load_shipped().await?;
     offers.extend(shipped.all_lessons().map(|own| Offer::new(Part::Lesson, &own.id, &own.title, &own.summary)));
     for challenge in shipped.all_challenges() {
         offers.push(Offer::new(Part::Challenge, &challenge.id, &challenge.title, challenge.scenario.protocol.title));
