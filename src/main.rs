@@ -15,5 +15,5 @@ fn main() {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
-    println!("The page runs in a browser: `cargo xtask serve` builds and serves it.");
+    println!("The page runs in a browser: `trunk serve` builds and serves it.");
 }

@@ -7,7 +7,7 @@ import { bundle } from "../bundles.mjs";
 import { find } from "../dom.mjs";
 import { filesIn } from "../folder.mjs";
 import { relink } from "./links.mjs";
-import { chapters, findMdbook, ROOT } from "./mdbook.mjs";
+import { chapters, findMdbook, LEFT_OUT, ROOT } from "./mdbook.mjs";
 import { addMovedAnchors, movedPages } from "./moved.mjs";
 import { complete } from "./page.mjs";
 import { contributorPages, sections } from "./sections.mjs";
@@ -15,7 +15,6 @@ import { contributorPages, sections } from "./sections.mjs";
 /** The search reads the entries of the glossary from the program. */
 const NOT_SEARCHED = ["glossary.html"];
 
-const LEFT_OUT = "The manual is left out of this build because mdBook 0.5 is missing; “cargo xtask serve --manual” installs it.";
 
 /** The page that stands in for the manual, so that the playground's link to it leads somewhere. */
 const STAND_IN = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">

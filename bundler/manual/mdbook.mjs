@@ -7,6 +7,8 @@ import { fileURLToPath } from "node:url";
 
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
+export const LEFT_OUT = "The manual is left out of this build because mdBook 0.5 is missing. To have it, run “cargo install mdbook@0.5.2” and build again.";
+
 /** Returns the mdBook that `cargo xtask` has installed, or else the one on the search path, if the template suits its version. */
 export function findMdbook() {
   const installed = resolve(ROOT, process.env.PLAYGROUND_TOOLS ?? ".tools", "bin/mdbook");
