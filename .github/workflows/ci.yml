@@ -12,11 +12,33 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
+    env:
+      CARGO_INCREMENTAL: 0
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up
-      - run: .ci/run
+      - run: cargo xtask test
+  other-systems:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+        with:
+          key: ${{ matrix.runner }}
+      - run: cargo xtask test
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+      - run: .ci/run all
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:
@@ -24,7 +46,7 @@ jobs:
   # Publishes the very page that the tests have passed. In the repository's settings, the source of Pages must be GitHub Actions.
   deploy:
     if: github.ref == 'refs/heads/main'
-    needs: test
+    needs: [test, all]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [packages, other-browsers, fresh-seeds, ignored, mutants, semver, deny]
+        stage: [usual-commands, packages, other-browsers, fresh-seeds, ignored, mutants, semver, deny]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -22,3 +22,14 @@ jobs:
         with:
           key: ${{ matrix.stage }}
       - run: .ci/run ${{ matrix.stage }}
+  # What a newcomer has: today's Rust and Node.js.
+  newest:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+        with:
+          rust: stable
+          node: latest
+      - run: .ci/run

@@ -29,7 +29,8 @@ const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-
 /** Returns `$PLAYGROUND_BROWSER`, or the first Chromium on the search path. */
 export function browserPath() {
   if (process.env.PLAYGROUND_BROWSER) return process.env.PLAYGROUND_BROWSER;
-  const names = ["chromium", "chromium-browser", "google-chrome"];
+  // Ubuntu's Chromium is a snap, which cannot read the temporary folder.
+  const names = ["google-chrome", "chromium", "chromium-browser"];
   const folders = process.env.PATH.split(delimiter);
   const candidates = names.flatMap((name) => folders.map((folder) => join(folder, name)));
   const found = candidates.find((file) => existsSync(file));
@@ -104,6 +105,13 @@ export const drawn = (page, frames = 3) =>
       }),
     frames,
   );
+
+/** Waits until no text stands in for something that is still being loaded or computed, and fails if one stays. */
+export const loaded = (page) =>
+  eventually(async () => {
+    assert.deepEqual(await page.getByText(/^(One moment|(Still l|L)oading|Starting).* …$/).filter({ visible: true }).allInnerTexts(), []);
+    assert.equal(await page.locator("[aria-busy=true]").count(), 0);
+  });
 
 /** Presses a key `times` times and waits until the page has rendered the result. */
 export async function press(page, key, times = 1) {

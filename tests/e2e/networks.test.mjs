@@ -1,6 +1,7 @@
 // Any protocol in any network: the two choosers, what the networks do to a replicated log, and the map.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { clock, pick, playUntil } from "./choosers.mjs";
 import { assertAccessible, assertQuiet, button, choose, details, drawn, eventually, node, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
@@ -10,41 +11,6 @@ after(() => stage?.tearDown());
 const LOGS = ["raft", "multi-paxos", "zab", "vr"];
 const PROTOCOLS = [...LOGS, "paxos", "floodset", "ben-or", "best-effort", "reliable", "fifo", "causal", "sequencer", "lamport", "floodset-log", "ben-or-log", "pbft"];
 const MODELS = ["synchronous", "partially synchronous", "asynchronous"];
-
-/** Opens a chooser, clicks a card, and returns the card's title. A script clicks, which is much faster than a mouse. */
-const pick = (page, chooser, card) =>
-  page.evaluate(
-    async ([chooser, card]) => {
-      const until = async (holds) => {
-        while (!holds()) await new Promise((done) => setTimeout(done));
-      };
-      const found = () => document.getElementById(`${chooser}-${card}`);
-      await until(() => document.getElementById(chooser));
-      document.getElementById(chooser).click();
-      await until(found);
-      const title = found().querySelector("b").textContent;
-      found().click();
-      await until(() => !found());
-      return title;
-    },
-    [chooser, card],
-  );
-
-/** Returns the time on the page, ms, and the number of committed commands. */
-const clock = (page) =>
-  page.locator("#scrub").evaluate((scrub) => ({
-    ms: Number(scrub.value),
-    committed: Number(/(\d+) commands? committed/.exec(scrub.getAttribute("aria-valuetext"))?.[1] ?? NaN),
-  }));
-
-/** Plays until `holds` for the clock, pauses, and returns the clock. */
-async function playUntil(page, holds) {
-  await button(page, "Play").click();
-  await eventually(async () => assert(holds(await clock(page))));
-  await button(page, "Pause").click();
-  await drawn(page);
-  return clock(page);
-}
 
 /** Returns the commands that were committed at the time `ms`, which the run has passed. */
 async function committedAt(page, ms) {

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { anchor, button, drawn, headless, headline, open, press, setUp, until } from "./lib.mjs";
+import { anchor, button, drawn, headless, headline, loaded, open, press, setUp, until } from "./lib.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 
@@ -144,6 +144,7 @@ for (const name of names) {
   try {
     await arrange?.(page);
     await page.mouse.move(0, 0);
+    await loaded(page);
     await drawn(page, 20);
     const bytes = withPalette(await (only ? page.locator(only) : page).screenshot());
     writeFileSync(new URL(`${name}.png`, FOLDER), bytes);

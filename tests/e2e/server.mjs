@@ -5,7 +5,7 @@ import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-export const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
+export const DIST = process.env.PLAYGROUND_SITE ?? fileURLToPath(new URL("../../dist/", import.meta.url));
 
 const KINDS = {
   ".css": "text/css; charset=utf-8",

@@ -1,6 +1,6 @@
 //! Where the browser for the tests is.
 
-use crate::project::{self, Result, find, node_script};
+use crate::project::{self, Result, command, find, node_script, run};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -14,9 +14,27 @@ pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// Returns the browser that the user has named, or else the first Chromium or Chrome that is installed.
 pub fn locate() -> Option<PathBuf> {
-    let on_path = || ["chromium", "chromium-browser", "google-chrome"].into_iter().find_map(find);
-    let installed = || usual_places(|name| env::var_os(name)).into_iter().find(|file| file.is_file());
-    env::var_os(VARIABLE).map(PathBuf::from).or_else(on_path).or_else(installed)
+    let on_path = ["chromium", "chromium-browser", "google-chrome"].into_iter().filter_map(find);
+    let installed = usual_places(|name| env::var_os(name)).into_iter().filter(|file| file.is_file());
+    env::var_os(VARIABLE).map(PathBuf::from).or_else(|| preferred(on_path.chain(installed)))
+}
+
+/// Returns the first browser that is no snap, or else the first one.
+fn preferred(browsers: impl Iterator<Item = PathBuf>) -> Option<PathBuf> {
+    browsers.min_by_key(|browser| is_snap(browser))
+}
+
+/// Returns whether a program is one of Ubuntu's snaps: a link to `snap`, or a short script that starts one.
+pub fn is_snap(program: &Path) -> bool {
+    let is_short = fs::metadata(program).is_ok_and(|file| file.len() < 64_000);
+    fs::canonicalize(program).is_ok_and(|target| target.ends_with("snap"))
+        || is_short && fs::read_to_string(program).is_ok_and(|script| script.contains("/snap/bin/"))
+}
+
+/// Gives the tests a temporary folder that `browser` can read. The snap called `snap` has a `/tmp` of its own.
+pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap: &str) {
+    let shared = env::home_dir().filter(|_| is_snap(browser)).map(|home| home.join("snap").join(snap).join("common"));
+    tests.envs(shared.filter(|folder| fs::create_dir_all(folder).is_ok()).map(|folder| ("TMPDIR", folder)));
 }
 
 /// Refuses a named browser that does not exist.
@@ -45,14 +63,31 @@ fn usual_places(variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
 /// Returns the command that runs a script which drives the browser.
 pub fn script(script: &Path) -> Command {
     let mut node = node_script(script);
-    node.envs(locate().map(|browser| (VARIABLE, browser)));
+    name(&mut node, locate());
     node
 }
 
-/// Tells the end-to-end tests the browser. Unless the user has named one, they get the headless shell if it is there.
-pub fn name_for_tests(node: &mut Command) {
+/// Returns the command that runs files of end-to-end tests. Unless the user has named a browser, they get the headless shell if
+/// it is there.
+pub fn tests(files: &[PathBuf]) -> Command {
+    let mut node = command("node");
     let shell = if env::var_os(VARIABLE).is_none() { find(HEADLESS_SHELL) } else { None };
-    node.envs(shell.or_else(locate).map(|browser| (VARIABLE, browser)));
+    name(&mut node, shell.or_else(locate));
+    // Some versions of Node apply the timeout to a whole file. It ends what hangs, and nothing that is only slow.
+    node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-timeout=1800000"]).args(files);
+    node
+}
+
+/// Takes the short tour of the site in a folder.
+pub fn tour(site: &Path) -> Result<()> {
+    run(tests(&[project::end_to_end().join("tour.test.mjs")]).env("PLAYGROUND_SITE", site))
+}
+
+fn name(node: &mut Command, browser: Option<PathBuf>) {
+    if let Some(browser) = browser {
+        share_temporary_folder(node, &browser, "chromium");
+        node.env(VARIABLE, browser);
+    }
 }
 
 /// Tells the driver of `wasm-pack test` the browser that the user has named. The driver finds any other by itself.
@@ -68,6 +103,23 @@ pub fn name_for_driver(wasm_pack: &mut Command) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(unix)]
+    fn a_snap_is_the_last_choice() {
+        let folder = env::temp_dir().join(format!("xtask-snap-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        let [snap, link, script, chrome] =
+            ["snap", "chromium", "chromium-browser", "google-chrome"].map(|name| folder.join(name));
+        fs::write(&snap, "").unwrap();
+        std::os::unix::fs::symlink(&snap, &link).unwrap();
+        fs::write(&script, "#!/bin/sh\nexec /snap/bin/chromium \"$@\"\n").unwrap();
+        fs::write(&chrome, "#!/bin/sh\nexec /opt/google/chrome/chrome \"$@\"\n").unwrap();
+        let all = [link.clone(), script, chrome.clone()];
+        let chosen = [3, 2].map(|count| preferred(all.iter().take(count).cloned()));
+        fs::remove_dir_all(&folder).unwrap();
+        assert_eq!(chosen, [Some(chrome), Some(link)]);
+    }
 
     #[test]
     fn the_places_of_macos_and_windows_are_searched() {

@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask <task>`. The only place that knows tools.
+//! The project's tasks: `cargo xtask <task>`. They install the tools that they need.
 //!
 //! * [`project`]: where things are, and how a command is run;
 //! * [`tools`]: what the tasks need, whether it is there, how it is installed;
@@ -7,6 +7,7 @@
 //! * [`page`]: building the page;
 //! * [`download`]: packing the page for people without Rust;
 //! * [`packages`]: packaging the crates, and installing the command line;
+//! * [`usual_commands`]: Cargo, Trunk and wasm-pack as a newcomer types them;
 //! * [`serve`]: a small web server for the built page;
 //! * [`stages`]: everything that must pass before a change is good.
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
@@ -20,6 +21,7 @@ mod project;
 mod serve;
 mod stages;
 mod tools;
+mod usual_commands;
 
 use page::Build;
 use project::{Result, node_script, run};
@@ -38,10 +40,13 @@ Usage: cargo xtask <task>
   package [--no-build] [--address URL]
                   pack the release page, or the one in dist/, into target/download/: the site as an
                   archive, as one HTML file whose links lead to URL, and as an npm package
-  test [stage…]   run the stages format, javascript, clippy, clippy-wasm, doc, native, browser,
-                  page, workbench and end-to-end, or the named ones
-  test slow       run the stages packages, other-browsers, fresh-seeds, ignored, mutants, semver
-                  and deny
+  test            run the stages native, browser and tour: the native tests, `wasm-pack test`, and a
+                  short tour of the page that `serve` builds
+  test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
+                  doc, page, workbench and end-to-end
+  test slow       run the weekly stages usual-commands, packages, other-browsers, fresh-seeds,
+                  ignored, mutants, semver and deny
+  test STAGE…     run the named stages
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
   bench           measure the engine beside its peers, and the page

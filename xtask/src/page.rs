@@ -3,7 +3,8 @@
 use crate::project::{self, Result, cargo, command, node_script, run};
 use crate::tools::{self, Tool};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
@@ -28,7 +29,7 @@ const TARGET: &str = "wasm32-unknown-unknown";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {
-    /// The small page for a host: the profile `page`, through Trunk and wasm-opt.
+    /// The small page for a host: the profile `page`, through Trunk.
     Release,
     /// The profile `quick`, with the fewest tools. It has the manual only if mdBook is installed.
     Quick,
@@ -38,7 +39,7 @@ pub enum Build {
 pub fn build(build: Build) -> Result<()> {
     tools::ensure(match build {
         Build::Release => Tool::FOR_PAGE,
-        Build::Quick => &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages],
+        Build::Quick => Tool::FOR_QUICK_PAGE,
     })?;
     println!(
         "{}",
@@ -53,24 +54,34 @@ pub fn build(build: Build) -> Result<()> {
 
 fn compile(build: Build) -> Result<()> {
     match build {
-        // Trunk reads this common variable as one of its options and refuses the value.
-        Build::Release => run(command("trunk").args(["build", "--release"]).env_remove("NO_COLOR")),
-        Build::Quick => quick(),
+        Build::Release => run(trunk().args(["build", "--release"])),
+        Build::Quick => {
+            let (site, dist) = (quick()?, project::dist());
+            let _ = fs::remove_dir_all(&dist);
+            fs::rename(&site, &dist).map_err(|error| format!("{}: {error}", dist.display()))
+        }
     }
 }
 
-/// Takes Trunk's steps without Trunk, which takes longer to compile than the page.
-fn quick() -> Result<()> {
+/// Returns the command that starts Trunk.
+pub fn trunk() -> Command {
+    let mut trunk = command("trunk");
+    // Trunk reads this common variable as one of its options and refuses the value.
+    trunk.env_remove("NO_COLOR");
+    trunk
+}
+
+/// Takes the steps of `trunk build` without Trunk, which takes longer to compile than the page. Returns the folder of the site.
+pub fn quick() -> Result<PathBuf> {
     run(&mut cargo(&["build", "--locked", "--profile", "quick", "--target", TARGET, "--bin", PROGRAM]))?;
     let program = project::target().join(TARGET).join("quick").join(format!("{PROGRAM}.wasm"));
-    let (staging, dist) = (project::root().join("target").join("quick-site"), project::dist());
-    let _ = fs::remove_dir_all(&staging);
-    run(command("wasm-bindgen").args(["--target", "web", "--out-dir"]).arg(&staging).arg(program))?;
+    let site = project::root().join("target").join("quick-site");
+    let _ = fs::remove_dir_all(&site);
+    run(command("wasm-bindgen").args(["--target", "web", "--out-dir"]).arg(&site).arg(program))?;
     // The types of the program's own exports are no part of the site.
-    let _ = fs::remove_file(staging.join(format!("{PROGRAM}_bg.wasm.d.ts")));
-    run(node_script(&project::root().join("bundler/build.mjs")).arg(&staging))?;
-    let _ = fs::remove_dir_all(&dist);
-    fs::rename(&staging, &dist).map_err(|error| format!("{}: {error}", dist.display()))
+    let _ = fs::remove_file(site.join(format!("{PROGRAM}_bg.wasm.d.ts")));
+    run(node_script(&project::root().join("bundler/build.mjs")).arg(&site).env("TRUNK_PROFILE", "debug"))?;
+    Ok(site)
 }
 
 /// Builds the page again whenever one of its sources has changed.

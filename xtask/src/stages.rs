@@ -1,7 +1,7 @@
 //! Everything that must pass before a change is good, cheapest first.
 //!
-//! Rust code is built as in `dev` (with all assertions: the tests) or in `page`. The stages in [`SLOW`] run only when they are
-//! named.
+//! `cargo xtask test` runs the stages of [`SHORT`], and `cargo xtask test all` the other ones that guard each change. Those in
+//! [`SLOW`] run once a week.
 
 use crate::browser;
 use crate::lints;
@@ -9,6 +9,7 @@ use crate::packages;
 use crate::page::{self, Build};
 use crate::project::{self, Result, cargo, command, run};
 use crate::tools::{self, Tool};
+use crate::usual_commands;
 use std::sync::Mutex;
 use std::time::{Duration, Instant, SystemTime};
 
@@ -24,86 +25,120 @@ struct Stage {
     run: fn() -> Result<()>,
 }
 
-/// The stages that need no built page.
-const CHECKS: &[Stage] = &[
-    Stage { name: "format", takes: "seconds", needs: &[Tool::RustComponents], run: lints::format },
-    Stage { name: "javascript", takes: "seconds", needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
-    Stage {
-        name: "clippy",
-        takes: "1 minute",
-        needs: &[Tool::RustComponents],
-        run: || lints::clippy(&["--workspace", "--all-targets"]),
-    },
-    Stage {
-        name: "clippy-wasm",
-        takes: "1 minute",
-        needs: &[Tool::RustComponents, Tool::WasmTarget],
-        run: || lints::clippy(&[PAGE_PACKAGE, WASM, "--lib", "--bins", "--tests", "--no-deps"]),
-    },
-    Stage { name: "doc", takes: "30 seconds", needs: &[], run: lints::documentation },
-    Stage { name: "native", takes: "6 minutes", needs: &[], run: || run(&mut cargo(NATIVE)) },
-    Stage {
-        name: "browser",
-        takes: "2 minutes",
-        needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
-        run: in_browser,
-    },
-];
+/// The stages that one word names.
+struct Suite {
+    /// Two rows that run beside each other, because a compiler often keeps only one core busy.
+    beside: [&'static [Stage]; 2],
+    last: &'static [Stage],
+}
 
-/// The stages that run beside the [`CHECKS`]: most of their time keeps only one core busy.
-const PAGE: &[Stage] = &[
-    Stage { name: "page", takes: "5 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
-    Stage { name: "workbench", takes: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
-];
+const SHORT: Suite = Suite {
+    beside: [
+        &[Stage { name: "native", takes: "5 minutes", needs: &[], run: || run(&mut cargo(NATIVE)) }],
+        &[
+            Stage {
+                name: "tour",
+                takes: "3 minutes",
+                needs: &[
+                    Tool::WasmTarget,
+                    Tool::Node,
+                    Tool::WasmBindgen,
+                    Tool::NpmPackages,
+                    Tool::Browser,
+                    Tool::EndToEnd,
+                ],
+                run: || browser::tour(&page::quick()?),
+            },
+            Stage {
+                name: "browser",
+                takes: "2 minutes",
+                needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
+                run: in_browser,
+            },
+        ],
+    ],
+    last: &[],
+};
 
-const END_TO_END: &[Stage] = &[Stage {
-    name: "end-to-end",
-    takes: "10 minutes",
-    needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
-    run: end_to_end,
-}];
+const ALL: Suite = Suite {
+    beside: [
+        &[
+            Stage { name: "format", takes: "seconds", needs: &[Tool::RustComponents], run: lints::format },
+            Stage { name: "javascript", takes: "seconds", needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
+            Stage {
+                name: "clippy",
+                takes: "1 minute",
+                needs: &[Tool::RustComponents],
+                run: || lints::clippy(&["--workspace", "--all-targets"]),
+            },
+            Stage {
+                name: "clippy-wasm",
+                takes: "1 minute",
+                needs: &[Tool::RustComponents, Tool::WasmTarget],
+                run: || lints::clippy(&[PAGE_PACKAGE, WASM, "--lib", "--bins", "--tests", "--no-deps"]),
+            },
+            Stage { name: "doc", takes: "30 seconds", needs: &[], run: lints::documentation },
+        ],
+        &[
+            Stage { name: "page", takes: "3 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
+            Stage { name: "workbench", takes: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
+        ],
+    ],
+    last: &[Stage {
+        name: "end-to-end",
+        takes: "10 minutes",
+        needs: &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
+        run: end_to_end,
+    }],
+};
 
 /// The stages that take too long for each change, or whose result changes without one. `slow` names all of them.
-const SLOW: &[Stage] = &[
-    Stage { name: "packages", takes: "10 minutes", needs: &[], run: packages::check },
-    Stage {
-        name: "other-browsers",
-        takes: "some minutes",
-        needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
-        run: other_browsers,
-    },
-    Stage { name: "fresh-seeds", takes: "10 minutes", needs: &[], run: fresh_seeds },
-    Stage {
-        name: "ignored",
-        takes: "up to an hour",
-        needs: &[],
-        // Some of them need gigabytes.
-        run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
-    },
-    Stage { name: "mutants", takes: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
-    Stage { name: "semver", takes: "some minutes", needs: &[Tool::SemverChecks], run: semver },
-    Stage { name: "deny", takes: "seconds", needs: &[Tool::CargoDeny], run: deny },
-];
+const SLOW: Suite = Suite {
+    beside: [&[], &[]],
+    last: &[
+        Stage { name: "usual-commands", takes: "20 minutes", needs: usual_commands::NEEDS, run: usual_commands::check },
+        Stage { name: "packages", takes: "10 minutes", needs: &[], run: packages::check },
+        Stage {
+            name: "other-browsers",
+            takes: "some minutes",
+            needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
+            run: other_browsers,
+        },
+        Stage { name: "fresh-seeds", takes: "10 minutes", needs: &[], run: fresh_seeds },
+        Stage {
+            name: "ignored",
+            takes: "up to an hour",
+            needs: &[],
+            // Some of them need gigabytes.
+            run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
+        },
+        Stage { name: "mutants", takes: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
+        Stage { name: "semver", takes: "some minutes", needs: &[Tool::SemverChecks], run: semver },
+        Stage { name: "deny", takes: "seconds", needs: &[Tool::CargoDeny], run: deny },
+    ],
+};
 
-/// Runs the named stages, or all but the slow ones. After one has failed, no other begins.
+/// Runs the named stages and suites, or else the short suite. After a stage has failed, no other begins.
 pub fn test(names: &[String]) -> Result<()> {
-    let all = [CHECKS, PAGE, END_TO_END, SLOW].into_iter().flatten();
-    let known: Vec<&str> = all.map(|stage| stage.name).chain(["slow"]).collect();
+    let named = |wanted: &str| names.iter().any(|name| name == wanted);
+    let suites = [(SHORT, names.is_empty()), (ALL, named("all")), (SLOW, named("slow"))];
+    let stages = suites.iter().flat_map(|(suite, _)| suite.beside.into_iter().chain([suite.last])).flatten();
+    let known: Vec<&str> = stages.map(|stage| stage.name).chain(["all", "slow"]).collect();
     if let Some(unknown) = names.iter().find(|name| !known.contains(&name.as_str())) {
         return Err(format!("there is no stage `{unknown}`, only {}", known.join(", ")));
     }
-    let named = |wanted: &str| names.iter().any(|name| name == wanted);
-    let choose =
-        |stages: &'static [Stage], all: bool| Vec::from_iter(stages.iter().filter(|stage| all || named(stage.name)));
-    let [checks, page, end_to_end] = [CHECKS, PAGE, END_TO_END].map(|stages| choose(stages, names.is_empty()));
-    let last = [end_to_end, choose(SLOW, named("slow"))].concat();
-    let needs = [&checks, &page, &last].into_iter().flatten().flat_map(|stage| stage.needs);
+    let choose = |row: fn(&Suite) -> &'static [Stage]| -> Vec<&Stage> {
+        suites.iter().flat_map(|(suite, whole)| row(suite).iter().filter(|stage| *whole || named(stage.name))).collect()
+    };
+    let (one, other, last) =
+        (choose(|suite| suite.beside[0]), choose(|suite| suite.beside[1]), choose(|suite| suite.last));
+    let needs = [&one, &other, &last].into_iter().flatten().flat_map(|stage| stage.needs);
     tools::ensure(&needs.copied().collect::<Vec<_>>())?;
 
     let (beginning, outcomes) = (Instant::now(), Mutex::new(Vec::new()));
     std::thread::scope(|scope| {
-        scope.spawn(|| run_in_order(&page, &outcomes));
-        run_in_order(&checks, &outcomes);
+        scope.spawn(|| run_in_order(&other, &outcomes));
+        run_in_order(&one, &outcomes);
     });
     run_in_order(&last, &outcomes);
 
@@ -113,7 +148,7 @@ pub fn test(names: &[String]) -> Result<()> {
         println!("{}  {stage:<14} {:>9}", if own.is_ok() { "passed" } else { "FAILED" }, seconds(time));
         result = result.and(own.map_err(|sentence| format!("stage `{stage}` failed: {sentence}")));
     }
-    result.inspect(|()| println!("passed  all            {:>9}", seconds(beginning.elapsed())))
+    result.inspect(|()| println!("passed  together       {:>9}", seconds(beginning.elapsed())))
 }
 
 struct Outcome {
@@ -176,7 +211,7 @@ fn mutants() -> Result<()> {
 
 /// Compares the public items of the libraries with those of the last release, which must be in the clone's history.
 fn semver() -> Result<()> {
-    const RELEASE: &str = "9c5e5465";
+    const RELEASE: &str = "cbdc340a";
     const LIBRARIES: [&str; 4] = ["engine", "presentation", "workbench", "playground"];
     // Before version 1, the tool would let a new minor version break programs. The project never does.
     let mut check = cargo(&["semver-checks", "--release-type", "minor", "--baseline-rev", RELEASE]);
@@ -195,15 +230,7 @@ fn deny() -> Result<()> {
 fn in_browser() -> Result<()> {
     let mut wasm_pack = command("wasm-pack");
     browser::name_for_driver(&mut wasm_pack)?;
-    run(wasm_pack
-        .args(["test", "--headless", "--chrome", "--", PAGE_PACKAGE])
-        // Almost everything is compiled for these few tests only.
-        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
-        // All of them together: it ends what hangs, and nothing that is only slow.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "1200")
-        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "120")
-        // The page is not cross-origin isolated on a static host: neither are its tests.
-        .env("WASM_BINDGEN_TEST_NO_ORIGIN_ISOLATION", "1"))
+    run(wasm_pack.args(["test", "--headless", "--chrome"]))
 }
 
 /// The page in `dist/`, in Firefox and WebKit. It is built if it is missing.
@@ -212,7 +239,8 @@ fn other_browsers() -> Result<()> {
         page::build(Build::Release)?;
     }
     let mut node = command("node");
-    node.env("FIREFOX", tools::firefox().unwrap_or_default());
+    let firefox = tools::firefox().unwrap_or_default();
+    browser::share_temporary_folder(node.env("FIREFOX", &firefox), &firefox, "firefox");
     node.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
     run(node.arg(project::end_to_end().join("other-browsers/page.test.mjs")))
 }
@@ -227,10 +255,6 @@ fn end_to_end() -> Result<()> {
     tests.sort_by(|a, b| b.cmp(a));
     // With a test among the targets, the crates get the features of the native tests, so nothing is built twice.
     run(&mut cargo(&["build", "--workspace", "--locked", "--bin=headless", "--test=headless"]))?;
-    let mut node = command("node");
-    node.env("HEADLESS", project::target().join("debug").join(format!("headless{}", std::env::consts::EXE_SUFFIX)));
-    browser::name_for_tests(&mut node);
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=2"]);
-    // Node takes it for a whole file. It ends what hangs, and nothing that is only slow.
-    run(node.arg("--test-timeout=1800000").args(tests))
+    let headless = project::target().join("debug").join(format!("headless{}", std::env::consts::EXE_SUFFIX));
+    run(browser::tests(&tests).env("HEADLESS", headless))
 }

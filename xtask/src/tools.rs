@@ -16,7 +16,6 @@ use std::process::Command;
 const TRUNK: &str = "0.21.14";
 /// The newest that conda-forge has compiled.
 const WASM_PACK: &str = "0.14.0";
-const BINARYEN: &str = "132";
 /// The last that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
 const GECKODRIVER: &str = "0.37.1";
@@ -33,7 +32,6 @@ pub enum Tool {
     Node,
     WasmBindgen,
     Trunk,
-    WasmOpt,
     WasmPack,
     Browser,
     EndToEnd,
@@ -48,14 +46,14 @@ pub enum Tool {
 }
 
 impl Tool {
+    pub const FOR_QUICK_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages];
     pub const FOR_PAGE: &[Tool] =
-        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::WasmOpt, Tool::NpmPackages, Tool::Mdbook];
+        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::NpmPackages, Tool::Mdbook];
     pub const FOR_END_TO_END: &[Tool] = &[
         Tool::WasmTarget,
         Tool::Node,
         Tool::WasmBindgen,
         Tool::Trunk,
-        Tool::WasmOpt,
         Tool::NpmPackages,
         Tool::Mdbook,
         Tool::Browser,
@@ -67,7 +65,6 @@ impl Tool {
         Tool::WasmTarget,
         Tool::Node,
         Tool::Browser,
-        Tool::WasmOpt,
         Tool::EndToEnd,
         Tool::NpmPackages,
         Tool::WasmBindgen,
@@ -83,7 +80,6 @@ impl Tool {
             Tool::Node => format!("Node.js {}.{} or newer with npm", node::OLDEST.0, node::OLDEST.1),
             Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen()),
             Tool::Trunk => format!("trunk {TRUNK}"),
-            Tool::WasmOpt => format!("wasm-opt {BINARYEN}"),
             Tool::WasmPack => format!("wasm-pack {WASM_PACK}"),
             Tool::Browser => "Chromium and its driver".into(),
             Tool::EndToEnd => "playwright-core and axe-core".into(),
@@ -109,7 +105,6 @@ impl Tool {
                 describe(&crates::from_source("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS))
             }
             Tool::Trunk => describe(&crates::from_source("trunk", TRUNK, TRUNK_OPTIONS)),
-            Tool::WasmOpt => describe(&npm_install(&format!("binaryen@{BINARYEN}"))),
             Tool::WasmPack => describe(&crates::from_source("wasm-pack", WASM_PACK, &["--locked"])),
             Tool::Browser if find("apt-get").is_none() => "Chrome or Chromium; PLAYGROUND_BROWSER can name it".into(),
             Tool::Browser => apt::source(&["chromium", "chromium-driver"]),
@@ -147,7 +142,6 @@ impl Tool {
                 has_version("wasm-bindgen", &wasm_bindgen()) && find("wasm-bindgen-test-runner").is_some()
             }
             Tool::Trunk => has_version("trunk", TRUNK),
-            Tool::WasmOpt => has_version("wasm-opt", BINARYEN),
             Tool::WasmPack => has_version("wasm-pack", WASM_PACK),
             Tool::Browser => has_browser(),
             Tool::EndToEnd => has_locked_packages(&project::end_to_end()),
@@ -169,7 +163,6 @@ impl Tool {
             Tool::Node => node::install(),
             Tool::WasmBindgen => install_wasm_bindgen(),
             Tool::Trunk => crates::install("trunk", TRUNK, TRUNK_OPTIONS),
-            Tool::WasmOpt => run(&mut npm_install(&format!("binaryen@{BINARYEN}"))),
             Tool::WasmPack => crates::install("wasm-pack", WASM_PACK, &["--locked"]),
             Tool::Browser => apt::install(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => install_end_to_end(),
@@ -277,7 +270,7 @@ fn has_wasm_target() -> bool {
 /// wasm-pack downloads a driver if there is none.
 fn has_browser() -> bool {
     let Some(browser) = browser::locate() else { return false };
-    let is_debians = find("apt-get").is_some() && Some(browser) == find("chromium");
+    let is_debians = find("apt-get").is_some() && !browser::is_snap(&browser) && Some(browser) == find("chromium");
     !is_debians || major("chromedriver") == major("chromium")
 }
 
@@ -328,12 +321,12 @@ fn install_end_to_end() -> Result<()> {
     install_locked_packages(&project::end_to_end())
 }
 
-/// A copy of the lock file that was installed, so that a new one is noticed.
+/// A copy of the lock file that was installed, so that a new one is noticed. `bundler/prepare.mjs` keeps it, too.
 const INSTALLED_LOCK: &str = "node_modules/.installed-lock.json";
 
 /// Installs the npm packages of the lock file in `folder`.
 fn install_locked_packages(folder: &Path) -> Result<()> {
-    run(command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(folder))?;
+    run(command("npm").args(["ci", "--include=dev", "--no-audit", "--no-fund"]).current_dir(folder))?;
     fs::copy(folder.join("package-lock.json"), folder.join(INSTALLED_LOCK)).map_err(|error| error.to_string())?;
     Ok(())
 }

@@ -4,16 +4,24 @@ inputs:
   key:
     description: Tells apart the caches of the jobs of one matrix.
     default: ""
+  rust:
+    description: Another version of Rust, such as stable.
+    default: ""
+  node:
+    description: The version of Node.js.
+    default: "22"
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v6
       with:
-        node-version: 22
+        node-version: ${{ inputs.node }}
     - name: Install Rust
       shell: bash
+      env:
+        RUST: ${{ inputs.rust }}
       run: |
-        version=$(sed -n 's/^rust-version = "\([0-9.]*\)".*/\1/p' Cargo.toml)
+        version=${RUST:-$(sed -n 's/^rust-version = "\([0-9.]*\)".*/\1/p' Cargo.toml)}
         rustup toolchain install "$version" --profile minimal --no-self-update
         echo "RUSTUP_TOOLCHAIN=$version" >> "$GITHUB_ENV"
     # The compiled dependencies of each job, and the tools that the tasks have installed.

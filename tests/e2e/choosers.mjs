@@ -1,0 +1,38 @@
+// Chooses a protocol and a network, and plays their run.
+import assert from "node:assert/strict";
+import { button, drawn, eventually } from "./lib.mjs";
+
+/** Opens a chooser, clicks a card, and returns the card's title. A script clicks, which is much faster than a mouse. */
+export const pick = (page, chooser, card) =>
+  page.evaluate(
+    async ([chooser, card]) => {
+      const until = async (holds) => {
+        while (!holds()) await new Promise((done) => setTimeout(done));
+      };
+      const found = () => document.getElementById(`${chooser}-${card}`);
+      await until(() => document.getElementById(chooser));
+      document.getElementById(chooser).click();
+      await until(found);
+      const title = found().querySelector("b").textContent;
+      found().click();
+      await until(() => !found());
+      return title;
+    },
+    [chooser, card],
+  );
+
+/** Returns the time on the page, ms, and the number of committed commands. */
+export const clock = (page) =>
+  page.locator("#scrub").evaluate((scrub) => ({
+    ms: Number(scrub.value),
+    committed: Number(/(\d+) commands? committed/.exec(scrub.getAttribute("aria-valuetext"))?.[1] ?? NaN),
+  }));
+
+/** Plays until `holds` for the clock, pauses, and returns the clock. */
+export async function playUntil(page, holds) {
+  await button(page, "Play").click();
+  await eventually(async () => assert(holds(await clock(page))));
+  await button(page, "Pause").click();
+  await drawn(page);
+  return clock(page);
+}

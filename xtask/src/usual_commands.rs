@@ -1,0 +1,76 @@
+//! Checks that the commands of Cargo, Trunk and wasm-pack work as typed, in a fresh clone of the last commit.
+//!
+//! The clone is made as Git for Windows makes it: with CRLF wherever `.gitattributes` allows it, and without symbolic links.
+
+use crate::browser;
+use crate::page;
+use crate::project::{self, Result, command, describe, run};
+use crate::tools::Tool;
+use std::fs;
+use std::net::{TcpListener, TcpStream};
+use std::path::Path;
+use std::process::Command;
+use std::thread::sleep;
+use std::time::Duration;
+
+/// The programs that the README names, and what the tour needs.
+pub const NEEDS: &[Tool] = &[
+    Tool::Node,
+    Tool::Trunk,
+    Tool::WasmBindgen,
+    Tool::WasmPack,
+    Tool::Browser,
+    Tool::EndToEnd,
+    Tool::Firefox,
+    Tool::Geckodriver,
+];
+
+/// Runs the commands, and takes the tour of each page that they build.
+pub fn check() -> Result<()> {
+    // Outside the checkout, neither Cargo nor Node finds anything of it.
+    let clone = std::env::temp_dir().join(format!("consensus-clone-{}", std::process::id()));
+    let as_on_windows = ["--config=core.autocrlf=true", "--config=core.symlinks=false"];
+    run(command("git").args(["clone", "--quiet"]).args(as_on_windows).arg(project::root()).arg(&clone))?;
+    let outcome = in_clone(&clone);
+    let _ = fs::remove_dir_all(&clone);
+    outcome
+}
+
+fn in_clone(clone: &Path) -> Result<()> {
+    let typed = |mut program: Command, words: &str| {
+        program.args(words.split(' ')).current_dir(clone).env_remove("CARGO_TARGET_DIR");
+        // Cargo has given this program the settings of the checkout. The clone must bring its own.
+        for (name, _) in std::env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("WASM_BINDGEN_")) {
+            program.env_remove(name);
+        }
+        println!("\n$ {}", describe(&program));
+        program
+    };
+    serve(typed(page::trunk(), "serve"), &clone.join("dist"))?;
+    run(&mut typed(page::trunk(), "build --release"))?;
+    browser::tour(&clone.join("dist"))?;
+    run(&mut typed(command("cargo"), "test"))?;
+    run(&mut typed(command("wasm-pack"), "test --headless --chrome"))?;
+    run(&mut typed(command("wasm-pack"), "test --headless --firefox"))
+}
+
+/// Waits until Trunk serves, and takes the tour of the site that it has built.
+fn serve(mut trunk: Command, site: &Path) -> Result<()> {
+    const ADDRESS: &str = "127.0.0.1:8080";
+    drop(TcpListener::bind(ADDRESS).map_err(|error| format!("`trunk serve` needs {ADDRESS}: {error}"))?);
+    let mut server = trunk.spawn().map_err(|error| format!("`trunk serve` could not be started: {error}"))?;
+    // Trunk listens after its first build, even if that has failed.
+    while TcpStream::connect(ADDRESS).is_err() {
+        if let Ok(Some(status)) = server.try_wait() {
+            return Err(format!("`trunk serve` ended with {status}"));
+        }
+        sleep(Duration::from_secs(1));
+    }
+    let outcome = if site.join("index.html").is_file() {
+        browser::tour(site)
+    } else {
+        Err("`trunk serve` has built no page".into())
+    };
+    let _ = server.kill().and_then(|()| server.wait());
+    outcome
+}
