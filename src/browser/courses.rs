@@ -230,7 +230,7 @@ pub async fn whole_file(address: &str) -> Result<String, String> {
 /// Reads a file from the visitor's disk for handing it out, with the site's files that it names. An error is one sentence.
 pub async fn source(text: &str) -> Result<Source, String> {
     let found = Fetched::for_names(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
-    Source::find(text, &|place| Ok(found.files.get(place))).map_err(|sentence| found.explain(sentence))
+    found.read(|find| Source::find(text, find))
 }
 
 /// Reads a collection, and loads the files that it names. `source` is its address, and empty if it has none.

@@ -3,11 +3,12 @@
 use crate::files;
 use consensus_engine::input;
 use consensus_engine::scenario::bounds;
-use consensus_presentation::collection::{self, Files, Name, Place, Shipped};
+use consensus_presentation::collection::{self, Files, Find, Name, Place, Shipped};
 use consensus_presentation::homework::words::not_on_the_site;
 use js_sys::{Promise, Uint8Array};
 use serde_json::Value;
 use std::borrow::Cow;
+use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -25,7 +26,7 @@ pub enum Folder<'a> {
 
 /// The answers to the requests for the files that a collection names.
 pub struct Fetched {
-    pub files: Files,
+    files: Files,
     /// The paths that were out of reach, each with the sentence that says why.
     failures: Vec<(String, String)>,
 }
@@ -63,10 +64,19 @@ impl Fetched {
         Ok(fetched)
     }
 
-    /// Replaces the sentence that a file is missing if that file was out of reach.
-    pub fn explain(&self, sentence: String) -> String {
-        let failure = self.failures.iter().find(|(path, _)| sentence.starts_with(&format!("{path} ")));
-        failure.map_or(sentence, |(_, cause)| cause.clone())
+    /// Lets `reader` look for these files. If it fails for lack of one that was out of reach, the error says why it was.
+    pub fn read<T>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, String>) -> Result<T, String> {
+        // The first place without a file since the last one with a file.
+        let missed = RefCell::new(None);
+        let find = |place: &Place| {
+            let text = self.files.get(place);
+            missed.replace_with(|first| first.take().or(Some(place.path.clone())).filter(|_| text.is_none()));
+            Ok(text)
+        };
+        reader(&find).map_err(|sentence| {
+            let failure = self.failures.iter().find(|(path, _)| missed.borrow().as_ref() == Some(path));
+            failure.map_or(sentence, |(_, cause)| cause.clone())
+        })
     }
 }
 
@@ -74,7 +84,7 @@ impl Fetched {
 /// one sentence.
 pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, String> {
     let (fetched, names) = (Fetched::for_names(file, folder).await?, collection::names(file));
-    collection::gather(file, shipped, &|place| Ok(fetched.files.get(place))).map_err(|why| fetched.explain(why))?;
+    fetched.read(|find| collection::gather(file, shipped, find))?;
     let is_shipped =
         |name: &Name| name.places().iter().any(|place| place.shipped && fetched.files.get(place).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
