@@ -15,18 +15,7 @@ use indexmap::IndexSet;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// What a node knows about a command in its log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Look {
-    /// It is not committed, and never will be in this position: another command is.
-    Replaced,
-    /// It is not committed.
-    Waiting,
-    /// It is committed, but this node has not heard of that yet.
-    Unheard,
-    /// It is committed, and this node knows.
-    Confirmed,
-}
+pub use super::look::Look;
 
 /// A command in the log of a node.
 #[derive(Clone, Debug, PartialEq)]

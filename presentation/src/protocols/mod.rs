@@ -12,6 +12,7 @@ pub mod floodset_log;
 pub(crate) mod label;
 pub mod lamport;
 pub mod logs;
+mod look;
 pub mod multi_paxos;
 pub(crate) mod narration;
 pub mod neutral;

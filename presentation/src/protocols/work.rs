@@ -1,6 +1,6 @@
 //! What a node is working on and has not delivered yet, such as its queue. It stands beside the node's list.
 
-use super::logs::Look;
+use super::look::Look;
 use crate::english;
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
