@@ -1,5 +1,8 @@
 //! The checker.
 
+pub use crate::released::verdict::verdict;
+
+use crate::details::words::guarantee;
 use crate::english::{thousands, upper};
 
 pub const TITLE: &str = "Check all runs within bounds";
@@ -31,10 +34,12 @@ pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
 
-/// The verdict of a search, as its report has it, in a sentence.
-pub fn verdict(verdict: &str) -> String {
-    match verdict.split_once(" is violated") {
-        Some((name, rest)) => format!("{} is violated{rest}.", crate::details::words::guarantee(name)),
+/// Returns the verdict of a report as a sentence. `violated` is the property that the report names.
+///
+/// A verdict that begins with that property gets its name from [`guarantee`].
+pub fn verdict_on(verdict: &str, violated: Option<&str>) -> String {
+    match violated.and_then(|name| Some((name, verdict.strip_prefix(name)?))) {
+        Some((name, rest)) => format!("{}{rest}.", guarantee(name)),
         None => format!("{}.", upper(verdict)),
     }
 }
@@ -119,8 +124,12 @@ mod tests {
         let name = consensus_engine::properties::Name::P2c.text();
         for rest in ["", " in a run in which a node is Byzantine (1 Byzantine node among 3 nodes)"] {
             let expected = format!("Proposals respect earlier ballots (P2c) is violated{rest}.");
-            assert_eq!(verdict(&format!("{name} is violated{rest}")), expected);
+            let report = format!("{name} is violated{rest}");
+            assert_eq!(verdict_on(&report, Some(name)), expected);
+            assert_eq!(verdict(&report), expected);
         }
+        assert_eq!(verdict_on("the program fails", Some("No failure")), "The program fails.");
+        assert_eq!(verdict_on("no violation so far", None), "No violation so far.");
         assert_eq!(verdict("no violation so far"), "No violation so far.");
     }
 }

@@ -5,3 +5,4 @@ pub mod account;
 pub mod claim;
 pub mod deck;
 pub mod presenter;
+pub mod verdict;

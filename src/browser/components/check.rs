@@ -55,7 +55,7 @@ struct Results {
 #[serde(default)]
 struct Report {
     verdict: String,
-    violated: Option<IgnoredAny>,
+    violated: Option<String>,
     inconclusive: bool,
     why: Option<String>,
     steps: Vec<String>,
@@ -83,7 +83,7 @@ impl Reducible for Results {
                 Ok(Finding::Progress(progress)) => results.progress = Some(progress),
                 Ok(Finding::Check(json)) => {
                     let report = Report::read(&json.parse().expect("the checker writes JSON"));
-                    results.verdict = Some(words::verdict(&report.verdict));
+                    results.verdict = Some(words::verdict_on(&report.verdict, report.violated.as_deref()));
                     results.limits = report.violated.is_none().then(|| match report.walks {
                         None => words::limits(report.inconclusive, &report.heuristics),
                         Some(_) => words::WALKS_LIMITS.to_owned(),
