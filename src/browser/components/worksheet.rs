@@ -7,7 +7,7 @@ use consensus_engine::InputError;
 use consensus_engine::learning::class::{self, Flag, Mark, Row, Table};
 use consensus_presentation::english::upper;
 use consensus_presentation::homework::Assignment;
-use consensus_presentation::marks::worksheet::{Outcome, Points, Policy, Worksheet, check_links};
+use consensus_presentation::marks::worksheet::{Outcome, Points, Policy, Worksheet, WorksheetError, check_links};
 use consensus_presentation::marks::{Submissions, words};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,7 +24,8 @@ pub struct ResultsProps {
 /// The totals, the settings, the buttons that save, and a row for each student. Only a worksheet has points.
 #[component]
 pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
-    let read = use_memo((), |()| (Submissions::of(table), Worksheet::read(file.as_deref().unwrap_or_default(), table)));
+    let read =
+        use_memo((), |()| (Submissions::of(table), Worksheet::parse(file.as_deref().unwrap_or_default(), table)));
     let (submissions, worksheet) = &*read;
     let maximum = worksheet.as_ref().ok().and_then(Worksheet::maximum);
     let typed = use_state(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
@@ -33,14 +34,14 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
     let marks: Rc<[Mark]> = marks.into();
 
-    let points = worksheet.as_ref().map_err(Clone::clone).and_then(|worksheet| {
+    let points = worksheet.as_ref().map_err(|error| InputError::from(*error)).and_then(|worksheet| {
         check_links(&marks)?;
         Ok((worksheet, worksheet.points(Some(Points::read(&typed)?))?))
     });
     let remark = match &points {
         Ok((worksheet, _)) => Some(worksheet.next_step().to_owned()),
         // Only a table with grades is meant for points.
-        Err(InputError::Refused(cause)) if [words::NO_GRADES, words::NOT_UTF_8].contains(&cause.as_str()) => None,
+        Err(_) if matches!(worksheet, Err(WorksheetError::NoGrades | WorksheetError::NotUtf8)) => None,
         Err(error) => Some(error.to_string()),
     };
     let points = points.ok();

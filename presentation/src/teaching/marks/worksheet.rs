@@ -149,30 +149,59 @@ pub struct Filled {
     pub notices: Vec<String>,
 }
 
+/// Why a file cannot be used as a worksheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WorksheetError {
+    /// The file is not text in UTF-8.
+    NotUtf8,
+    /// The table has no column for grades.
+    NoGrades,
+    /// The row in this line of the file does not have one cell for each heading.
+    RaggedRow(usize),
+    /// The grade in this line of the file is not a number.
+    BadGrade(usize),
+}
+
+impl From<WorksheetError> for InputError {
+    fn from(error: WorksheetError) -> InputError {
+        InputError::Refused(match error {
+            WorksheetError::NotUtf8 => words::NOT_UTF_8.to_owned(),
+            WorksheetError::NoGrades => words::NO_GRADES.to_owned(),
+            WorksheetError::RaggedRow(line) => words::ragged(line),
+            WorksheetError::BadGrade(line) => words::no_number(line),
+        })
+    }
+}
+
 impl Worksheet {
-    /// Finds the grades in the `file` from which `table` was read.
+    /// Finds the grades in the `file` from which `table` was read. An error is one sentence.
     pub fn read(file: &[u8], table: &Table) -> Result<Worksheet, InputError> {
-        let refused = |sentence: &str| InputError::Refused(sentence.to_owned());
+        Ok(Worksheet::parse(file, table)?)
+    }
+
+    /// Works like [`Worksheet::read`], for callers that need to tell the errors apart.
+    pub fn parse(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
         let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
-        let text = text.ok_or_else(|| refused(words::NOT_UTF_8))?;
+        let text = text.ok_or(WorksheetError::NotUtf8)?;
         let records: Vec<Record> = spans::records(text, table.separator()).collect();
         // Titles can stand above the heading.
         let above = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
         let found = records[..above].iter().rev().find_map(|record| Some((record, columns(text, record)?)));
-        let (heading, Columns { grade, maximum, quiz_maximum }) = found.ok_or_else(|| refused(words::NO_GRADES))?;
+        let (heading, Columns { grade, maximum, quiz_maximum }) = found.ok_or(WorksheetError::NoGrades)?;
         if Role::ALL.iter().any(|role| table.taken(*role).contains(&grade)) {
-            return Err(refused(words::NO_GRADES));
+            return Err(WorksheetError::NoGrades);
         }
         let (mut grades, mut unread_maximum) = (Vec::new(), None);
         for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
             let record = records.binary_search_by_key(&row.line, |record| record.line).ok().map(|at| &records[at]);
             let record = record.filter(|record| record.cells.len() == heading.cells.len());
-            let record = record.ok_or_else(|| refused(&words::ragged(row.line)))?;
+            let record = record.ok_or(WorksheetError::RaggedRow(row.line))?;
             let given = record.cell(text, grade);
             let maximum = quiz_maximum.or(maximum.map(|column| record.cell(text, column))).unwrap_or_default();
             // A quiz says "Not yet graded" in the language of its site.
             if quiz_maximum.is_none() && !matches!(given, "" | "-") && Points::parse(given).is_none() {
-                return Err(refused(&words::no_number(row.line)));
+                return Err(WorksheetError::BadGrade(row.line));
             }
             if !matches!(maximum, "" | "-") && Points::parse(maximum).is_none() {
                 unread_maximum.get_or_insert_with(|| maximum.to_owned());
