@@ -1,5 +1,6 @@
 //! What opens beside the stage.
 
+use crate::protocols::neutral;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{MessageKind, NodeId};
 
@@ -81,9 +82,14 @@ pub fn fire(timer: &str) -> String {
     format!("Let its {timer} timer fire")
 }
 
-/// A message arrives. Its answer stands before its long name, since the end of a line may be cut off.
+/// Describes the arrival of a message of an unknown protocol.
 pub fn arrival(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool) -> String {
-    let yes = if kind.reply && kind.name.contains("Vote") { "yes: " } else { "" };
+    arrival_of(from, to, kind, positive, neutral::is_named_as_vote(kind))
+}
+
+/// Describes the arrival of a message. The answer comes before the long name, because the end of a line may be cut off.
+pub(crate) fn arrival_of(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool, is_vote: bool) -> String {
+    let yes = if is_vote { "yes: " } else { "" };
     let answer = if positive { yes } else { "no: " };
     format!("{from} → {to} {answer}{}", kind.name)
 }

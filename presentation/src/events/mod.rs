@@ -3,6 +3,7 @@
 pub mod detail;
 pub mod outcome;
 
+use crate::protocols::{self, neutral};
 use crate::{colour, details};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, World};
@@ -84,9 +85,11 @@ fn text(world: &World, number: u32) -> Option<String> {
     let mut text = match event.kind {
         // The list is narrow, and who has sent what to whom matters most.
         EventKind::Arrive => {
-            let kind = &world.scenario().protocol.message_kinds()[usize::from(event.aux)];
+            let protocol = world.scenario().protocol;
+            let kind = &protocol.message_kinds()[usize::from(event.aux)];
             let positive = trace.messages.get(event.data as usize).is_none_or(|message| message.positive);
-            details::words::arrival(event.peer, event.node, kind, positive)
+            let is_vote = protocols::is_vote(protocol, kind).unwrap_or_else(|| neutral::is_named_as_vote(kind));
+            details::words::arrival_of(event.peer, event.node, kind, positive, is_vote)
         }
         _ => describe(world, event),
     };

@@ -37,7 +37,7 @@ pub(crate) use view::ProtocolView;
 use crate::claims::OrderClaim;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
-use consensus_engine::protocol::{NodeId, ProtocolInfo};
+use consensus_engine::protocol::{MessageKind, NodeId, ProtocolInfo};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use past::Past;
@@ -69,7 +69,16 @@ static VIEWS: &[&ProtocolView] = &[
 
 /// Returns the view of a protocol, or the neutral one.
 pub(crate) fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
-    VIEWS.iter().copied().find(|view| view.id == protocol.id).unwrap_or(&neutral::VIEW)
+    own_view(protocol).unwrap_or(&neutral::VIEW)
+}
+
+fn own_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
+    VIEWS.iter().copied().find(|view| view.id == protocol.id)
+}
+
+/// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has no view.
+pub(crate) fn is_vote(protocol: &ProtocolInfo, kind: &MessageKind) -> Option<bool> {
+    Some(own_view(protocol)?.votes.contains(&kind.name))
 }
 
 /// Returns the presenter of a protocol, or the neutral one.

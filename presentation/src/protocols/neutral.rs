@@ -7,7 +7,7 @@ use super::picture::Picture;
 use super::{Presenter, ProtocolView};
 use crate::english::nodes;
 use crate::state::run;
-use consensus_engine::protocol::{Datum, NodeSet, Problem};
+use consensus_engine::protocol::{Datum, MessageKind, NodeSet, Problem};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -31,12 +31,23 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     meanings: &[],
     work: |_, _| None,
     all_to_all: &[],
+    votes: &[],
     narration: Narration::NEUTRAL,
     claims: |_| Vec::new(),
     fork: None,
     succession: "",
     topic: None,
 };
+
+/// Guesses whether a kind of message is a vote. A protocol that a user has written has no view, so the name is the only hint.
+pub(crate) fn is_named_as_vote(kind: &MessageKind) -> bool {
+    kind.reply && kind.name.contains("Vote")
+}
+
+/// Guesses whether the name that a user has given to a reply leaves its answer open, unlike a name such as `Promise`.
+pub(crate) fn is_named_as_response(kind: &MessageKind) -> bool {
+    kind.name.ends_with("Response")
+}
 
 /// Returns the kind of a message and its contents.
 pub fn message(sent: &Sent<'_>) -> Speech {

@@ -43,6 +43,8 @@ pub struct ProtocolView {
     /// The kinds of message that every node sends to all others in a round. The stage draws those of one receiver at a time,
     /// so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
+    /// The replies that grant or refuse a vote. Their names do not say which, so labels add the answer.
+    pub votes: &'static [&'static str],
     /// How the beats tell of it.
     pub narration: Narration,
     /// Returns the claims about a total order that has no leader.

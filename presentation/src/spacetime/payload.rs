@@ -2,7 +2,7 @@
 
 use crate::colour;
 use crate::english::NO_OP;
-use crate::protocols::{self, label::Labelled};
+use crate::protocols::{self, label::Labelled, neutral};
 use crate::stage::words as stage;
 use crate::state::run;
 use crate::text::shortened;
@@ -36,10 +36,12 @@ pub(crate) fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> V
     parts.extend((!carried.is_empty()).then(|| commands(world, &carried)));
     // A proposal of Ben-Or answers nothing, so it refuses nothing.
     let proposes = !kind.reply && run::problem(world) == Problem::Consensus;
+    let is_vote =
+        || protocols::is_vote(world.scenario().protocol, kind).unwrap_or_else(|| neutral::is_named_as_response(kind));
     match contents.purpose {
         Purpose::Refuse => parts.push(if proposes { "no value" } else { "refused" }.to_owned()),
         // Other names, such as Promise, say yes themselves.
-        Purpose::Support if kind.name.ends_with("Response") => parts.push("granted".to_owned()),
+        Purpose::Support if is_vote() => parts.push("granted".to_owned()),
         _ => {}
     }
     parts

@@ -16,6 +16,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         Some(Election::Votes { pre_vote: !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false))) })
     },
     label: narration::label,
+    votes: &["RequestVoteResponse", "PreVoteResponse"],
     narration: narration::NARRATION,
     succession: "The first node with enough votes leads. Its log must be at least as up to date as its voters’.",
     meanings: &[
