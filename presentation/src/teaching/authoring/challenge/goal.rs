@@ -79,20 +79,44 @@ impl Goal {
     /// Returns the goal that a condition states, if it is one of these.
     pub fn of(condition: &Value) -> Option<Goal> {
         let (from_ms, to_ms) = (condition["from_ms"].as_u64().unwrap_or(0), condition["to_ms"].as_u64());
-        let state = condition.get("once").unwrap_or(condition);
-        let fields = ["/for_ms", "/leaders/at_least", "/epoch/at_least", "/commands_delivered/at_least", "/leader"];
-        let number = fields.iter().find_map(|field| state.pointer(field)?.as_u64());
-        let number = number.or_else(|| to_ms?.checked_sub(from_ms)).unwrap_or(0);
-        let name = state["property"].as_str().and_then(Name::of);
-        let others = [
-            name.map(Goal::Violated),
-            name.map(Goal::Stuck),
-            state["decided"].as_str().map(|value| Goal::Decided(value.to_owned())),
-            u8::try_from(number).ok().map(|node| Goal::Leads(NodeId(node))),
-            Some(Goal::Differ),
-        ];
-        let mut all = WITH_NUMBER.iter().map(|goal| goal(number)).chain(others.into_iter().flatten());
-        all.find(|goal| goal.within(from_ms, to_ms) == *condition || !goal.lasts() && goal.state() == *condition)
+        let for_ms = condition["for_ms"].as_u64();
+        let goal = match (condition.get("never"), condition.get("always")) {
+            (Some(state), _) => match subject(state)? {
+                "leader" => Goal::NoLeader(for_ms?),
+                "lists" => Goal::Apart(for_ms?),
+                "commands_delivered" => Goal::NoDelivery(to_ms?.checked_sub(from_ms)?),
+                _ => return None,
+            },
+            (None, Some(_)) => Goal::Stalled(for_ms?),
+            (None, None) => Goal::of_state(condition.get("once").unwrap_or(condition))?,
+        };
+        // A condition that was written by hand may ask for more than the goal does.
+        let is_exact = goal.within(from_ms, to_ms) == *condition || !goal.lasts() && goal.state() == *condition;
+        is_exact.then_some(goal)
+    }
+
+    /// Reads a goal without a duration from the JSON that [`Goal::state`] writes. Ignores any further fields.
+    fn of_state(state: &Value) -> Option<Goal> {
+        if let Some(property) = state["property"].as_str() {
+            return match state["is"].as_str()? {
+                "violated" => Name::of(property).map(Goal::Violated),
+                "stalled" => Name::of(property).map(Goal::Stuck),
+                _ => None,
+            };
+        }
+        if let Some(value) = state["decided"].as_str() {
+            return Some(Goal::Decided(value.to_owned()));
+        }
+        let field = subject(state)?;
+        let least = state[field]["at_least"].as_u64();
+        match field {
+            "lists" => Some(Goal::Differ),
+            "leaders" => least.map(Goal::Leaders),
+            "epoch" => least.map(Goal::Epoch),
+            "commands_delivered" => least.map(Goal::Delivered),
+            "leader" => Some(Goal::Leads(NodeId(state[field].as_u64()?.try_into().ok()?))),
+            _ => None,
+        }
     }
 
     /// Returns the number that the lecturer can change.
@@ -106,8 +130,12 @@ impl Goal {
 
     /// Returns the same goal with another number.
     pub fn with_number(&self, number: u64) -> Goal {
-        let own = WITH_NUMBER.iter().find(|goal| self.number().is_some_and(|own| goal(own) == *self));
-        own.map_or_else(|| self.clone(), |goal| goal(number))
+        use Goal::{Apart, Delivered, Epoch, Leaders, NoDelivery, NoLeader, Stalled};
+        let mut goal = self.clone();
+        if let Leaders(n) | NoLeader(n) | NoDelivery(n) | Stalled(n) | Apart(n) | Epoch(n) | Delivered(n) = &mut goal {
+            *n = number;
+        }
+        goal
     }
 
     /// Returns whether its number is a duration.
@@ -116,5 +144,32 @@ impl Goal {
     }
 }
 
-const WITH_NUMBER: [fn(u64) -> Goal; 7] =
-    [Goal::Leaders, Goal::NoLeader, Goal::NoDelivery, Goal::Stalled, Goal::Apart, Goal::Epoch, Goal::Delivered];
+/// Returns the first field of a condition, such as `leader`.
+fn subject(state: &Value) -> Option<&str> {
+    state.as_object()?.keys().next().map(String::as_str)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_goal_is_read_back_from_its_condition() {
+        use Goal::*;
+        let counted = [Leaders, NoLeader, NoDelivery, Stalled, Apart, Epoch, Delivered].map(|goal| goal(300));
+        let others = [Violated(Name::P2c), Stuck(Name::P2c), Differ, Decided("red".to_owned()), Leads(NodeId(2))];
+        for goal in counted.into_iter().chain(others) {
+            for (from_ms, to_ms) in [(0, None), (500, Some(2000))] {
+                assert_eq!(Goal::of(&goal.within(from_ms, to_ms)).as_ref(), Some(&goal));
+            }
+            assert!(goal.lasts() || Goal::of(&goal.state()) == Some(goal));
+        }
+    }
+
+    #[test]
+    fn a_condition_that_asks_for_something_else_is_no_goal() {
+        assert_eq!(Goal::of(&json!({"once": {"lists": "equal"}})), None);
+        assert_eq!(Goal::of(&json!({"once": {"epoch": {"at_least": 2, "at_most": 3}}})), None);
+        assert_eq!(Goal::of(&json!({"never": {"leader": 1}, "for_ms": 100})), None);
+    }
+}
