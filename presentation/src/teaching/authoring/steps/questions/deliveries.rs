@@ -217,19 +217,18 @@ pub(super) fn reach(future: &Future<'_>) -> Option<Candidate> {
     let item = open.iter().rfind(|item| lacking(item, &period.world)).or(open.last())?;
     let (holders, is_lacking) = (item.holders(&period.world), lacking(item, &period.world));
     let (any, every) = (item.at("any"), item.at("every"));
-    let mut choices = vec![
-        ("No node".to_owned(), json!({ "not": any })),
-        ("Some nodes, but not all that are up".to_owned(), json!({ "all": [any, { "not": every }] })),
-        ("All nodes that are up".to_owned(), every),
-    ];
+    let none = ("No node".to_owned(), json!({ "not": any }));
+    let some = ("Some nodes, but not all that are up".to_owned(), json!({ "all": [any, { "not": every }] }));
+    let all = ("All nodes that are up".to_owned(), every);
     let (class, who) = match (holders.is_empty(), is_lacking) {
         (true, _) => (0, "no node has".to_owned()),
         (false, true) => (1, format!("only {} {}", english::nodes(holders), english::have(holders))),
         (false, false) => (2, "all nodes that are up have".to_owned()),
     };
+    // "No node" is not offered if the stage shows that a node has it.
+    let mut choices = [item.holders(now).is_empty().then_some(none), Some(some), Some(all)];
     choices.rotate_left(class);
-    // The stage shows that one node has it.
-    choices.retain(|(text, _)| text != "No node" || item.holders(now).is_empty());
+    let choices = choices.into_iter().flatten().collect();
     Some(Candidate {
         ask: format!("{}, which nodes have {done} {}?", period.after, item.name),
         reply: format!("{}, {who} {done} {}.", period.after, item.name),
