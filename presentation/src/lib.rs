@@ -1,76 +1,47 @@
-//! What the playground shows and says about a run, as plain data. It knows no browser, so all of it is tested natively.
+//! What the consensus playground shows and says about a run, as plain data. The crate needs no browser.
 //!
-//! [`player`] plays a run, and [`view`] gathers all that is shown at one moment. Each other module is one feature, under the
-//! name that its components have in the page. A feature's sentences are in its `words`. `tests/layering.rs` says which
-//! module may use which.
+//! ```
+//! use consensus_engine::{scenario::Scenario, session::Session};
+//! use consensus_presentation::beats;
+//! use consensus_presentation::figure::{Figure, Request};
+//!
+//! // Run three nodes of Raft for two seconds.
+//! let scenario = Scenario::from_json(r#"{"version": 1, "protocol": "raft", "nodes": 3, "stop": {"at_ms": 2000}}"#)?;
+//! let mut session = Session::new(scenario)?;
+//! session.run();
+//!
+//! // Tell what happened, in a few sentences.
+//! let story = beats::between(&session, 0..session.world().events());
+//! assert!(story.iter().any(|beat| beat.name.ends_with("leads")));
+//!
+//! // Draw the nodes and their logs.
+//! let figure = Figure::of(&session, session.world().now(), &Request::default())?;
+//! assert!(figure.svg().contains("<svg"));
+//! # Ok::<(), String>(())
+//! ```
+//!
+//! | module | what it offers |
+//! |---|---|
+//! | [`beats`] | A run as a sequence of key moments, each with a sentence. |
+//! | [`figure`] | A run as SVG or Mermaid: the nodes at one moment, or a space–time diagram. |
+//! | [`player`] | Playback: play, pause, step, seek and intervene. |
+//! | [`view`] | Everything that the page shows at one moment. |
+//! | [`glossary`] | The terms of the field, with their definitions. |
 
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod algorithm;
-mod assignment;
 pub mod beats;
-mod blame;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod check;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod claims;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod clients;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod colour;
-mod command;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod compare;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod details;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod english;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod events;
 pub mod figure;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod geometry;
 pub mod glossary;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod headline;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod interventions;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod labels;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod map;
-mod message_log;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod network;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod perspective;
 pub mod player;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod protocols;
+pub mod view;
+
+mod assignment;
+mod blame;
+mod command;
+mod message_log;
 mod released;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod scenarios;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod search;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod setup;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod spacetime;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod stage;
 mod state;
 mod teaching;
 mod text;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod timeline;
-pub mod view;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod workbench;
-
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub use teaching::{authoring, collection, homework, learning, marks, outline, practice, record, topics};
-
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub use {labels as site, released::deck};
 
 /// Items for the playground's own crates and tests. They are not offered to programs.
 #[doc(hidden)]
@@ -93,3 +64,63 @@ pub mod internal {
         pub use crate::command::{CommandView, chart, client, cost, input, progress, states, words};
     }
 }
+
+// The features of the page. Each has the name of its component, and keeps its sentences in `words`. `tests/layering.rs` says
+// which module may use which.
+//
+// These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them to
+// `cargo-semver-checks`, which skips hidden items.
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod algorithm;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod check;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod claims;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod clients;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod colour;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod compare;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod details;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod english;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod events;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod geometry;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod headline;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod interventions;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod labels;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod map;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod network;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod perspective;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod protocols;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod scenarios;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod search;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod setup;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod spacetime;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod stage;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod timeline;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod workbench;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub use {
+    labels as site,
+    released::deck,
+    teaching::{authoring, collection, homework, learning, marks, outline, practice, record, topics},
+};

@@ -26,6 +26,7 @@ mod claims;
 mod command;
 mod course;
 mod durations;
+mod example;
 mod figures;
 mod finding;
 mod glossary;

@@ -1,0 +1,31 @@
+//! The example at the top of `src/lib.rs`. The crate has no doctests, because each would be linked as a program of its own.
+
+#[test]
+fn the_example_runs() -> Result<(), String> {
+    use consensus_engine::{scenario::Scenario, session::Session};
+    use consensus_presentation::beats;
+    use consensus_presentation::figure::{Figure, Request};
+
+    // Run three nodes of Raft for two seconds.
+    let scenario = Scenario::from_json(r#"{"version": 1, "protocol": "raft", "nodes": 3, "stop": {"at_ms": 2000}}"#)?;
+    let mut session = Session::new(scenario)?;
+    session.run();
+
+    // Tell what happened, in a few sentences.
+    let story = beats::between(&session, 0..session.world().events());
+    assert!(story.iter().any(|beat| beat.name.ends_with("leads")));
+
+    // Draw the nodes and their logs.
+    let figure = Figure::of(&session, session.world().now(), &Request::default())?;
+    assert!(figure.svg().contains("<svg"));
+    Ok(())
+}
+
+#[test]
+fn the_documentation_shows_this_example() {
+    let documented = include_str!("../src/lib.rs").split("```").nth(1).unwrap();
+    let lines = documented.lines().map(|line| line.trim_start_matches("//!").trim());
+    for line in lines.filter(|line| !line.starts_with("# ")) {
+        assert!(include_str!("example.rs").contains(line), "{line}");
+    }
+}
