@@ -2,7 +2,7 @@
 
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Action, link};
-use consensus_presentation::learning::course::Course;
+use consensus_presentation::learning::course::Activity;
 use consensus_presentation::learning::meter::{meters, play_hint};
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
@@ -57,7 +57,7 @@ impl Student {
     }
 
     fn dead_end(&self) -> Option<String> {
-        Course::challenge(self.challenge.clone()).dead_end(self.player.session().world(), &[false])
+        Activity::challenge(self.challenge.clone()).dead_end(self.player.session().world(), &[false])
     }
 }
 

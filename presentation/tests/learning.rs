@@ -6,7 +6,7 @@ use consensus_engine::learning::{Challenge, Lesson, solution};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_presentation::learning::course::{Course, Why, pages};
+use consensus_presentation::learning::course::{Activity, Why, pages};
 use consensus_presentation::learning::help::{Helped, Offer, moves};
 use consensus_presentation::learning::refusal::refusal;
 use consensus_presentation::learning::right_answer::RightAnswer;
@@ -26,30 +26,30 @@ fn lessons() -> Vec<Rc<Lesson>> {
 }
 
 /// Returns every challenge and every step with tasks, each under the id of its file.
-fn courses() -> Vec<(String, Course)> {
+fn courses() -> Vec<(String, Activity)> {
     let challenges = files("challenges").into_iter().map(|text| Rc::new(Challenge::from_json(&text).unwrap()));
-    let mut all: Vec<_> = challenges.map(|challenge| (challenge.id.clone(), Course::challenge(challenge))).collect();
+    let mut all: Vec<_> = challenges.map(|challenge| (challenge.id.clone(), Activity::challenge(challenge))).collect();
     for lesson in lessons() {
         let tasks =
             (0..lesson.steps.len()).filter(|step| matches!(lesson.steps[*step].exercise, Exercise::Tasks { .. }));
-        all.extend(tasks.map(|step| (lesson.id.clone(), Course::lesson(lesson.clone(), step))));
+        all.extend(tasks.map(|step| (lesson.id.clone(), Activity::lesson(lesson.clone(), step))));
     }
     all
 }
 
-fn course(id: &str) -> Course {
+fn course(id: &str) -> Activity {
     courses().into_iter().find(|(own, _)| own == id).unwrap().1
 }
 
-fn opening(course: &Course) -> Session {
+fn opening(course: &Activity) -> Session {
     match course {
-        Course::Lesson(progress) => progress.lesson.open(progress.step).unwrap().unwrap(),
-        Course::Challenge(attempt) => attempt.challenge.open().unwrap(),
+        Activity::Lesson(progress) => progress.lesson.open(progress.step).unwrap().unwrap(),
+        Activity::Challenge(attempt) => attempt.challenge.open().unwrap(),
     }
 }
 
 /// Returns the dead end at the cursor. `held` remembers the tasks that were done.
-fn dead_end(course: &Course, session: &Session, held: &mut Vec<bool>) -> Option<String> {
+fn dead_end(course: &Activity, session: &Session, held: &mut Vec<bool>) -> Option<String> {
     let awaited = course.awaited();
     held.resize(awaited.len(), false);
     for (held, condition) in held.iter_mut().zip(&awaited) {
@@ -195,16 +195,16 @@ fn a_solution_is_a_list_of_instructions() {
 #[test]
 fn hints_come_one_by_one_and_then_the_solution_unless_it_is_withheld() {
     let course = course("majority-is-not-enough");
-    let taken = |course: &Course, hints| course.clone().with_help(Helped { hints, watching: false });
+    let taken = |course: &Activity, hints| course.clone().with_help(Helped { hints, watching: false });
     let offers: Vec<_> = (0..=4).filter_map(|hints| taken(&course, hints).offer()).collect();
     assert_eq!(offers, [Offer::FirstHint, Offer::NextHint, Offer::NextHint, Offer::NextHint, Offer::Solution]);
     assert_eq!(taken(&course, 2).hints().len(), 2);
 
     let mut homework = (**course.challenged().unwrap()).clone();
     homework.help.withhold_solution = true;
-    assert_eq!(taken(&Course::challenge(Rc::new(homework)), 4).offer(), None);
+    assert_eq!(taken(&Activity::challenge(Rc::new(homework)), 4).offer(), None);
 
-    let Course::Challenge(watching) = course.with_help(Helped { hints: 4, watching: true }) else { unreachable!() };
+    let Activity::Challenge(watching) = course.with_help(Helped { hints: 4, watching: true }) else { unreachable!() };
     assert!(!watching.open(), "the author's run is not judged");
 }
 
@@ -219,7 +219,7 @@ fn only_the_right_reason_or_a_written_one_makes_a_claim() {
 fn every_lesson_ends_with_what_to_remember() {
     for lesson in lessons() {
         let sums_up: Vec<_> =
-            (0..pages(&lesson)).filter(|page| Course::lesson(lesson.clone(), *page).sums_up()).collect();
+            (0..pages(&lesson)).filter(|page| Activity::lesson(lesson.clone(), *page).sums_up()).collect();
         assert_eq!(sums_up, [lesson.steps.len() - 1], "{}", lesson.id);
 
         // Without a step that offers challenges, it has a page of its own.
@@ -227,7 +227,7 @@ fn every_lesson_ends_with_what_to_remember() {
         shorter.steps.retain(|step| !matches!(step.exercise, Exercise::Challenges(_)));
         let last = shorter.steps.len();
         assert_eq!(pages(&shorter), last + 1);
-        let course = Course::lesson(Rc::new(shorter.clone()), last);
+        let course = Activity::lesson(Rc::new(shorter.clone()), last);
         assert!(course.sums_up() && course.awaited().is_empty() && !course.asks() && course.offer().is_none());
 
         shorter.remember.clear();

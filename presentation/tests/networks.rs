@@ -11,7 +11,7 @@ use consensus_presentation::internal::{is_about_clocks, is_about_delays};
 use consensus_presentation::map::internal::{Column, Row, Verdict};
 use consensus_presentation::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
 use consensus_presentation::player::Player;
-use consensus_presentation::setup::{self, MODELS, Needs, Progress, Safety};
+use consensus_presentation::setup::{self, Liveness, MODELS, Needs, Safety};
 use consensus_presentation::view::ViewOptions;
 
 const DELTA_US: u64 = 36_000;
@@ -227,7 +227,7 @@ fn no_run_of_the_map_contradicts_its_promise() {
             assert_eq!(results.unstable.is_some(), cell.model == Model::PartiallySynchronous);
             if crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes) {
                 assert_eq!(results.stalled() as u64, SEEDS, "{name}");
-            } else if promise.progress != Progress::NotPromised {
+            } else if promise.progress != Liveness::NotPromised {
                 assert_eq!(results.stalled(), 0, "{name}");
             }
             let complete = results.runs.iter().all(|run| !run.finished || run.curve.last() == Some(&cell.most()));
@@ -248,7 +248,7 @@ fn the_adversary_stalls_the_map_exactly_where_progress_is_not_promised() {
         for (cell, results) in &map.cells {
             let (results, promise) = (results.as_ref().unwrap(), cell.promise());
             let name = format!("{} {crash}", cell.protocol.id);
-            let stalls = promise.safety == Safety::Always && promise.progress == Progress::NotPromised
+            let stalls = promise.safety == Safety::Always && promise.progress == Liveness::NotPromised
                 || crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes);
             // Where logs diverge, some nodes never get a command that others have.
             let diverges = is_leaderless_log(cell) && promise.safety == Safety::NoAgreement;

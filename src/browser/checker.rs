@@ -23,6 +23,9 @@ use wasm_bindgen::prelude::*;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
 use yew::Callback;
 
+// The released name of this type.
+pub use self::SearchProgress as Progress;
+
 /// A question to the checker. `source` is a scenario file or a link; a link is examined at its cursor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Job {
@@ -59,7 +62,7 @@ pub enum Question {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Finding {
     /// How far the search for a violation has come.
-    Progress(Progress),
+    Progress(SearchProgress),
     /// The answer to [`Question::Check`]: the JSON text that `headless check --json` prints.
     Check(String),
     /// The answer to [`Question::Valence`].
@@ -79,7 +82,7 @@ pub enum Finding {
 /// How far a search for a violation has come. Random walks count their steps as `generated`, and the walks that are left as
 /// `waiting`, which is 0 only while a failing walk is shortened.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct SearchProgress {
     /// Number of generated states.
     pub generated: u64,
     /// Number of distinct states.

@@ -19,8 +19,7 @@ use consensus_presentation::view::View;
 use serde_json::Value;
 use std::rc::Rc;
 
-// A course is a whole collection, so the page has its own words for these two released types.
-pub use consensus_presentation::learning::course::{Course as Activity, Progress as LessonProgress};
+pub use consensus_presentation::learning::course::{Activity, LessonProgress};
 
 /// What lies over the stage.
 #[derive(Clone, Debug, PartialEq)]

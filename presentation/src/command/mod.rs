@@ -29,7 +29,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use cost::Cost;
 use journey::Journey;
-use progress::Progress;
+use progress::CommandProgress;
 use states::{AppliedCommands, NodeState};
 
 /// What the page shows about commands at one moment.
@@ -41,7 +41,7 @@ pub struct CommandView {
     /// The client that the stage draws: the visitor until the command is complete, or a scripted client whose node has crashed.
     pub client: Option<Client>,
     /// How far the visitor's last command has come, until it is complete.
-    pub progress: Option<Progress>,
+    pub progress: Option<CommandProgress>,
     /// The client of that command, and the cost so far. They stay until the visitor changes the run again.
     pub cost: Option<(Client, Cost)>,
 }
@@ -67,7 +67,7 @@ impl Follower {
         let states = self.applied.states(session, journey.map(Journey::command));
         let current = own.clone().filter(|_| journey.is_some_and(|journey| journey.is_current(world)));
         CommandView {
-            progress: current.as_ref().map(|client| Progress::of(world, client, &states)),
+            progress: current.as_ref().map(|client| CommandProgress::of(world, client, &states)),
             client: current.or_else(|| Client::stranded(world, shown)),
             cost: own.zip(journey.map(|journey| journey.cost_at(world.events()))),
             states,

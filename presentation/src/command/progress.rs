@@ -9,7 +9,7 @@ use consensus_engine::simulation::World;
 /// What is true of the command. Each set has only honest nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Progress {
+pub struct CommandProgress {
     /// The nodes that are up and have it in their logs, while no node has applied it.
     pub logged: NodeSet,
     /// The nodes that have applied it since they last started, and the running nodes that have not.
@@ -26,8 +26,8 @@ pub struct Progress {
     pub is_uniform: bool,
 }
 
-impl Progress {
-    pub(super) fn of(world: &World, client: &Client, states: &[Option<NodeState>]) -> Progress {
+impl CommandProgress {
+    pub(super) fn of(world: &World, client: &Client, states: &[Option<NodeState>]) -> CommandProgress {
         let (command, honest) = (client.command, || run::nodes(world).filter(|node| !world.lying().contains(*node)));
         let applied: NodeSet = honest().filter(|node| world.application(*node).knows(command)).collect();
         let holds = |node: &NodeId| {
@@ -42,7 +42,7 @@ impl Progress {
             honest().map(count).max().unwrap_or(0)
         };
         let shown: Vec<&NodeState> = states.iter().flatten().collect();
-        Progress {
+        CommandProgress {
             logged: honest().filter(|_| run::is_log(world)).filter(holds).collect(),
             applied,
             lacking: run::running(world).difference(world.lying()).difference(applied),

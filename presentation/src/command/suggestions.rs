@@ -1,7 +1,7 @@
 //! What to try once the visitor's command is complete.
 
 use super::client::Client;
-use super::progress::Progress;
+use super::progress::CommandProgress;
 use super::{input, words};
 use crate::headline::{Suggestion, Try};
 use crate::state::{cluster, run};
@@ -14,7 +14,7 @@ const RACE: [&str; 2] = ["x = 1", "x = 2"];
 const NEXT_MESSAGES: usize = 50;
 
 /// Returns the experiments that follow a complete command: the same one with a crash, and a race of two.
-pub(super) fn after(progress: &Progress, world: &World, client: &Client) -> Vec<Suggestion> {
+pub(super) fn after(progress: &CommandProgress, world: &World, client: &Client) -> Vec<Suggestion> {
     if !progress.is_complete() || world.clients().machine() != StateMachine::Log {
         return Vec::new();
     }

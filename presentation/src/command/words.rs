@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::cost::Cost;
-use super::progress::Progress;
+use super::progress::CommandProgress;
 use super::states::NodeState;
 use crate::english::{count, have, nodes, number, short_seconds, thousands};
 use crate::state::run;
@@ -94,8 +94,8 @@ fn times(count: usize) -> String {
 }
 
 /// The title and the sentences below it.
-pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (String, String) {
-    let Progress { logged, applied, lacking, .. } = *progress;
+pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
+    let CommandProgress { logged, applied, lacking, .. } = *progress;
     let (node, is_log) = (client.node, run::is_log(world));
     let nodes_have = |set: NodeSet| format!("{} {}", some(set), have(set));
     let so_far = match (applied.is_empty(), logged.is_empty()) {
@@ -135,7 +135,7 @@ pub(super) fn progress(progress: &Progress, client: &Client, world: &World) -> (
     }
 }
 
-fn complete(progress: &Progress, client: &Client, world: &World) -> (String, String) {
+fn complete(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
     let states = match (progress.is_uniform, orders(world)) {
         (true, true) => "Their states are equal. Total order keeps them equal, whichever clients send commands.",
         (true, false) => "Their states are equal, but this protocol does not promise total order.",

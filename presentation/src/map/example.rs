@@ -1,7 +1,7 @@
 //! The run that a click on a cell plays.
 
 use super::{Cell, SEEDS, Trial, advance, height, start};
-use crate::setup::{self, Needs, Progress, Safety};
+use crate::setup::{self, Liveness, Needs, Safety};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Scenario};
 
@@ -49,12 +49,12 @@ impl Trial {
             _ if self.liar && !protocol.tolerates_liars() => Point::Disagreement,
             _ if promise.safety == Safety::NoAgreement => Point::Disagreement,
             _ if crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes) => Point::StallsWithoutSequencer,
-            _ if self.adversary && promise.progress == Progress::NotPromised => Point::HeldUp,
+            _ if self.adversary && promise.progress == Liveness::NotPromised => Point::HeldUp,
             _ if self.adversary => Point::GoesOnDespiteDelays,
             (Model::PartiallySynchronous, _) => Point::ResumesAfterGst,
             _ if crash => Point::SurvivesCrash,
             (Model::Synchronous, _) => Point::OnTime,
-            _ if promise.progress != Progress::NotPromised => Point::GoesOnDespiteDelays,
+            _ if promise.progress != Liveness::NotPromised => Point::GoesOnDespiteDelays,
             (_, Problem::Consensus) => Point::GoesOnDespiteDelays,
             _ => Point::LiveLeaderSuspected,
         }

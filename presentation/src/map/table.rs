@@ -1,7 +1,7 @@
 //! The table of the map. Protocols with the same promises share a row, and each square has one verdict and one run.
 
 use super::{Cell, Map, SAMPLES, Trial, advance, height, start};
-use crate::setup::{Family, MODELS, Progress, Promise, Safety};
+use crate::setup::{Family, Liveness, MODELS, Promise, Safety};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Model;
@@ -143,7 +143,7 @@ impl Square {
         let verdict = match (world.monitor().violated(), progresses) {
             (Some(_), _) => Verdict::Diverges,
             (None, false) => Verdict::Stalls,
-            (None, true) if progress == Progress::NotPromised || safety == Safety::NoAgreement => Verdict::Observed,
+            (None, true) if progress == Liveness::NotPromised || safety == Safety::NoAgreement => Verdict::Observed,
             (None, true) => Verdict::Promised,
         };
         // The counted commands take half of the time.

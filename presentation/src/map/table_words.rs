@@ -3,7 +3,7 @@
 use super::table::{Column, Row, Section, Square, Verdict};
 use super::{ADVERSARY_LIMIT_US, LEADERLESS_LIMIT_US, LIMIT_US, NODES, SEEDS};
 use crate::english::number;
-use crate::setup::{Family, Needs, Progress, Safety};
+use crate::setup::{Family, Liveness, Needs, Safety};
 
 pub const TITLE: &str = "When does total order grow, stall or diverge?";
 pub const LEAD: &str = "Each curve is a real run. Choose one to see the theorem behind it.";
@@ -43,10 +43,10 @@ pub fn row(row: Row) -> String {
 pub fn assumption(row: Row) -> &'static str {
     let Some(promise) = row.square(Column::Synchronous, false).map(Square::promise) else { return "" };
     match (promise.progress, promise.needs) {
-        (Progress::FixedRounds, _) => "needs a bound on delays",
-        (Progress::ProbabilityOne, _) => "needs a majority, and coins",
+        (Liveness::FixedRounds, _) => "needs a bound on delays",
+        (Liveness::ProbabilityOne, _) => "needs a majority, and coins",
         _ if row.first.tolerates_liars() => "needs 3f + 1 nodes, and timely messages",
-        (Progress::WithTimeouts, _) => "needs a majority, and timely messages",
+        (Liveness::WithTimeouts, _) => "needs a majority, and timely messages",
         (_, Needs::SenderAndReceiver) => "needs no agreement on an order",
         _ => "needs certain nodes to stay up",
     }
@@ -60,7 +60,7 @@ pub fn verdict(square: Square, verdict: Verdict) -> [&'static str; 3] {
         Section::WeakerOrder => "delivers",
     };
     match verdict {
-        Verdict::Promised if square.promise().progress == Progress::ProbabilityOne => ["✓", progress, "probability 1"],
+        Verdict::Promised if square.promise().progress == Liveness::ProbabilityOne => ["✓", progress, "probability 1"],
         Verdict::Promised => ["✓", progress, ""],
         Verdict::Observed => ["?", progress, "not promised"],
         Verdict::Stalls => ["‖", "stalls", ""],
@@ -95,23 +95,23 @@ pub fn theorem(square: Square) -> &'static str {
             "With a known bound on delays, silence means a crash. If at most f nodes crash, one of f + 1 rounds has no crash, and \
              after it all running nodes know the same values."
         }
-        (.., Progress::ProbabilityOne) => {
+        (.., Liveness::ProbabilityOne) => {
             "The FLP theorem applies only to deterministic protocols. Coins end a split vote with probability 1 under any delays, \
              but there is no time bound."
         }
-        (.., Progress::WithTimeouts) => {
+        (.., Liveness::WithTimeouts) => {
             "Any two quorums overlap, so safety does not depend on timing. With timeouts that are long enough for the delays, one leader \
              lasts long enough to reach a quorum."
         }
-        (.., Progress::WithTimeoutsAfterGst) => {
+        (.., Liveness::WithTimeoutsAfterGst) => {
             "Any two quorums overlap, so safety does not depend on timing. Progress can stop while messages are late. It resumes after GST, \
              when they stay on time, if the timeouts are long enough."
         }
-        (Column::Adversary, _, Progress::NotPromised) => {
+        (Column::Adversary, _, Liveness::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. This \
              adversary delays each leader until it is replaced, and loses no message. Random timeouts do not help against it."
         }
-        (.., Progress::NotPromised) => {
+        (.., Liveness::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. Random \
              delays seldom stall a protocol for long, but they can produce the same runs as the adversary."
         }

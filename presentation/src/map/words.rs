@@ -1,7 +1,7 @@
 //! The map of protocols and networks.
 
 use super::{Cell, Point, Results, Trial};
-use crate::setup::{Needs, Progress, Promise, Safety};
+use crate::setup::{Liveness, Needs, Promise, Safety};
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{Problem, ProtocolInfo};
 
@@ -32,14 +32,14 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Safety::NoAgreement => return "Not safe: nodes can decide different values.".to_owned(),
     };
     let when = match promise.progress {
-        Progress::NotPromised => return format!("{safety} Progress is not promised."),
-        Progress::FixedRounds => " after f + 1 rounds",
-        Progress::Bounded => " in bounded time",
-        Progress::BoundedAfterGst => " in bounded time after GST",
-        Progress::Eventually => " eventually",
-        Progress::WithTimeouts => "",
-        Progress::WithTimeoutsAfterGst => " after GST",
-        Progress::ProbabilityOne => return format!("{safety} {does} with probability 1 if fewer than half crash."),
+        Liveness::NotPromised => return format!("{safety} Progress is not promised."),
+        Liveness::FixedRounds => " after f + 1 rounds",
+        Liveness::Bounded => " in bounded time",
+        Liveness::BoundedAfterGst => " in bounded time after GST",
+        Liveness::Eventually => " eventually",
+        Liveness::WithTimeouts => "",
+        Liveness::WithTimeoutsAfterGst => " after GST",
+        Liveness::ProbabilityOne => return format!("{safety} {does} with probability 1 if fewer than half crash."),
     };
     let needs = if info.tolerates_liars() { "if more than two thirds stay up" } else { needs(promise.needs) };
     format!("{safety} {does}{when} {needs}.")
@@ -52,8 +52,8 @@ pub fn promise_of(trial: Trial) -> String {
         usual if !trial.liar => promise(protocol, usual),
         _ if !protocol.tolerates_liars() => "Not safe: it assumes that no node is Byzantine.".to_owned(),
         _ if crash => "Safe against equivocation. Progress is not promised with a crash as well.".to_owned(),
-        Promise { progress: Progress::WithTimeouts, .. } => "Safe against equivocation, and commits.".to_owned(),
-        Promise { progress: Progress::WithTimeoutsAfterGst, .. } => {
+        Promise { progress: Liveness::WithTimeouts, .. } => "Safe against equivocation, and commits.".to_owned(),
+        Promise { progress: Liveness::WithTimeoutsAfterGst, .. } => {
             "Safe against equivocation, and commits after GST.".to_owned()
         }
         _ => "Safe against equivocation. Progress is not promised.".to_owned(),

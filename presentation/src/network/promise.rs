@@ -5,11 +5,14 @@ use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Model;
 
+// The released name of this type.
+pub use self::Liveness as Progress;
+
 /// What is promised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Promise {
     pub safety: Safety,
-    pub progress: Progress,
+    pub progress: Liveness,
     /// The nodes that must not crash, for progress.
     pub needs: Needs,
 }
@@ -27,7 +30,7 @@ pub enum Safety {
 
 /// When a value is decided, a command committed or a message delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub enum Liveness {
     /// After f + 1 rounds.
     FixedRounds,
     /// Within a time that follows from Δ.
@@ -79,17 +82,17 @@ impl Promise {
         };
         let uses_coins = registry::model(info).randomised;
         let (safety, progress) = match (info.timing, model) {
-            (TimingModel::Synchronous, Model::Synchronous) => (Safety::WithinBounds, Progress::FixedRounds),
-            (TimingModel::Synchronous, _) => (Safety::NoAgreement, Progress::NotPromised),
-            (TimingModel::PartiallySynchronous, Model::Synchronous) => (Safety::Always, Progress::WithTimeouts),
+            (TimingModel::Synchronous, Model::Synchronous) => (Safety::WithinBounds, Liveness::FixedRounds),
+            (TimingModel::Synchronous, _) => (Safety::NoAgreement, Liveness::NotPromised),
+            (TimingModel::PartiallySynchronous, Model::Synchronous) => (Safety::Always, Liveness::WithTimeouts),
             (TimingModel::PartiallySynchronous, Model::PartiallySynchronous) => {
-                (Safety::Always, Progress::WithTimeoutsAfterGst)
+                (Safety::Always, Liveness::WithTimeoutsAfterGst)
             }
-            (TimingModel::PartiallySynchronous, Model::Asynchronous) => (Safety::Always, Progress::NotPromised),
-            (TimingModel::Asynchronous, _) if uses_coins => (Safety::Always, Progress::ProbabilityOne),
-            (TimingModel::Asynchronous, Model::Synchronous) => (Safety::Always, Progress::Bounded),
-            (TimingModel::Asynchronous, Model::PartiallySynchronous) => (Safety::Always, Progress::BoundedAfterGst),
-            (TimingModel::Asynchronous, Model::Asynchronous) => (Safety::Always, Progress::Eventually),
+            (TimingModel::PartiallySynchronous, Model::Asynchronous) => (Safety::Always, Liveness::NotPromised),
+            (TimingModel::Asynchronous, _) if uses_coins => (Safety::Always, Liveness::ProbabilityOne),
+            (TimingModel::Asynchronous, Model::Synchronous) => (Safety::Always, Liveness::Bounded),
+            (TimingModel::Asynchronous, Model::PartiallySynchronous) => (Safety::Always, Liveness::BoundedAfterGst),
+            (TimingModel::Asynchronous, Model::Asynchronous) => (Safety::Always, Liveness::Eventually),
         };
         Promise { safety, progress, needs }
     }
@@ -98,7 +101,7 @@ impl Promise {
     pub fn lost(self) -> Option<Lost> {
         match (self.safety, self.progress) {
             (Safety::NoAgreement, _) => Some(Lost::AgreementAndTermination),
-            (_, Progress::NotPromised) => Some(Lost::Progress),
+            (_, Liveness::NotPromised) => Some(Lost::Progress),
             _ => None,
         }
     }
@@ -112,7 +115,7 @@ mod tests {
     /// The results of the papers, written down for each protocol by name.
     #[test]
     fn each_protocol_is_promised_what_its_paper_proves() {
-        use Progress::*;
+        use Liveness::*;
         for info in registry::ALL {
             let always = [Safety::Always; 3];
             let wanted = match info.id {

@@ -8,7 +8,7 @@ mod networks;
 pub mod setting_words;
 pub mod words;
 
-pub use crate::network::promise::{Lost, Needs, Progress, Promise, Safety};
+pub use crate::network::promise::{Liveness, Lost, Needs, Progress, Promise, Safety};
 pub use crate::network::steps::{
     beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
 };

@@ -7,7 +7,7 @@ mod view;
 
 pub use view::VIEW;
 
-use crate::setup::{Family, Progress, Promise};
+use crate::setup::{Family, Liveness, Promise};
 use consensus_engine::scenario::Model;
 
 #[test]
@@ -15,7 +15,7 @@ fn the_protocol_of_the_tutorial_is_a_full_member() {
     let session = primary_backup::run().unwrap();
     let protocol = session.scenario().protocol;
     assert_eq!(Family::of(protocol), Family::WithoutCrashes);
-    assert_eq!(Promise::of(protocol, Model::Asynchronous).progress, Progress::Eventually);
+    assert_eq!(Promise::of(protocol, Model::Asynchronous).progress, Liveness::Eventually);
     let beats = crate::beats::between(&session, 3..200);
     let sentences: Vec<&str> = beats.iter().take(3).map(|beat| beat.sentence.as_str()).collect();
     assert_eq!(

@@ -1,6 +1,6 @@
 //! The searches of the checker, each behind [`Search`].
 
-use super::{Finding, Job, Progress, Question, Rounds, Valence};
+use super::{Finding, Job, Question, Rounds, SearchProgress, Valence};
 use consensus_engine::checker::answer::answer;
 use consensus_engine::checker::cluster::{self, ClusterModel, Origin};
 use consensus_engine::checker::decision_rounds::DecisionRounds;
@@ -93,7 +93,7 @@ impl Search for Check {
         let checker::Progress { generated, unique, depth, waiting, bytes, .. } = self.search.progress();
         let rate = (generated as f64 / ms.max(1.0) * 1000.0) as u64;
         let (ms, levels) = (ms as u64, self.search.levels().to_vec());
-        Finding::Progress(Progress { generated, distinct: unique, depth, waiting, bytes, rate, ms, levels })
+        Finding::Progress(SearchProgress { generated, distinct: unique, depth, waiting, bytes, rate, ms, levels })
     }
 
     fn answer(&self) -> Finding {
@@ -116,7 +116,13 @@ impl Search for WalkSearch {
         let progress = self.walks.progress();
         let waiting = if progress.shortening { 0 } else { (self.count - progress.walks).max(1) };
         let rate = (progress.steps as f64 / ms.max(1.0) * 1000.0) as u64;
-        Finding::Progress(Progress { generated: progress.steps, waiting, rate, ms: ms as u64, ..Progress::default() })
+        Finding::Progress(SearchProgress {
+            generated: progress.steps,
+            waiting,
+            rate,
+            ms: ms as u64,
+            ..SearchProgress::default()
+        })
     }
 
     fn answer(&self) -> Finding {

@@ -4,7 +4,7 @@
 use super::dialog::Dialog;
 use super::rounds;
 use crate::actions::{Actions, use_actions};
-use crate::checker::{Checker, Finding, Job, Progress, Question, Rounds, Update};
+use crate::checker::{Checker, Finding, Job, Question, Rounds, SearchProgress, Update};
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
@@ -34,7 +34,7 @@ const SEARCHED_NODES: u8 = 3;
 /// What the dialog shows of a search.
 #[derive(Clone, Default, PartialEq)]
 struct Results {
-    progress: Option<Progress>,
+    progress: Option<SearchProgress>,
     /// The verdict or an error; none while the search goes on.
     verdict: Option<String>,
     /// What a search without a counterexample has not shown.
@@ -304,7 +304,7 @@ fn found(actions: &Actions, results: &Results, most_states: Option<u32>) -> Html
 }
 
 /// Returns a column for each number of steps from the start: how many states are that far away. The last one still grows.
-fn levels(progress: &Progress) -> Html {
+fn levels(progress: &SearchProgress) -> Html {
     let complete = progress.levels.iter().sum();
     let counts = progress.levels.iter().copied().chain([progress.distinct.saturating_sub(complete)]);
     let most = counts.clone().max().unwrap_or(0).max(1);

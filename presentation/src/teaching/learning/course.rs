@@ -10,16 +10,19 @@ use consensus_engine::scenario::{Condition, Recording};
 use consensus_engine::session::Session;
 use std::rc::Rc;
 
+// The released names of these types.
+pub use self::{Activity as Course, LessonProgress as Progress};
+
 /// What a learner is working on.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Course {
-    Lesson(Progress),
+pub enum Activity {
+    Lesson(LessonProgress),
     Challenge(Attempt),
 }
 
-/// The place in a lesson.
+/// How far a learner has come in a lesson.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Progress {
+pub struct LessonProgress {
     pub lesson: Rc<Lesson>,
     /// The page of the lesson: one of its steps, or the page after them that says what to remember.
     pub step: usize,
@@ -84,67 +87,67 @@ pub fn pages(lesson: &Lesson) -> usize {
     lesson.steps.len() + usize::from(!lesson.remember.is_empty() && !shares)
 }
 
-impl Course {
+impl Activity {
     /// Returns a lesson at the beginning of a step.
-    pub fn lesson(lesson: Rc<Lesson>, step: usize) -> Course {
-        Course::Lesson(Progress { lesson, step, answer: None, feedback: None, helped: Helped::default() })
+    pub fn lesson(lesson: Rc<Lesson>, step: usize) -> Activity {
+        Activity::Lesson(LessonProgress { lesson, step, answer: None, feedback: None, helped: Helped::default() })
     }
 
     /// Returns a challenge that has not been tried yet.
-    pub fn challenge(challenge: Rc<Challenge>) -> Course {
-        Course::Challenge(Attempt::new(challenge))
+    pub fn challenge(challenge: Rc<Challenge>) -> Activity {
+        Activity::Challenge(Attempt::new(challenge))
     }
 
     /// Returns the challenge that the learner is working on.
     pub fn challenged(&self) -> Option<&Rc<Challenge>> {
         match self {
-            Course::Challenge(attempt) => Some(&attempt.challenge),
-            Course::Lesson(_) => None,
+            Activity::Challenge(attempt) => Some(&attempt.challenge),
+            Activity::Lesson(_) => None,
         }
     }
 
     /// Returns whether the address stays as it is while the run goes on. Each step of a lesson has its own address, a
     /// solved challenge keeps that of its solution, and the author's solution gets none.
     pub fn has_own_address(&self) -> bool {
-        matches!(self, Course::Lesson(_)) || self.solved().is_some() || self.helped().watching
+        matches!(self, Activity::Lesson(_)) || self.solved().is_some() || self.helped().watching
     }
 
     /// Returns the help that the learner has taken.
     pub fn helped(&self) -> Helped {
         match self {
-            Course::Lesson(Progress { helped, .. }) | Course::Challenge(Attempt { helped, .. }) => *helped,
+            Activity::Lesson(LessonProgress { helped, .. }) | Activity::Challenge(Attempt { helped, .. }) => *helped,
         }
     }
 
     /// Returns the same course with other help taken.
-    pub fn with_help(mut self, taken: Helped) -> Course {
-        let (Course::Lesson(Progress { helped, .. }) | Course::Challenge(Attempt { helped, .. })) = &mut self;
+    pub fn with_help(mut self, taken: Helped) -> Activity {
+        let (Activity::Lesson(LessonProgress { helped, .. }) | Activity::Challenge(Attempt { helped, .. })) = &mut self;
         *helped = taken;
         self
     }
 
     /// Returns whether the page says what to remember, in place of a run.
     pub fn sums_up(&self) -> bool {
-        matches!(self, Course::Lesson(progress) if progress.sums_up())
+        matches!(self, Activity::Lesson(progress) if progress.sums_up())
     }
 
     /// Returns the link to the run that met the challenge.
     pub fn solved(&self) -> Option<&str> {
         match self {
-            Course::Challenge(attempt) => attempt.solved.as_deref(),
-            Course::Lesson(_) => None,
+            Activity::Challenge(attempt) => attempt.solved.as_deref(),
+            Activity::Lesson(_) => None,
         }
     }
 
     /// Returns the conditions that the run is watched for.
     pub fn awaited(&self) -> Vec<Condition> {
         match self {
-            Course::Lesson(progress) => match progress.exercise() {
+            Activity::Lesson(progress) => match progress.exercise() {
                 Exercise::Question(question) if progress.answered() => vec![question.until.clone()],
                 Exercise::Tasks { tasks, .. } => tasks.iter().map(|task| task.done.clone()).collect(),
                 _ => Vec::new(),
             },
-            Course::Challenge(Attempt { challenge, .. }) => match challenge.solution {
+            Activity::Challenge(Attempt { challenge, .. }) => match challenge.solution {
                 Solution::Steps(_) => vec![challenge.goal.clone()],
                 Solution::Impossible { .. } => Vec::new(),
             },
@@ -153,13 +156,13 @@ impl Course {
 
     /// Returns whether time stands still until the learner has answered a question.
     pub fn asks(&self) -> bool {
-        matches!(self, Course::Lesson(progress) if progress.asks())
+        matches!(self, Activity::Lesson(progress) if progress.asks())
     }
 
     /// Returns what the learner is asked for, if a click on the stage or a moment is the answer.
     pub fn asks_for(&self) -> Option<Wanted> {
         match self {
-            Course::Lesson(progress) if !progress.answered() => progress.wanted(),
+            Activity::Lesson(progress) if !progress.answered() => progress.wanted(),
             _ => None,
         }
     }
@@ -205,7 +208,7 @@ impl Attempt {
     }
 }
 
-impl Progress {
+impl LessonProgress {
     /// Returns the present step.
     pub fn current(&self) -> &LessonStep {
         &self.lesson.steps[self.step.min(self.lesson.steps.len() - 1)]
@@ -236,16 +239,16 @@ impl Progress {
     }
 
     /// Returns the lesson with the reply to its answer, if the reply is due. `session` is at the moment that the question awaits.
-    pub fn judged(&self, session: &Session) -> Option<Progress> {
+    pub fn judged(&self, session: &Session) -> Option<LessonProgress> {
         let (Some(answer), None) = (&self.answer, &self.feedback) else { return None };
-        Some(Progress { feedback: self.question()?.judge(answer, session.world()), ..self.clone() })
+        Some(LessonProgress { feedback: self.question()?.judge(answer, session.world()), ..self.clone() })
     }
 
     /// Takes the cursor of `session` as the answer. Returns the lesson with the reply, and the right moment.
-    pub fn pointed(&self, session: &Session) -> Option<(Progress, u32)> {
+    pub fn pointed(&self, session: &Session) -> Option<(LessonProgress, u32)> {
         let (question, answer) = (self.question()?, Answer::Moment(session.world().events()));
         let (feedback, right) = (question.judge(&answer, session.head()), question.moments(session.head())?);
-        Some((Progress { answer: Some(answer), feedback, ..self.clone() }, *right.start()))
+        Some((LessonProgress { answer: Some(answer), feedback, ..self.clone() }, *right.start()))
     }
 
     /// Returns the question of the present step.

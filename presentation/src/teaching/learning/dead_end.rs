@@ -4,7 +4,7 @@
 //! or no move left. Authors name further dead ends in their files. The moves are those that a challenge allows; for tasks, they
 //! are the kinds that the author's solution uses.
 
-use super::course::Course;
+use super::course::Activity;
 use super::words;
 use crate::state::names::name_value;
 use consensus_engine::evaluation::{Evaluation, actual, holds};
@@ -16,19 +16,19 @@ use consensus_engine::scenario::condition::{List, Quantity, Time, Which};
 use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::simulation::World;
 
-impl Course {
+impl Activity {
     /// Returns why the attempt can no longer succeed from `world` on, if that is certain. `held`: for each task of a lesson,
     /// whether it is done.
     pub fn dead_end(&self, world: &World, held: &[bool]) -> Option<String> {
         let (goals, verbs, limits): (Vec<&Condition>, Vec<&str>, Limits) = match self {
             _ if self.helped().watching => return None,
-            Course::Lesson(progress) => {
+            Activity::Lesson(progress) => {
                 let Exercise::Tasks { tasks, solution, .. } = progress.exercise() else { return None };
                 let open = tasks.iter().zip(held).filter(|(_, held)| !**held).map(|(task, _)| &task.done);
                 let verbs = solution.iter().map(|step| verb(&Action::Step(step.verb.clone())));
                 (open.collect(), verbs.collect(), Limits::default())
             }
-            Course::Challenge(attempt) => {
+            Activity::Challenge(attempt) => {
                 let challenge = &attempt.challenge;
                 if attempt.met() || matches!(challenge.solution, Solution::Impossible { .. }) {
                     return None;

@@ -1,6 +1,6 @@
 //! Hints in steps, and the solution after them.
 
-use super::course::Course;
+use super::course::Activity;
 use crate::{english, interventions};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::help::Help;
@@ -28,14 +28,14 @@ pub struct Move {
     pub event: u32,
 }
 
-impl Course {
+impl Activity {
     /// Returns the author's help, or `None` on a page of a lesson that has no tasks.
     pub fn help(&self) -> Option<&Help> {
         match self {
-            Course::Lesson(progress) => {
+            Activity::Lesson(progress) => {
                 matches!(progress.exercise(), Exercise::Tasks { .. }).then(|| &progress.current().help)
             }
-            Course::Challenge(attempt) => Some(&attempt.challenge.help),
+            Activity::Challenge(attempt) => Some(&attempt.challenge.help),
         }
     }
 
@@ -59,8 +59,10 @@ impl Course {
     /// An error is one sentence.
     pub fn solution(&self) -> Result<Option<Session>, String> {
         let (mut solved, opening) = match self {
-            Course::Lesson(progress) => (progress.lesson.solved(progress.step)?, progress.lesson.open(progress.step)?),
-            Course::Challenge(attempt) => match attempt.challenge.solution {
+            Activity::Lesson(progress) => {
+                (progress.lesson.solved(progress.step)?, progress.lesson.open(progress.step)?)
+            }
+            Activity::Challenge(attempt) => match attempt.challenge.solution {
                 Solution::Steps(_) => (Session::open(attempt.challenge.solved()?)?, Some(attempt.challenge.open()?)),
                 Solution::Impossible { .. } => return Ok(None),
             },
@@ -72,7 +74,7 @@ impl Course {
     }
 }
 
-/// Returns the steps of a solution that [`Course::solution`] has returned.
+/// Returns the steps of a solution that [`Activity::solution`] has returned.
 pub fn moves(session: &Session) -> Vec<Move> {
     let (head, scenario) = (session.head(), session.scenario());
     let moves = session.interventions().iter().filter_map(|intervention| {
