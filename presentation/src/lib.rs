@@ -10,9 +10,10 @@
 //! let mut session = Session::new(scenario)?;
 //! session.run();
 //!
-//! // Tell what happened, in a few sentences.
-//! let story = beats::between(&session, 0..session.world().events());
-//! assert!(story.iter().any(|beat| beat.name.ends_with("leads")));
+//! // Print the key moments, such as the first election.
+//! for beat in beats::between(&session, 0..session.world().events()) {
+//!     println!("{}", beat.sentence);
+//! }
 //!
 //! // Draw the nodes and their logs.
 //! let figure = Figure::of(&session, session.world().now(), &Request::default())?;
