@@ -1,4 +1,4 @@
-//! What a space–time diagram shows of a range of a run, before anything has a place.
+//! The contents of a space–time diagram for a range of a run, before the layout gives them coordinates.
 
 use super::clocks::Causality;
 use super::shapes::Ink;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// How much attention something gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Weight {
-    /// The story that is being told passes over it.
+    /// The current narration skips it.
     Untold,
     Faint,
     Plain,
@@ -40,7 +40,7 @@ pub(crate) struct Message {
     pub continues: Option<u32>,
     /// Whether it is a heartbeat or the reply to one.
     pub heartbeat: bool,
-    /// Whether it is one of Ben-Or that its receiver has not counted so far.
+    /// Whether it is a message of Ben-Or's protocol that its receiver has not counted so far.
     pub uncounted: bool,
     /// Whether an earlier message on its link had the same kind and label, or it answers such a repetition.
     pub repeats: bool,
@@ -83,7 +83,7 @@ impl Message {
     }
 }
 
-/// What a mark stands for, in the order in which marks get their space.
+/// The kind of a mark. If space is short, earlier kinds take precedence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum MarkKind {
     Violation,
@@ -120,7 +120,7 @@ pub(crate) struct Mark {
 }
 
 impl MarkKind {
-    /// Returns whether a node comes to something: the lead, a delivery or a value.
+    /// Returns whether the mark is a result: a node is elected, delivers, or takes a new value.
     pub fn is_result(self) -> bool {
         matches!(self, MarkKind::Elected | MarkKind::Delivery | MarkKind::Toss | MarkKind::Adoption)
     }
@@ -137,7 +137,7 @@ impl Mark {
     }
 }
 
-/// A state that lasts.
+/// A state of a node that lasts for some time.
 #[derive(Clone, Debug)]
 pub(crate) enum State {
     Leads(NodeId),
@@ -146,7 +146,7 @@ pub(crate) enum State {
     Leaderless,
 }
 
-/// The time of a state.
+/// The period in which a state holds.
 #[derive(Clone, Debug)]
 pub(crate) struct Span {
     pub state: State,

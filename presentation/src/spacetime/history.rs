@@ -28,9 +28,9 @@ pub const FAR_US: u64 = 2_500_000;
 /// The shortest window that is chosen for an election, µs, and the number of beats that it must show.
 const NARROWEST_US: u64 = 60_000;
 const IN_SIGHT: usize = 3;
-/// The most visible events for which messages are drawn. More could not be told apart.
+/// Messages are drawn only if at most this many events are visible. More could not be told apart.
 const DENSE: u32 = 4000;
-/// The number of events that are read before the window, for a visitor who goes on to the left.
+/// The number of events that are read before the window, so that scrolling to the left is fast.
 const BEFORE: u32 = 500;
 /// The fewest events on each side of the window whose beats are kept, so that a moving window seldom needs new ones.
 const AROUND: u32 = 100;
@@ -40,7 +40,8 @@ const KEPT: usize = 3 * DENSE as usize;
 const NEAR: f64 = 9.0;
 const FONT: Font = Font(13, false);
 
-/// Returns the left end of a window that follows the present. That is at four fifths, which leaves space for messages in flight.
+/// Returns the left end of a window that follows the present. The present is at four fifths of the width, which leaves
+/// space for messages in flight.
 pub fn following(present: u64, width: u64) -> u64 {
     present.saturating_sub(width / 5 * 4)
 }
@@ -280,8 +281,8 @@ impl History {
         if let Some(gst) = head.gst(head.now().max(window.shown)).filter(|gst| (1..=head.now()).contains(gst)) {
             let (event, node) = (trace.events.partition_point(|event| event.at < gst) as u32, NodeId(0));
             // Violations, new leaders and faults get their space first.
-            let place = content.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
-            content.headings.insert(place, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
+            let index = content.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
+            content.headings.insert(index, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
             content.marks.push(Mark::new(event, node, MarkKind::Network, words::GST));
         }
         content
@@ -299,13 +300,13 @@ impl History {
 
     /// Gives each beat of `events` its name as a heading.
     fn name_beats(&mut self, session: &Session, content: &mut Content, events: Range<u32>) {
-        // Heartbeats make no beat, so they are no reason to tell the run again.
+        // Heartbeats get no beat, so new heartbeats do not require new beats.
         let told = content.messages.iter().filter(|message| !message.heartbeat);
         let sent = told.flat_map(|Message { record, .. }| [record.sent, record.ended]);
         let news = sent.chain(content.marks.iter().map(|mark| mark.event)).filter(|event| events.contains(event)).max();
         let (known, around) = (&self.narrated, (events.len() as u32 / 2).max(AROUND));
         let wanted = events.start.saturating_sub(around)..events.end + around;
-        // The beats of a much longer range fold what this window has space for.
+        // Beats that were computed for a much longer range fold details that this window has space for.
         if news.is_some_and(|news| events.start < known.start || news >= known.end || known.len() > 3 * wanted.len()) {
             (self.narrated, self.beats) = (wanted.clone(), beats::between(session, wanted));
         }
@@ -319,7 +320,8 @@ impl History {
     }
 }
 
-/// Returns the place of a beat among those whose names get their space first; `None` for the steps in between.
+/// Returns the priority of a beat's name in the layout, where 0 is the highest. Returns `None` if the beat is no turning
+/// point.
 fn turning_point(beat: &Beat) -> Option<u8> {
     match beat.claim {
         BeatClaim::Violated { .. } => Some(0),
@@ -341,7 +343,7 @@ fn weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
     }
 }
 
-/// Lets the repeated messages recede, except those of which a beat tells.
+/// Fades the repeated messages, except those that belong to a beat.
 fn fade_repetitions(content: &mut Content, beats: &[Beat]) {
     let told: IndexSet<u32> =
         beats.iter().filter(|beat| !beat.folded).flat_map(|beat| &beat.messages).map(|told| told.id).collect();
@@ -350,7 +352,7 @@ fn fade_repetitions(content: &mut Content, beats: &[Beat]) {
     }
 }
 
-/// Stresses the messages of the `present` beat, and lets those recede that have no part in the story.
+/// Stresses the messages of the `present` beat, and fades those that have no part in the story.
 fn focus(content: &mut Content, world: &World, beats: &[Beat], present: &Beat) {
     let story = story::messages(content, world, beats);
     let stressed: IndexSet<u32> = present.messages.iter().map(|message| message.id).collect();
@@ -394,17 +396,17 @@ fn explain(content: &mut Content, round: u32, commit: u32) {
     content.marks.retain(|mark| mark.kind != MarkKind::Delivery || mark.event == commit);
     let Some(leader) = answers.first().map(|answer| answer.record.to) else { return };
     let remark = |event, node, text: String| Mark::new(event, node, MarkKind::Remark, text);
-    let count = |event, node, place: usize| {
-        let dots = "●".repeat(place + 1) + &"○".repeat(answers.len() - place);
-        let name = format!("{dots} {}", words::has_it(node, place == 0, place == answers.len()));
+    let count = |event, node, index: usize| {
+        let dots = "●".repeat(index + 1) + &"○".repeat(answers.len() - index);
+        let name = format!("{dots} {}", words::has_it(node, index == 0, index == answers.len()));
         Heading { event, node: leader, title: Title::Name(name) }
     };
     content.marks.push(remark(round, leader, words::sends(leader)));
     content.headings.push(count(round, leader, 0));
-    for (place, Message { record, .. }) in answers.iter().enumerate() {
+    for (index, Message { record, .. }) in answers.iter().enumerate() {
         content.marks.push(remark(record.sent, record.from, words::writes(record.from)));
-        // The last one matters most, and gets its space first.
-        content.headings.insert(0, count(record.ended, record.from, place + 1));
+        // The last answer matters most, so its heading is laid out first.
+        content.headings.insert(0, count(record.ended, record.from, index + 1));
     }
 }
 
@@ -419,15 +421,15 @@ fn nearest(frame: &Frame<'_>, events: impl Iterator<Item = u32>, at: Point) -> O
 
 /// Draws the selected event with its quorum, and the event under the pointer with its words.
 fn highlight(drawing: &mut Drawing, session: &Session, window: &Window, frame: &Frame<'_>, hover: Option<u32>) {
-    let place =
+    let point_of =
         |event: u32| Some(frame.at(event, frame.trace.events.get(event as usize)?.node)).filter(|at| frame.shows(at.x));
     let rings = window.quorum.iter().map(|event| (*event, 1.5)).chain(window.selected.map(|event| (event, 3.0)));
     if window.round.is_none() {
-        for (at, width) in rings.filter_map(|(event, width)| Some((place(event)?, width))) {
+        for (at, width) in rings.filter_map(|(event, width)| Some((point_of(event)?, width))) {
             drawing.add(Form::Circle(at, 8.0), Style::stroked(Stroke::solid(Ink::Text, width)));
         }
     }
-    if let Some((event, at)) = hover.and_then(|event| Some((event, place(event)?))) {
+    if let Some((event, at)) = hover.and_then(|event| Some((event, point_of(event)?))) {
         explain_hover(drawing, session, window, event, at);
     }
 }

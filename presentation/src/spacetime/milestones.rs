@@ -1,5 +1,5 @@
-//! The marks and the lasting states that the trace itself tells: faults, elections, violations, leaders and crashed nodes.
-//! What has been read is kept from frame to frame.
+//! The marks and spans that come straight from the trace: faults, elections, violations, leaders and crashed nodes. They
+//! are cached from frame to frame.
 
 use super::commits::Commits;
 use super::content::{Mark, MarkKind, Span, State};

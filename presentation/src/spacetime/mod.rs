@@ -65,7 +65,7 @@ impl Confirmation {
     /// Returns how the command was committed that a node delivered in an event; `None` if there is no such command, or no
     /// single round that brought it.
     pub fn of(session: &Session, detail: &EventDetail) -> Option<Confirmation> {
-        // No single round of one node commits anything there, and what a liar commits does not count.
+        // Only some protocols are known to commit in a single round of one node, and a liar's commit does not count.
         let protocol = session.scenario().protocol;
         if origin::commits_all_to_all(protocol) || origin::is_script(protocol) || session.scenario().setup().has_liars()
         {
@@ -74,9 +74,9 @@ impl Confirmation {
         let trace = session.head().trace();
         let event = detail.number;
         let at = trace.events.get(event as usize)?.at;
-        let place = |at: u64| trace.events.partition_point(|event| event.at <= at) as u32;
+        let events_until = |at: u64| trace.events.partition_point(|event| event.at <= at) as u32;
         let mut rounds = Rounds::default();
-        rounds.read(session, place(at.saturating_sub(BEFORE_US)), place(at + AFTER_US));
+        rounds.read(session, events_until(at.saturating_sub(BEFORE_US)), events_until(at + AFTER_US));
         let round = rounds.all().iter().find(|round| round.news() && round.confirmed == Some(event))?;
         let begin = trace.events.get(round.event as usize)?.at;
         let messages = round.messages.iter().filter_map(|id| trace.messages.get(*id as usize));

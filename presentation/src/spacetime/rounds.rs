@@ -1,4 +1,4 @@
-//! What was sent together, what it was for, and how it was answered.
+//! Groups the messages that a node sent together, with their purpose and their answers.
 
 use crate::colour;
 use crate::state::deliveries::is_first;
@@ -16,7 +16,7 @@ pub struct Round {
     pub event: u32,
     pub from: NodeId,
     pub purpose: Purpose,
-    /// The commands that they carry, without those that have no effect.
+    /// The commands that they carry, without no-ops.
     pub commands: Vec<Command>,
     /// The first of these as a cell shows it, and its colour.
     pub name: String,
@@ -70,7 +70,7 @@ pub struct Rounds {
     first: u32,
     tracer: Option<Tracer>,
     rounds: Vec<Round>,
-    /// The answers, by the event in which the message arrived that they answer, and by their receivers.
+    /// The answers, keyed by the event in which the answered message arrived and by the receiver of the answer.
     answers: IndexMap<(u32, NodeId), (u32, Purpose)>,
 }
 
@@ -89,7 +89,7 @@ impl Rounds {
         let until = self.tracer.as_ref().map_or(0, |tracer| tracer.world().events());
         let known = self.tracer.is_some() && self.branch == branch && first >= self.first && first <= until + NEAR;
         if !known || self.rounds.len() > KEPT {
-            // A visitor may go on a little to the left.
+            // Reading starts earlier than asked, so that scrolling to the left is fast.
             let first = first.saturating_sub(NEAR / 2);
             *self = Rounds { branch, first, tracer: Some(Tracer::new(session.at(first))), ..Rounds::default() };
         }

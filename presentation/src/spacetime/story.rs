@@ -61,8 +61,8 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     let folded = |event: u32| is_folded(beats, event);
     messages.retain(|message| told.contains(&message.id));
 
-    // All nodes of Ben-Or tell all others, but each acts on the first messages only. A broadcast that no node counts keeps
-    // one arrow, and so does a message that a fault concerns.
+    // In Ben-Or's protocol, all nodes send to all, but each counts only the first messages. Of the others, the diagram
+    // keeps one arrow for a broadcast that no node counts, and each message that a fault concerns.
     let faults = beats.iter().filter(|beat| matches!(beat.claim, BeatClaim::Faults(_)));
     let faulty: IndexSet<u32> = faults.flat_map(|beat| &beat.messages).map(|message| message.id).collect();
     let mut heard: IndexSet<_> = messages.iter().filter(|message| !message.uncounted).map(round).collect();
@@ -85,7 +85,7 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     fold_spans(content, beats);
 }
 
-/// Lets a state that changes among repetitions change at their break, unless a mark shows the cause.
+/// Moves the ends of spans that lie within a fold to the fold's marker, unless a mark shows their cause.
 pub fn fold_spans(Content { marks, spans, .. }: &mut Content, beats: &[Beat]) {
     let causes = [MarkKind::Crash, MarkKind::Restart, MarkKind::Elected];
     let is_shown = |at: u32| marks.iter().any(|mark| mark.event == at && causes.contains(&mark.kind));

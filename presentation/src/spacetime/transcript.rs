@@ -20,24 +20,24 @@ use std::rc::Rc;
 
 /// What a node does besides sending and receiving messages.
 #[derive(Clone, Debug)]
-pub(crate) struct Deed {
+pub(crate) struct NodeAction {
     pub event: u32,
     pub node: NodeId,
-    pub kind: DeedKind,
+    pub kind: NodeActionKind,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum DeedKind {
-    /// A client sends it a command, or gets its answer.
+pub(crate) enum NodeActionKind {
+    /// A client sends the node a command, or gets its reply.
     Request(Command),
     Reply(Command),
-    /// It has heard from these nodes, which are a quorum.
+    /// The node has heard from these nodes, which are a quorum.
     Quorum(NodeSet),
-    /// It has heard from these nodes, itself among them, and needs so many.
+    /// The nodes that the node has heard from, itself included, and the number that it needs.
     Tally(NodeSet, usize),
-    /// It applies a rule that has these words.
+    /// The node applies a rule, which has this label.
     Rule(String),
-    /// In a log, only the first delivery of an entry is news.
+    /// The node delivers commands. In a log, `is_news` holds only for the first delivery of an entry.
     Delivery {
         commands: Vec<Command>,
         is_news: bool,
@@ -49,11 +49,11 @@ pub(crate) struct Transcript {
     first: u32,
     tracer: Tracer,
     narration: &'static Narration,
-    /// By their ids. Their records are those of the moment at which they were read.
+    /// The messages by id. Each record is a snapshot from the moment at which it was read.
     messages: IndexMap<u32, Message>,
     /// Deliveries, timeouts, and the values that nodes take into a new round.
     marks: Vec<Mark>,
-    deeds: Vec<Deed>,
+    actions: Vec<NodeAction>,
     /// The links, kinds and contents of the requests since the last election was won.
     requests: IndexSet<(NodeId, NodeId, u8, Rc<str>)>,
 }
@@ -61,10 +61,10 @@ pub(crate) struct Transcript {
 impl Transcript {
     /// Begins before the event `first`, with the messages that are in flight there.
     pub fn new(session: &Session, first: u32) -> Transcript {
-        let (tracer, (messages, marks, deeds, requests)) = (Tracer::new(session.at(first)), Default::default());
+        let (tracer, (messages, marks, actions, requests)) = (Tracer::new(session.at(first)), Default::default());
         let in_flight: Vec<_> = tracer.in_flight().cloned().collect();
         let narration = &protocols::view(session.scenario().protocol).narration;
-        let mut transcript = Transcript { first, tracer, narration, messages, marks, deeds, requests };
+        let mut transcript = Transcript { first, tracer, narration, messages, marks, actions, requests };
         in_flight.iter().for_each(|message| transcript.read_message(message));
         transcript
     }
@@ -97,7 +97,7 @@ impl Transcript {
             {
                 lost.finds_nobody = true;
             }
-            self.read_deeds(&event);
+            self.read_actions(&event);
         }
     }
 
@@ -115,9 +115,9 @@ impl Transcript {
         self.marks.iter().filter(move |mark| events.contains(&mark.event)).cloned()
     }
 
-    /// Returns the deeds of `events`.
-    pub fn deeds(&self, events: Range<u32>) -> impl Iterator<Item = Deed> {
-        self.deeds.iter().filter(move |deed| events.contains(&deed.event)).cloned()
+    /// Returns the actions of the nodes in `events`.
+    pub fn actions(&self, events: Range<u32>) -> impl Iterator<Item = NodeAction> {
+        self.actions.iter().filter(move |action| events.contains(&action.event)).cloned()
     }
 
     fn read_message(&mut self, sent: &Rc<TraceMessage>) {
@@ -201,35 +201,37 @@ impl Transcript {
         }
     }
 
-    fn read_deeds(&mut self, event: &TraceEvent) {
+    fn read_actions(&mut self, event: &TraceEvent) {
         let (node, world) = (event.event.node, self.tracer.world());
         let problem = run::problem(world);
-        let mut kinds = Vec::from_iter(event.request.map(DeedKind::Request));
+        let mut kinds = Vec::from_iter(event.request.map(NodeActionKind::Request));
         // Where every step waits for a quorum, the next wait can look like the last one.
         let has_moved_on = self.narration.has(Part::Round)
             || event.before.as_ref().map(|node| &node.waits) != event.after.as_ref().map(|node| &node.waits);
         let is_trusted = !is_broken_variant(world.scenario()) && !world.lying().contains(node);
         kinds.extend(
-            Support::completed(event).filter(|_| has_moved_on && is_trusted).map(|own| DeedKind::Quorum(own.from)),
+            Support::completed(event)
+                .filter(|_| has_moved_on && is_trusted)
+                .map(|own| NodeActionKind::Quorum(own.from)),
         );
         kinds.extend(
             tally(event)
                 .filter(|_| is_trusted && !rests_on_bounds(world.scenario().protocol))
-                .map(|(have, need)| DeedKind::Tally(have, need)),
+                .map(|(have, need)| NodeActionKind::Tally(have, need)),
         );
-        kinds.extend(beats::reasons::note(world, event).map(DeedKind::Rule));
+        kinds.extend(beats::reasons::note(world, event).map(NodeActionKind::Rule));
         let is_news = |delivery: &&Delivery| problem != Problem::Replication || is_first(event, delivery);
         let news: Vec<Command> = event.delivered.iter().filter(is_news).map(|delivery| delivery.command).collect();
         if !news.is_empty() {
             let text = format!("{} {}", payload::delivers(problem).0, payload::commands(world, &news));
             self.marks.push(Mark::new(event.number, node, MarkKind::Delivery, text));
-            kinds.push(DeedKind::Delivery { commands: news, is_news: true });
+            kinds.push(NodeActionKind::Delivery { commands: news, is_news: true });
         } else if !event.delivered.is_empty() {
             let commands = event.delivered.iter().map(|delivery| delivery.command).collect();
-            kinds.push(DeedKind::Delivery { commands, is_news: false });
+            kinds.push(NodeActionKind::Delivery { commands, is_news: false });
         }
-        kinds.extend(event.answered.iter().copied().map(DeedKind::Reply));
-        self.deeds.extend(kinds.into_iter().map(|kind| Deed { event: event.number, node, kind }));
+        kinds.extend(event.answered.iter().copied().map(NodeActionKind::Reply));
+        self.actions.extend(kinds.into_iter().map(|kind| NodeAction { event: event.number, node, kind }));
     }
 }
 

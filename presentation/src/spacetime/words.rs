@@ -165,7 +165,7 @@ pub fn writes(node: NodeId) -> String {
     format!("{node} stores it")
 }
 
-/// The node that has the command now, too. The last one completes a quorum.
+/// Says that a node has stored the command. The `last` such node completes a quorum.
 pub fn has_it(node: NodeId, first: bool, last: bool) -> String {
     match (first, last) {
         (true, _) => node.to_string(),

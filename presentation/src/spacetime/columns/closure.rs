@@ -1,23 +1,23 @@
-//! Closes a choice of messages, so that no effect is shown without its cause.
+//! Extends a choice of messages by their causes, so that no effect is shown without its cause.
 
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::protocols::narration::Part;
 use crate::spacetime::content::Message;
-use crate::spacetime::transcript::DeedKind;
+use crate::spacetime::transcript::NodeActionKind;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::simulation::MessageStatus;
 use std::collections::BTreeSet;
 
-/// Returns the places of the `chosen` messages, of their whole rounds with the replies, and of all that has caused them.
+/// Returns the indices of the `chosen` messages, of their whole rounds with the replies, and of all their causes.
 pub fn closed(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) -> BTreeSet<usize> {
-    let mut open: Vec<usize> = chosen.iter().filter_map(|id| source.place(*id)).collect();
+    let mut open: Vec<usize> = chosen.iter().filter_map(|id| source.index_of(*id)).collect();
     let (mut kept, mut whole) = (BTreeSet::new(), BTreeSet::new());
-    while let Some(place) = open.pop() {
-        if !kept.insert(place) {
+    while let Some(index) = open.pop() {
+        if !kept.insert(index) {
             continue;
         }
-        let (message, round) = (&source.messages[place], grouping.round_of[place]);
+        let (message, round) = (&source.messages[index], grouping.round_of[index]);
         let responses = grouping.rounds[round].responses.iter().copied();
         for round in responses.chain([round]).filter(|round| whole.insert(*round)) {
             open.extend(grouping.rounds[round].messages.iter().filter(|other| belongs(&source.messages[**other])));
@@ -38,24 +38,24 @@ fn belongs(message: &Message) -> bool {
 fn cause(source: &Source<'_>, message: &Message) -> Option<usize> {
     let (own, from) = (&message.traced.contents, message.record.from);
     let (id, _) = message.traced.cause?;
-    let place = match source.trigger(message.handler) {
+    let index = match source.trigger(message.handler) {
         _ if message.kind.reply => return source.request(message),
-        Some(_) => source.place(id)?,
+        Some(_) => source.index_of(id)?,
         // A node's own answer has completed a quorum.
         None => source.last_arrival(message.handler, |other| {
             other.record.to == from && other.kind.reply && other.traced.contents.epoch == own.epoch
         })?,
     };
-    let cause = &source.messages[place];
+    let cause = &source.messages[index];
     let matters = match message.part {
         _ if cause.heartbeat => false,
-        // A round begins with what the nodes know, and its messages say that.
+        // The messages of a round carry all that the nodes know, so a cause in an earlier epoch is not needed.
         Part::Round => cause.traced.contents.epoch == own.epoch,
         // The acknowledgement of an earlier command only tells the leader when to go on.
         Part::Command => cause.purpose != Purpose::Stored,
         _ => true,
     };
-    matters.then_some(place)
+    matters.then_some(index)
 }
 
 /// Returns the message with which the sender of a refusal has entered the epoch in which it refuses.
@@ -77,9 +77,10 @@ fn reason_to_refuse(source: &Source<'_>, refusal: &Message) -> Option<usize> {
 /// Returns the other messages of the quorum that `message` completes.
 fn rest_of_quorum(source: &Source<'_>, message: &Message) -> Vec<usize> {
     let record = message.record;
-    let first = source.deeds.partition_point(|deed| deed.event < record.ended);
-    let mut deeds = source.deeds[first..].iter().take_while(|deed| deed.event == record.ended);
-    let voters = deeds.find_map(|deed| if let DeedKind::Quorum(voters) = deed.kind { Some(voters) } else { None });
+    let first = source.actions.partition_point(|action| action.event < record.ended);
+    let mut actions = source.actions[first..].iter().take_while(|action| action.event == record.ended);
+    let voters =
+        actions.find_map(|action| if let NodeActionKind::Quorum(voters) = action.kind { Some(voters) } else { None });
     let vote = |voter| {
         source.last_arrival(record.ended, |other| {
             let is_alike =

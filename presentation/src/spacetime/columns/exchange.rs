@@ -1,11 +1,11 @@
-//! What a diagram of rounds shows, before anything has a place: the arrows, and the notes on the lines.
+//! The contents of a diagram of rounds, before they get coordinates: the arrows, and the notes on the lines.
 
 use super::closure::closed;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::shapes::Ink;
-use crate::spacetime::transcript::{Deed, DeedKind};
+use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::{payload, words};
 use crate::state::{origin, run};
 use crate::{colour, stage};
@@ -14,7 +14,7 @@ use consensus_engine::simulation::MessageStatus;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The line of a node has its number, and that of the clients comes after them.
+/// The index of a line. The line of a node has the node's number, and the clients' line comes after the last node's.
 pub type Lane = usize;
 
 /// What becomes of a message.
@@ -56,8 +56,8 @@ pub enum NoteKind {
     Rule,
     Result,
     Violation,
-    /// A client's wish, where the clients have no line.
-    Wish,
+    /// A client's request, where the clients have no line.
+    Request,
     /// A fault of one node.
     Fault,
     Crash,
@@ -75,7 +75,7 @@ pub struct Note {
     pub words: String,
 }
 
-/// A closed part of a run.
+/// A part of a run that includes the cause of each of its messages.
 #[derive(Debug, Default)]
 pub(crate) struct Exchange {
     /// The events from the first cause to the last effect.
@@ -85,7 +85,7 @@ pub(crate) struct Exchange {
     pub(super) arrows: Vec<Arrow>,
     pub(super) notes: Vec<Note>,
     pub(super) clients: Lane,
-    /// Whether it shows who leads. The proposer of one value holds no office.
+    /// Whether the diagram shows who leads. It does not for a single decision, whose proposers are not leaders.
     pub(super) has_leaders: bool,
 }
 
@@ -93,9 +93,9 @@ impl Exchange {
     /// Returns what happens in `events` with the `chosen` messages and their causes, as far as they are `wanted`.
     pub fn of(source: &Source<'_>, chosen: &[u32], events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
         let grouping = Grouping::of(source);
-        let places = closed(source, &grouping, chosen).into_iter().filter(|place| wanted(&source.messages[*place]));
+        let indices = closed(source, &grouping, chosen).into_iter().filter(|index| wanted(&source.messages[*index]));
         let kept: Vec<(&Message, usize)> =
-            places.map(|place| (&source.messages[place], grouping.round_of[place])).collect();
+            indices.map(|index| (&source.messages[index], grouping.round_of[index])).collect();
         let mut exchange = Exchange {
             events: events.clone(),
             messages: kept.iter().map(|(message, _)| message.id).collect(),
@@ -121,7 +121,7 @@ impl Exchange {
         exchange
     }
 
-    /// Leaves out all that tells the outcome.
+    /// Removes everything that reveals the outcome.
     pub fn conceal_outcome(&mut self) {
         self.has_leaders = false;
         self.notes.retain(|note| note.kind > NoteKind::Violation);
@@ -130,7 +130,7 @@ impl Exchange {
         self.arrows.iter_mut().for_each(|arrow| arrow.is_idle = false);
     }
 
-    /// Lets the messages recede that do not `matter`, and no others.
+    /// Fades exactly those messages for which `matters` returns `false`.
     pub fn stress(&mut self, matters: impl Fn(u32) -> bool) {
         self.arrows.iter_mut().for_each(|arrow| arrow.is_idle = arrow.id.is_some_and(|id| !matters(id)));
     }
@@ -163,20 +163,21 @@ impl Exchange {
             };
             self.note(mark.event, mark.node, NoteKind::Result, words);
         }
-        for deed in source.deeds.iter().filter(|deed| has_cause(deed.event)) {
-            let DeedKind::Delivery { commands, is_news } = &deed.kind else { continue };
-            let trigger = source.trigger(deed.event).and_then(|id| source.place(id));
-            let is_told = trigger.is_some_and(|place| source.messages[place].purpose == Purpose::Confirm);
-            let violates = source.marks.iter().any(|mark| (mark.event, mark.kind) == (deed.event, MarkKind::Violation));
+        for action in source.actions.iter().filter(|action| has_cause(action.event)) {
+            let NodeActionKind::Delivery { commands, is_news } = &action.kind else { continue };
+            let trigger = source.trigger(action.event).and_then(|id| source.index_of(id));
+            let is_told = trigger.is_some_and(|index| source.messages[index].purpose == Purpose::Confirm);
+            let violates =
+                source.marks.iter().any(|mark| (mark.event, mark.kind) == (action.event, MarkKind::Violation));
             let is_own = *is_news || is_told || violates || origin::commits_all_to_all(world.scenario().protocol);
             let is_carried = || {
-                let earlier = &messages[..messages.partition_point(|message| message.record.sent < deed.event)];
+                let earlier = &messages[..messages.partition_point(|message| message.record.sent < action.event)];
                 commands.iter().any(|command| carries(earlier, *command))
             };
             if is_own && (trigger.is_some() || !run::is_log(world) || is_carried()) {
                 let verb = payload::delivers(run::problem(world)).0;
                 let words = format!("{verb} {}", payload::commands(world, commands));
-                self.note(deed.event, deed.node, NoteKind::Result, words);
+                self.note(action.event, action.node, NoteKind::Result, words);
             }
         }
     }
@@ -188,8 +189,8 @@ impl Exchange {
         let results = self.notes.iter().map(|note| trace.trigger(note.event));
         let requests = source.messages.iter().filter(|message| !message.kind.reply && !message.heartbeat);
         let acts: BTreeSet<u32> = results.chain(requests.map(|message| message.handler)).collect();
-        for &Deed { event, node, ref kind } in &source.deeds {
-            let (DeedKind::Quorum(voters) | DeedKind::Tally(voters, _)) = *kind else { continue };
+        for &NodeAction { event, node, ref kind } in &source.actions {
+            let (NodeActionKind::Quorum(voters) | NodeActionKind::Tally(voters, _)) = *kind else { continue };
             let received = messages.iter().filter(|message| message.record.to == node && message.has_arrived(event));
             let heard: NodeSet = received.map(|message| message.record.from).chain([node]).collect();
             let round = self.arrows.iter().find(|arrow| arrow.arrival() == Some(event)).map(|arrow| arrow.round);
@@ -204,11 +205,11 @@ impl Exchange {
             };
             let mut later = self.arrows.iter_mut().filter(is_later);
             match kind {
-                DeedKind::Quorum(_) if acts.contains(&event) => {
+                NodeActionKind::Quorum(_) if acts.contains(&event) => {
                     later.for_each(|arrow| arrow.is_idle |= arrow.ink != Ink::Alarm);
                     self.note(event, node, NoteKind::Quorum, count);
                 }
-                DeedKind::Tally(_, need) if later.next().is_none() => {
+                NodeActionKind::Tally(_, need) if later.next().is_none() => {
                     self.note(event, node, NoteKind::TooFew, words::too_few(&count, *need));
                 }
                 _ => {}
@@ -218,18 +219,18 @@ impl Exchange {
 
     /// Adds the rules that nodes apply when a drawn message arrives, or when they come to a drawn result.
     fn add_rules(&mut self, source: &Source<'_>) {
-        for deed in &source.deeds {
-            let DeedKind::Rule(words) = &deed.kind else { continue };
-            let has_led_to = |note: &Note| source.world.trace().trigger(note.event) == deed.event;
-            if source.trigger(deed.event).is_some_and(|id| self.messages.contains(&id))
+        for action in &source.actions {
+            let NodeActionKind::Rule(words) = &action.kind else { continue };
+            let has_led_to = |note: &Note| source.world.trace().trigger(note.event) == action.event;
+            if source.trigger(action.event).is_some_and(|id| self.messages.contains(&id))
                 || self.notes.iter().any(has_led_to)
             {
-                self.note(deed.event, deed.node, NoteKind::Rule, words.as_str());
+                self.note(action.event, action.node, NoteKind::Rule, words.as_str());
             }
         }
     }
 
-    /// Lets the replies recede that reach a node after its last delivery, if all nodes have delivered.
+    /// Fades the replies that reach a node after its last delivery, if all nodes have delivered.
     fn fade_last_replies(&mut self) {
         let all: BTreeSet<usize> = self.notes.iter().map(|note| note.lane).collect();
         for arrow in self.arrows.iter_mut().filter(|arrow| arrow.is_reply && all.len() == self.clients) {
@@ -245,32 +246,32 @@ impl Exchange {
         let results: BTreeSet<u32> = self.notes.iter().map(|note| note.event).collect();
         // Where a node may lie, no single reply is proof, so every node replies when it executes a command.
         let all_reply = world.scenario().protocol.tolerates_liars();
-        let commands = |deed: &Deed| match &deed.kind {
-            DeedKind::Request(command) => vec![*command],
-            DeedKind::Reply(command) if !all_reply => vec![*command],
-            DeedKind::Delivery { commands, .. } if all_reply => commands.clone(),
+        let commands = |action: &NodeAction| match &action.kind {
+            NodeActionKind::Request(command) => vec![*command],
+            NodeActionKind::Reply(command) if !all_reply => vec![*command],
+            NodeActionKind::Delivery { commands, .. } if all_reply => commands.clone(),
             _ => Vec::new(),
         };
-        for (deed, command) in
-            source.deeds.iter().flat_map(|deed| commands(deed).into_iter().map(move |own| (deed, own)))
+        for (action, command) in
+            source.actions.iter().flat_map(|action| commands(action).into_iter().map(move |own| (action, own)))
         {
-            let (event, node, name) = (deed.event, deed.node.index(), payload::commands(world, &[command]));
+            let (event, node, name) = (action.event, action.node.index(), payload::commands(world, &[command]));
             let is_heard = world.trace().events[event as usize].runs_handler();
             // A node may keep a command for its next round, or not hear it at all.
             let is_sent_later = || {
                 let mut carriers = messages.iter().filter(|message| carries(&[*message], command));
                 let Some(first) = carriers.next().filter(|first| first.handler > event) else { return false };
-                let asks_again = |other: &Deed| {
-                    matches!(other.kind, DeedKind::Request(own) if own == command)
+                let asks_again = |other: &NodeAction| {
+                    matches!(other.kind, NodeActionKind::Request(own) if own == command)
                         && (event + 1..=first.handler).contains(&other.event)
                 };
-                !is_heard || first.record.from == deed.node && !source.deeds.iter().any(asks_again)
+                !is_heard || first.record.from == action.node && !source.actions.iter().any(asks_again)
             };
-            let is_request = matches!(deed.kind, DeedKind::Request(_));
+            let is_request = matches!(action.kind, NodeActionKind::Request(_));
             let (from, to, end) = match run::problem(world) {
                 _ if is_request && !handlers.contains(&event) && !is_sent_later() => continue,
                 Problem::Consensus if is_request && handlers.contains(&event) => {
-                    self.note(event, deed.node, NoteKind::Wish, words::wants(&name));
+                    self.note(event, action.node, NoteKind::Request, words::wants(&name));
                     continue;
                 }
                 Problem::Replication if is_request => {

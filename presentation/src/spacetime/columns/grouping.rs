@@ -24,7 +24,7 @@ enum Key {
 
 #[derive(Default)]
 pub struct Round {
-    /// The places of its messages.
+    /// The indices of its messages in the source.
     pub messages: Vec<usize>,
     /// The rounds of the replies to it, and of the votes that all nodes send about it.
     pub responses: IndexSet<usize>,
@@ -34,7 +34,7 @@ pub struct Round {
 pub struct Grouping {
     /// In the order of their first messages.
     pub rounds: Vec<Round>,
-    /// The round of each message, by its place.
+    /// The round of each message, by the index of the message.
     pub round_of: Vec<usize>,
 }
 
@@ -44,23 +44,23 @@ impl Grouping {
         let mut newest: IndexMap<Key, usize> = IndexMap::new();
         // A broadcast stays in one round.
         let mut begun: IndexMap<(u32, Key), usize> = IndexMap::new();
-        for (place, message) in source.messages.iter().enumerate() {
-            let round = |place: Option<usize>| round_of.get(place?).copied();
+        for (index, message) in source.messages.iter().enumerate() {
+            let round = |index: Option<usize>| round_of.get(index?).copied();
             let request = round(source.request(message));
             let key = request.map_or_else(|| key(source, message), Key::Replies);
             let open = newest.get(&key).filter(|open| request.is_some() || rounds[**open].takes(source, message));
             let open = begun.get(&(message.handler, key)).or(open);
-            let own = round(source.place(message.traced.original)).or(open.copied()).unwrap_or(rounds.len());
+            let own = round(source.index_of(message.traced.original)).or(open.copied()).unwrap_or(rounds.len());
             if own == rounds.len() {
                 rounds.push(Round::default());
                 newest.insert(key, own);
             }
             let echoed = message.traced.cause.filter(|_| message.part == Part::Echo);
-            if let Some(earlier) = request.or_else(|| round(source.place(echoed?.0))) {
+            if let Some(earlier) = request.or_else(|| round(source.index_of(echoed?.0))) {
                 rounds[earlier].responses.insert(own);
             }
             begun.insert((message.handler, key), own);
-            rounds[own].messages.push(place);
+            rounds[own].messages.push(index);
             rounds[own].links.insert((message.record.from, message.record.to, message.face));
             round_of.push(own);
         }
@@ -88,9 +88,9 @@ fn key(source: &Source<'_>, message: &Message) -> Key {
 }
 
 impl Round {
-    /// Returns whether a message with its key belongs to it, and not to a repetition.
+    /// Returns whether a message with this round's key belongs to this round, and not to a repetition of it.
     fn takes(&self, source: &Source<'_>, message: &Message) -> bool {
-        let (record, others) = (message.record, self.messages.iter().map(|place| &source.messages[*place]));
+        let (record, others) = (message.record, self.messages.iter().map(|index| &source.messages[*index]));
         let is_concurrent = || {
             others.clone().any(|other| other.record.ended > record.sent || other.record.from == record.from)
                 && !others.clone().any(|other| other.record.to == record.from && other.has_arrived(record.sent))

@@ -1,4 +1,4 @@
-//! Gives each sending, arrival and note its column, and its place in it.
+//! Assigns each send, arrival and note to a column, and to an offset within that column.
 
 use super::exchange::{Arrow, Exchange, Lane, NoteKind};
 use crate::spacetime::shapes::Ink;
@@ -19,8 +19,8 @@ const ONE_LINE: i32 = 8;
 
 /// What happens at one point of a line.
 #[derive(Debug, PartialEq)]
-pub enum Action {
-    /// The arrows at these places leave, or one arrives.
+pub enum StepKind {
+    /// The arrows with these indices leave, or the arrow with this index arrives.
     Send(Vec<usize>),
     Receive(usize),
     Note(NoteKind),
@@ -32,7 +32,7 @@ pub struct Step {
     pub event: u32,
     pub last_event: u32,
     pub lane: Lane,
-    pub action: Action,
+    pub kind: StepKind,
     /// The words in its box, and whether each line is bold. The box of a sending ends at `x`, and that of a note begins there.
     pub lines: Vec<(String, bool)>,
     pub column: usize,
@@ -49,7 +49,7 @@ pub struct Column {
     /// What all its messages have in common.
     pub details: Vec<String>,
     pub width: f64,
-    /// The place of its first arrival. A column is stretched just before it.
+    /// The offset of its first arrival. A column is stretched just before that offset.
     pub landing: Option<f64>,
     /// The part of its width that only its heading needs.
     pub slack: f64,
@@ -73,7 +73,7 @@ impl Plan {
         let mut plan = Plan { exchange, font, steps, columns: Vec::new(), starts };
         plan.choose_columns();
         (0..plan.columns.len()).for_each(|column| plan.name(column, tall));
-        plan.place();
+        plan.position_steps();
         plan
     }
 
@@ -87,10 +87,10 @@ impl Plan {
         Some((step.event, step.column))
     }
 
-    /// Returns the number of messages that miss their rounds, and are needed all the same.
+    /// Returns the number of messages that miss their rounds but are still needed.
     pub fn late(&self) -> usize {
-        let is_late = |step: &&Step| match step.action {
-            Action::Receive(arrow) => {
+        let is_late = |step: &&Step| match step.kind {
+            StepKind::Receive(arrow) => {
                 !self.exchange.arrows[arrow].is_idle && self.steps[self.starts[arrow]].column < step.column
             }
             _ => false,
@@ -114,39 +114,40 @@ impl Plan {
         widest.map_or(0.0, |width| f64::from(width) + 2.0 * PADDING)
     }
 
-    /// A sending goes into the first column of its round that its line has not passed, or else into a new one.
+    /// Assigns the steps to columns. A send goes into the first column of its round that its line has not passed, or else
+    /// into a new one.
     fn choose_columns(&mut self) {
         let Plan { exchange, steps, columns, starts, .. } = self;
         let mut reached = vec![0; exchange.clients + 1];
-        for place in 0..steps.len() {
-            let (step, own) = (&steps[place], reached[steps[place].lane]);
-            let column = match &step.action {
-                Action::Send(arrows) => {
-                    arrows.iter().for_each(|arrow| starts[*arrow] = place);
+        for index in 0..steps.len() {
+            let (step, own) = (&steps[index], reached[steps[index].lane]);
+            let column = match &step.kind {
+                StepKind::Send(arrows) => {
+                    arrows.iter().for_each(|arrow| starts[*arrow] = index);
                     let round = Some(exchange.arrows[arrows[0]].round);
                     let found = (own..columns.len()).find(|column| columns[*column].round == round);
                     columns.extend(found.is_none().then(|| Column { round, ..Column::default() }));
                     found.unwrap_or(columns.len() - 1)
                 }
-                Action::Receive(arrow) => own.max(steps[starts[*arrow]].column),
-                Action::Note(NoteKind::Network | NoteKind::Folded) => {
-                    let follows_same = steps[..place].last().is_some_and(|last| last.action == step.action);
+                StepKind::Receive(arrow) => own.max(steps[starts[*arrow]].column),
+                StepKind::Note(NoteKind::Network | NoteKind::Folded) => {
+                    let follows_same = steps[..index].last().is_some_and(|last| last.kind == step.kind);
                     columns.extend((!follows_same).then(Column::default));
                     reached.fill(columns.len() - 1);
                     columns.len() - 1
                 }
-                Action::Note(kind) if *kind <= NoteKind::Violation => own,
-                Action::Note(NoteKind::Wish) => columns.len().saturating_sub(1),
-                Action::Note(_) => {
+                StepKind::Note(kind) if *kind <= NoteKind::Violation => own,
+                StepKind::Note(NoteKind::Request) => columns.len().saturating_sub(1),
+                StepKind::Note(_) => {
                     columns.extend(columns.is_empty().then(Column::default));
                     columns.len() - 1
                 }
             };
-            // A wish stands with the messages that it causes.
-            let earlier = steps[..place].iter().rposition(|other| other.lane == step.lane);
-            let wish = earlier.filter(|earlier| steps[*earlier].action == Action::Note(NoteKind::Wish));
+            // A client's request shares the column of the messages that it causes.
+            let earlier = steps[..index].iter().rposition(|other| other.lane == step.lane);
+            let request = earlier.filter(|earlier| steps[*earlier].kind == StepKind::Note(NoteKind::Request));
             reached[step.lane] = column;
-            wish.into_iter().chain([place]).for_each(|place| steps[place].column = column);
+            request.into_iter().chain([index]).for_each(|index| steps[index].column = column);
         }
         columns.extend((columns.is_empty() && !steps.is_empty()).then(Column::default));
     }
@@ -157,12 +158,12 @@ impl Plan {
         let mut sent: Vec<(&mut Step, Vec<&Arrow>)> = Vec::new();
         let mut names = IndexSet::new();
         for step in self.steps.iter_mut().filter(|step| step.column == column) {
-            match &step.action {
-                Action::Send(own) => {
+            match &step.kind {
+                StepKind::Send(own) => {
                     let own = own.iter().map(|arrow| &arrows[*arrow]).collect();
                     sent.push((step, own));
                 }
-                Action::Note(NoteKind::Network | NoteKind::Folded) => {
+                StepKind::Note(NoteKind::Network | NoteKind::Folded) => {
                     names.extend(step.lines.drain(..).map(|(words, _)| words))
                 }
                 _ => {}
@@ -201,59 +202,59 @@ impl Plan {
 
     /// Returns the space that a sending needs before its arrows.
     fn lead(&self, step: &Step) -> f64 {
-        let Action::Send(arrows) = &step.action else { return 0.0 };
+        let StepKind::Send(arrows) = &step.kind else { return 0.0 };
         self.box_width(step) + if self.exchange.arrows[arrows[0]].after_timeout { MARKER } else { 0.0 }
     }
 
     /// Puts each step as far to the left as the steps before it allow. The sendings of a column line up where they can.
-    fn place(&mut self) {
+    fn position_steps(&mut self) {
         let mut line_up = vec![INSET; self.columns.len()];
         for step in &self.steps {
             line_up[step.column] = line_up[step.column].max(INSET + self.lead(step));
         }
-        // For each line: its last step, and the place at which that ends.
+        // For each line: the index of its last step, and the offset at which that step ends.
         let mut lasts: Vec<Option<(usize, f64)>> = vec![None; self.exchange.clients + 1];
         let mut reached = vec![INSET; self.columns.len()];
-        for place in 0..self.steps.len() {
-            let (step, arrows) = (&self.steps[place], &self.exchange.arrows);
+        for index in 0..self.steps.len() {
+            let (step, arrows) = (&self.steps[index], &self.exchange.arrows);
             let column = step.column;
             let last = lasts[step.lane].map(|(last, end)| (&self.steps[last], end));
             let last = last.filter(|(last, _)| last.column == column);
             let free = last.map_or(INSET, |(_, end)| end + GAP);
             let mut landing = None;
-            let (x, width) = match (&step.action, last.map(|(last, end)| (&last.action, end))) {
-                (Action::Send(own), before) => {
+            let (x, width) = match (&step.kind, last.map(|(last, end)| (&last.kind, end))) {
+                (StepKind::Send(own), before) => {
                     let free = match before {
-                        Some((Action::Note(_), end)) if step.lines.is_empty() => end,
+                        Some((StepKind::Note(_), end)) if step.lines.is_empty() => end,
                         _ => free,
                     };
                     let x = line_up[column].max(free + self.lead(step));
                     landing = own.iter().any(|arrow| arrows[*arrow].arrival().is_none()).then_some(x + FLIGHT);
                     (x, 0.0)
                 }
-                (Action::Receive(arrow), before) => {
+                (StepKind::Receive(arrow), before) => {
                     let (start, own) = (&self.steps[self.starts[*arrow]], &arrows[*arrow]);
                     let is_alike = |other: &Arrow| (other.round, &other.parts) == (own.round, &own.parts);
                     let free = match before {
-                        Some((Action::Receive(other), end)) if is_alike(&arrows[*other]) => end,
+                        Some((StepKind::Receive(other), end)) if is_alike(&arrows[*other]) => end,
                         // The arrows of its own node have to get clear of the line first.
-                        Some((Action::Send(_), end)) => end + FLIGHT,
+                        Some((StepKind::Send(_), end)) => end + FLIGHT,
                         _ => free + GAP,
                     };
                     landing = (start.column == column).then_some(free.max(start.x + FLIGHT));
                     (landing.unwrap_or(free), 0.0)
                 }
-                (Action::Note(NoteKind::Network | NoteKind::Folded), _) => (INSET, MARKER),
-                (Action::Note(NoteKind::Crash | NoteKind::Restart), _) => (free.max(reached[column]), MARKER),
-                (Action::Note(_), Some((Action::Receive(_), end))) => (end, self.box_width(step)),
-                (Action::Note(_), _) => (free, self.box_width(step)),
+                (StepKind::Note(NoteKind::Network | NoteKind::Folded), _) => (INSET, MARKER),
+                (StepKind::Note(NoteKind::Crash | NoteKind::Restart), _) => (free.max(reached[column]), MARKER),
+                (StepKind::Note(_), Some((StepKind::Receive(_), end))) => (end, self.box_width(step)),
+                (StepKind::Note(_), _) => (free, self.box_width(step)),
             };
-            if matches!(step.action, Action::Note(NoteKind::Network | NoteKind::Folded)) {
-                lasts.fill(Some((place, x + width)));
+            if matches!(step.kind, StepKind::Note(NoteKind::Network | NoteKind::Folded)) {
+                lasts.fill(Some((index, x + width)));
             }
-            lasts[step.lane] = Some((place, x + width));
+            lasts[step.lane] = Some((index, x + width));
             reached[column] = reached[column].max(x + width);
-            self.steps[place].x = x;
+            self.steps[index].x = x;
             let own = &mut self.columns[column];
             own.landing = own.landing.into_iter().chain(landing).reduce(f64::min);
             own.width = own.width.max(landing.unwrap_or(0.0).max(x + width) + INSET);
@@ -280,58 +281,58 @@ fn broken(parts: &[String], font: Font, width: i32) -> Vec<String> {
     best.filter(|_| font.width(&whole) > width).unwrap_or_else(|| Vec::from_iter((!whole.is_empty()).then_some(whole)))
 }
 
-/// Returns the steps in their true order. What a node sends in one go is one step, and so is a result with its cause.
+/// Returns the steps in the order of the run. Consecutive sends of a node are one step, as is a result with its cause.
 fn steps(exchange: &Exchange, tall: bool) -> Vec<Step> {
-    let step = |event, lane, action, lines| {
-        let has_quorum = action == Action::Note(NoteKind::Quorum);
-        Step { event, last_event: event, lane, action, lines, column: 0, x: 0.0, has_quorum }
+    let step = |event, lane, kind, lines| {
+        let has_quorum = kind == StepKind::Note(NoteKind::Quorum);
+        Step { event, last_event: event, lane, kind, lines, column: 0, x: 0.0, has_quorum }
     };
     // Within an event: the request, the arrival, the notes, the sendings, the reply.
     let mut all: Vec<(u8, Step)> = Vec::new();
-    for (place, arrow) in exchange.arrows.iter().enumerate() {
+    for (index, arrow) in exchange.arrows.iter().enumerate() {
         let rank = if arrow.from == exchange.clients { 0 } else { 20 };
-        all.push((rank, step(arrow.sent, arrow.from, Action::Send(vec![place]), Vec::new())));
+        all.push((rank, step(arrow.sent, arrow.from, StepKind::Send(vec![index]), Vec::new())));
         let rank = if arrow.to == exchange.clients { 21 } else { 1 };
-        all.extend(arrow.arrival().map(|event| (rank, step(event, arrow.to, Action::Receive(place), Vec::new()))));
+        all.extend(arrow.arrival().map(|event| (rank, step(event, arrow.to, StepKind::Receive(index), Vec::new()))));
     }
     for note in &exchange.notes {
         let is_bold = matches!(note.kind, NoteKind::Result | NoteKind::Violation);
         let lines = Vec::from_iter((!note.words.is_empty()).then(|| (note.words.clone(), is_bold)));
         let rank = if note.kind == NoteKind::Restart { 1 } else { 2 + note.kind as u8 };
-        all.push((rank, step(note.event, note.lane, Action::Note(note.kind), lines)));
+        all.push((rank, step(note.event, note.lane, StepKind::Note(note.kind), lines)));
     }
     all.sort_by_key(|(rank, step)| (step.event, *rank));
     let mut steps: Vec<Step> = Vec::new();
     // For each line, the steps since it has last done anything but send.
     let mut open: Vec<Vec<usize>> = vec![Vec::new(); exchange.clients + 1];
     for (_, step) in all {
-        let joins = |earlier: &usize| match (&steps[*earlier].action, &step.action) {
-            (Action::Send(earlier), Action::Send(own)) => {
+        let joins = |earlier: &usize| match (&steps[*earlier].kind, &step.kind) {
+            (StepKind::Send(earlier), StepKind::Send(own)) => {
                 let [earlier, own] = [earlier[0], own[0]].map(|arrow| &exchange.arrows[arrow]);
                 (earlier.round, earlier.name, &earlier.parts) == (own.round, own.name, &own.parts)
             }
-            (Action::Note(NoteKind::Quorum | NoteKind::Rule), Action::Note(NoteKind::Result))
-            | (Action::Note(NoteKind::Quorum), Action::Note(NoteKind::Rule)) => {
+            (StepKind::Note(NoteKind::Quorum | NoteKind::Rule), StepKind::Note(NoteKind::Result))
+            | (StepKind::Note(NoteKind::Quorum), StepKind::Note(NoteKind::Rule)) => {
                 tall && steps[*earlier].lines.len() == 1
             }
             _ => false,
         };
         let last = open[step.lane].last().copied();
         let at_once = open[step.lane].iter().copied().filter(|earlier| steps[*earlier].event == step.event);
-        match (last.into_iter().chain(at_once).find(joins).map(|earlier| &mut steps[earlier]), step.action) {
-            (Some(Step { action: Action::Send(arrows), .. }), Action::Send(own)) => arrows.extend(own),
-            (Some(earlier), action) => {
-                (earlier.action, earlier.last_event) = (action, step.event);
+        match (last.into_iter().chain(at_once).find(joins).map(|earlier| &mut steps[earlier]), step.kind) {
+            (Some(Step { kind: StepKind::Send(arrows), .. }), StepKind::Send(own)) => arrows.extend(own),
+            (Some(earlier), kind) => {
+                (earlier.kind, earlier.last_event) = (kind, step.event);
                 earlier.lines.extend(step.lines);
             }
-            (None, action) => {
-                match action {
-                    Action::Send(_) => {}
-                    Action::Note(NoteKind::Network | NoteKind::Folded) => open.iter_mut().for_each(Vec::clear),
+            (None, kind) => {
+                match kind {
+                    StepKind::Send(_) => {}
+                    StepKind::Note(NoteKind::Network | NoteKind::Folded) => open.iter_mut().for_each(Vec::clear),
                     _ => open[step.lane].clear(),
                 }
                 open[step.lane].push(steps.len());
-                steps.push(Step { action, ..step });
+                steps.push(Step { kind, ..step });
             }
         }
     }

@@ -27,7 +27,7 @@ pub(crate) fn recent(source: &Source<'_>, told: &[u32]) -> Vec<u32> {
         let life = lives.entry(thread).or_insert(record.sent..record.sent);
         life.end = life.end.max(if is_lost { record.sent } else { record.ended });
     }
-    let mut followed: IndexSet<Thread> = told.iter().filter_map(|id| threads[source.place(*id)?]).collect();
+    let mut followed: IndexSet<Thread> = told.iter().filter_map(|id| threads[source.index_of(*id)?]).collect();
     followed.extend(lives.keys().filter(|(_, command)| input::is_visitors(source.world, *command)));
     for (thread, life) in &lives {
         let meets = |other: &Range<u32>| other.start < life.end && life.start < other.end;
@@ -42,13 +42,13 @@ pub(crate) fn recent(source: &Source<'_>, told: &[u32]) -> Vec<u32> {
     news.rev().take(most).map(|(message, _)| message.id).chain(told.iter().copied()).collect()
 }
 
-/// Returns the thread of each message, by its place.
+/// Returns the thread of each message, by the index of the message.
 fn threads(source: &Source<'_>) -> Vec<Option<Thread>> {
     let (mut threads, is_log) = (Vec::<Option<Thread>>::new(), run::is_log(source.world));
     for message in &source.messages {
         let contents = &message.traced.contents;
         let own = contents.commands.last().map(|(_, command)| (contents.epoch, *command));
-        let inherited = || *threads.get(source.place(message.traced.cause?.0)?)?;
+        let inherited = || *threads.get(source.index_of(message.traced.cause?.0)?)?;
         let thread = match (message.part, message.purpose) {
             _ if !is_log || message.heartbeat => None,
             (Part::Round, _) => None,

@@ -2,7 +2,7 @@
 
 use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
-use crate::spacetime::transcript::{Deed, Transcript};
+use crate::spacetime::transcript::{NodeAction, Transcript};
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, World};
 use std::ops::Range;
 
@@ -10,9 +10,9 @@ pub(crate) struct Source<'a> {
     pub world: &'a World,
     /// The messages by their ids. One that ends after the last event is in flight.
     pub messages: Vec<Message>,
-    /// All but the deliveries, which are deeds.
+    /// All marks except the deliveries, which are in `actions`.
     pub marks: Vec<Mark>,
-    pub deeds: Vec<Deed>,
+    pub actions: Vec<NodeAction>,
 }
 
 impl<'a> Source<'a> {
@@ -24,28 +24,28 @@ impl<'a> Source<'a> {
         }
         let mut marks = milestones.marks(events.clone()).to_vec();
         marks.extend(transcript.marks(events.clone()).filter(|mark| mark.kind != MarkKind::Delivery));
-        Source { world, messages, marks, deeds: transcript.deeds(events).collect() }
+        Source { world, messages, marks, actions: transcript.actions(events).collect() }
     }
 
-    /// Keeps only what a node knows, given the events that it knows.
+    /// Keeps only the parts of the run whose events are `known` to a node.
     pub fn keep(&mut self, known: impl Fn(u32) -> bool) {
         self.messages.retain(|message| message.record.status == MessageStatus::Arrived && known(message.record.ended));
         self.messages.iter_mut().for_each(|message| message.face = None);
         self.marks.retain(|mark| known(mark.event));
-        self.deeds.retain(|deed| known(deed.event));
+        self.actions.retain(|action| known(action.event));
     }
 
-    /// Returns the place of the message `id`.
-    pub(super) fn place(&self, id: u32) -> Option<usize> {
+    /// Returns the index of the message with this `id`.
+    pub(super) fn index_of(&self, id: u32) -> Option<usize> {
         self.messages.binary_search_by_key(&id, |message| message.id).ok()
     }
 
-    /// Returns the place of the request that a reply answers. For one that its node has sent to itself, another message of
-    /// that broadcast stands in.
+    /// Returns the index of the request that a reply answers. If a node has sent the request to itself, another message of
+    /// the same broadcast is used.
     pub(super) fn request(&self, reply: &Message) -> Option<usize> {
         let (id, sent) = reply.answers?;
         let kind = self.world.trace().messages.get(id as usize)?.kind;
-        self.place(id)
+        self.index_of(id)
             .or_else(|| self.messages.iter().position(|own| (own.record.sent, own.record.kind) == (sent, kind)))
     }
 
@@ -56,9 +56,9 @@ impl<'a> Source<'a> {
         (event.kind == EventKind::Arrive && event.peer != event.node).then_some(event.data)
     }
 
-    /// Returns the place of the last message that is `wanted` and has arrived by the end of an event.
+    /// Returns the index of the last message that is `wanted` and has arrived by the end of an event.
     pub(super) fn last_arrival(&self, event: u32, wanted: impl Fn(&Message) -> bool) -> Option<usize> {
         let arrived = self.messages.iter().enumerate().filter(|(_, own)| own.has_arrived(event) && wanted(own));
-        arrived.max_by_key(|(_, message)| message.record.ended).map(|(place, _)| place)
+        arrived.max_by_key(|(_, message)| message.record.ended).map(|(index, _)| index)
     }
 }

@@ -1,7 +1,7 @@
 //! Draws some columns of a plan: the visible ones of the history, or one strip of a figure.
 
 use super::exchange::{Arrow, End, Lane, NoteKind};
-use super::plan::{Action, FLIGHT, MARKER, Plan, Step};
+use super::plan::{FLIGHT, MARKER, Plan, Step, StepKind};
 use crate::geometry::{Point, point};
 use crate::spacetime::content::{Span, State};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker};
@@ -37,7 +37,7 @@ pub(crate) struct Frame<'a> {
 pub(crate) struct Strip {
     pub drawing: Drawing,
     pub markers: BTreeSet<Marker>,
-    /// The events in it, in their order, with their places.
+    /// The events of the strip in their order, with their coordinates.
     pub events: Vec<(u32, Point)>,
 }
 
@@ -73,14 +73,14 @@ impl Plan {
 }
 
 impl Draft<'_> {
-    /// Returns the position of a place in a column. That of a column outside the strip is infinite.
+    /// Converts an offset within a column to a coordinate. The result is infinite for a column outside the strip.
     fn x(&self, column: usize, x: f64) -> f64 {
         if !self.columns.contains(&column) {
             return if column < self.columns.start { f64::NEG_INFINITY } else { f64::INFINITY };
         }
-        let (own, place) = (&self.plan.columns[column], column - self.columns.start);
-        let more = self.edges[place + 1] - self.edges[place] - own.width + own.slack;
-        self.edges[place] + x + own.landing.map_or(more / 2.0, |landing| if x >= landing { more } else { 0.0 })
+        let (own, index) = (&self.plan.columns[column], column - self.columns.start);
+        let more = self.edges[index + 1] - self.edges[index] - own.width + own.slack;
+        self.edges[index] + x + own.landing.map_or(more / 2.0, |landing| if x >= landing { more } else { 0.0 })
     }
 
     fn at(&self, step: &Step) -> Point {
@@ -117,8 +117,8 @@ impl Draft<'_> {
         let arrows = plan.exchange.arrows.iter().zip(&plan.starts);
         let told = arrows.filter(|(arrow, _)| arrow.id.is_some_and(|id| frame.told.contains(&id)));
         let columns: BTreeSet<usize> = told.map(|(_, start)| plan.steps[*start].column).collect();
-        for place in columns.range(self.columns.clone()).map(|column| column - self.columns.start) {
-            let area = Area { left: self.edges[place], right: self.edges[place + 1], ..frame.area };
+        for index in columns.range(self.columns.clone()).map(|column| column - self.columns.start) {
+            let area = Area { left: self.edges[index], right: self.edges[index + 1], ..frame.area };
             let area = Area { top: (area.top - 3.0).max(1.0), ..area };
             self.strip.drawing.add(Form::Box(area, 6.0), Style::stroked(Stroke::solid(Ink::Soft, 1.2)));
         }
@@ -128,8 +128,8 @@ impl Draft<'_> {
     fn extent(&self, span: &Span, lane: Lane) -> Option<(f64, f64)> {
         let (events, (left, right)) = (&self.plan.exchange.events, self.ends());
         let own = || self.plan.steps.iter().filter(|step| step.lane == lane);
-        let x = |step: &Step| match step.action {
-            Action::Note(NoteKind::Crash | NoteKind::Restart) => self.at(step).x + MARKER / 2.0,
+        let x = |step: &Step| match step.kind {
+            StepKind::Note(NoteKind::Crash | NoteKind::Restart) => self.at(step).x + MARKER / 2.0,
             _ => self.at(step).x,
         };
         let begins = |step: &&Step| step.last_event >= span.from;
@@ -174,22 +174,22 @@ impl Draft<'_> {
         let (plan, arrows) = (self.plan, &self.plan.exchange.arrows);
         let mut ends = vec![None; arrows.len()];
         for step in &plan.steps {
-            if let Action::Receive(arrow) = step.action {
+            if let StepKind::Receive(arrow) = step.kind {
                 ends[arrow] = Some(step);
             }
         }
         let mut order: Vec<usize> = (0..arrows.len()).collect();
         order.sort_by_key(|arrow| !arrows[*arrow].is_idle);
-        for place in order {
-            let (arrow, start) = (&arrows[place], &plan.steps[plan.starts[place]]);
-            if start.column < self.columns.end && ends[place].unwrap_or(start).column >= self.columns.start {
-                self.arrow(arrow, start, ends[place]);
+        for index in order {
+            let (arrow, start) = (&arrows[index], &plan.steps[plan.starts[index]]);
+            if start.column < self.columns.end && ends[index].unwrap_or(start).column >= self.columns.start {
+                self.arrow(arrow, start, ends[index]);
             }
         }
     }
 
-    /// Returns the corners of an arrow's way. One that is late sets out like the others, and then runs beside the line of its
-    /// receiver, past all that happens there first.
+    /// Returns the corners of an arrow's path. A late arrow starts like the others, and then runs beside its receiver's
+    /// line, past the steps that precede its arrival.
     fn way(&self, arrow: &Arrow, start: &Step, end: Option<&Step>) -> Vec<Point> {
         let (from, (left, right)) = (self.at(start), self.ends());
         let aim = point(self.x(start.column, start.x + FLIGHT), self.frame.rows[arrow.to]);
@@ -208,7 +208,7 @@ impl Draft<'_> {
         let apart =
             self.frame.rows.iter().map(|y| (y - aim.y).abs()).filter(|apart| *apart > 0.0).fold(f64::MAX, f64::min);
         let beside = (apart * 0.42).min(BESIDE) + 2.0 * ((aim.y - from.y).abs() / apart - 1.0).min(2.0);
-        // Those that are needed run closer to the line, apart from the others.
+        // Late messages that are still needed run closer to the line than idle ones.
         let beside = if arrow.is_idle { beside } else { beside * 0.8 };
         let y = aim.y + beside * (from.y - aim.y).signum();
         let out = if from.x.is_finite() { vec![from, short_by(beside)] } else { vec![point(left, y)] };
@@ -260,37 +260,37 @@ impl Draft<'_> {
             return;
         }
         let (at, width) = (self.at(step), self.plan.box_width(step));
-        // An event with a result has its place there, and not at the messages that follow.
-        let is_result = |other: &Step| other.action == Action::Note(NoteKind::Result) && other.last_event == step.event;
+        // An event with a result is located at that result, and not at the messages that follow.
+        let is_result = |other: &Step| other.kind == StepKind::Note(NoteKind::Result) && other.last_event == step.event;
         let follows = |other: &Step| is_result(other) && other.column == step.column && other.x < step.x;
         if !self.plan.steps.iter().any(follows) {
             self.strip.events.push((step.event, at));
         }
         let middle = point(at.x + MARKER / 2.0, at.y);
-        match &step.action {
-            Action::Receive(_) => {}
-            Action::Send(arrows) => {
+        match &step.kind {
+            StepKind::Receive(_) => {}
+            StepKind::Send(arrows) => {
                 let arrow = &self.plan.exchange.arrows[arrows[0]];
                 if arrow.after_timeout {
                     self.mark(Marker::Timeout, point(at.x - width - MARKER / 2.0, at.y));
                 }
                 self.words(step, at.x - width, Stroke::solid(arrow.ink, 0.9));
             }
-            Action::Note(NoteKind::Crash) => self.mark(Marker::Crash, middle),
-            Action::Note(NoteKind::Restart) => self.mark(Marker::Restart, middle),
-            Action::Note(NoteKind::Folded) => {
+            StepKind::Note(NoteKind::Crash) => self.mark(Marker::Crash, middle),
+            StepKind::Note(NoteKind::Restart) => self.mark(Marker::Restart, middle),
+            StepKind::Note(NoteKind::Folded) => {
                 self.frame.rows.iter().for_each(|y| self.mark(Marker::Folded, point(middle.x, *y)));
             }
-            Action::Note(NoteKind::Network) => {
+            StepKind::Note(NoteKind::Network) => {
                 let top = self.frame.area.top + line_height(self.plan.font) + 4.0;
                 self.strip.drawing.line(point(middle.x, top), point(middle.x, self.frame.area.bottom), FAULT);
             }
-            Action::Note(NoteKind::Violation | NoteKind::Fault) => {
+            StepKind::Note(NoteKind::Violation | NoteKind::Fault) => {
                 self.words(step, at.x, Stroke::solid(Ink::Alarm, 1.6))
             }
-            Action::Note(NoteKind::Result) => self.words(step, at.x, Stroke::solid(Ink::Text, 1.6)),
-            Action::Note(NoteKind::TooFew) => self.words(step, at.x, Stroke::solid(Ink::Alarm, 0.9)),
-            Action::Note(NoteKind::Quorum | NoteKind::Rule | NoteKind::Wish) => {
+            StepKind::Note(NoteKind::Result) => self.words(step, at.x, Stroke::solid(Ink::Text, 1.6)),
+            StepKind::Note(NoteKind::TooFew) => self.words(step, at.x, Stroke::solid(Ink::Alarm, 0.9)),
+            StepKind::Note(NoteKind::Quorum | NoteKind::Rule | NoteKind::Request) => {
                 self.words(step, at.x, Stroke::solid(Ink::Text, 0.9))
             }
         }

@@ -1,7 +1,7 @@
 //! On random runs of all protocols, a diagram of rounds is closed, and keeps causality.
 
 use super::exchange::{End, NoteKind};
-use super::plan::Action;
+use super::plan::StepKind;
 use super::{Exchange, Plan, Source};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::Transcript;
@@ -35,7 +35,7 @@ fn an_excerpt_has_whole_rounds_and_the_request_of_each_reply() {
     for_random_excerpts(|source, plan, case| {
         let is_drawn = |id: u32| plan.exchange.messages.contains(&id);
         for message in source.messages.iter().filter(|message| is_drawn(message.id)) {
-            let request = message.answers.filter(|(id, _)| source.place(*id).is_some());
+            let request = message.answers.filter(|(id, _)| source.index_of(*id).is_some());
             assert!(request.is_none_or(|(id, _)| is_drawn(id)), "{case}: {message:?}");
             replies += usize::from(request.is_some());
             for other in source.messages.iter().filter(|other| !other.heartbeat && !is_drawn(other.id)) {
@@ -98,19 +98,21 @@ fn a_refused_ballot_has_its_rival() {
 #[test]
 fn each_line_keeps_its_order_and_each_arrow_points_to_the_right() {
     for_random_excerpts(|_, plan, case| {
-        let place = |step: usize| (plan.steps[step].column, plan.steps[step].x);
+        let position = |step: usize| (plan.steps[step].column, plan.steps[step].x);
         for (index, step) in plan.steps.iter().enumerate() {
             let earlier = plan.steps[..index].iter().rposition(|other| other.lane == step.lane);
             let keeps_order =
-                |earlier: usize| place(earlier) <= place(index) && plan.steps[earlier].event <= step.event;
+                |earlier: usize| position(earlier) <= position(index) && plan.steps[earlier].event <= step.event;
             assert!(earlier.is_none_or(keeps_order), "{case}: {step:?}");
-            match &step.action {
-                Action::Receive(arrow) => assert!(place(plan.starts[*arrow]) < place(index), "{case}: {step:?}"),
-                Action::Send(arrows) => {
+            match &step.kind {
+                StepKind::Receive(arrow) => {
+                    assert!(position(plan.starts[*arrow]) < position(index), "{case}: {step:?}")
+                }
+                StepKind::Send(arrows) => {
                     let name = plan.exchange.arrows[arrows[0]].name;
                     assert!(plan.columns[step.column].name.split(" / ").any(|own| own == name), "{case}: {step:?}");
                 }
-                Action::Note(_) => {}
+                StepKind::Note(_) => {}
             }
         }
     });
