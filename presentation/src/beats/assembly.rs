@@ -1,5 +1,34 @@
-//! Turns the items that are told into beats, in five passes: `join_groups`, `without_told_losses`, `join_neighbours`,
-//! `interleave_folds`, and the words that tell namesakes apart.
+//! Joins the items that the selection has chosen into beats.
+//!
+//! # Example
+//!
+//! Five nodes run Raft, and n0 leads. Leaving aside disk writes, the reader finds four items in these five events:
+//!
+//! | event | what happens | item | group |
+//! |---|---|---|---|
+//! | 10 | n0 gets the command A1, and sends AppendEntries to all | `Sent` by n0 | the requests |
+//! | 11 | n1 receives it, and acknowledges | `Answered` by n1 | the replies |
+//! | 12 | n2 receives it, and acknowledges | `Answered` by n2 | the replies |
+//! | 13 | n0 receives the reply of n1, and still lacks a quorum | none | |
+//! | 14 | n3 receives AppendEntries, and acknowledges | `Answered` by n3 | the replies |
+//!
+//! The items of one group are joined, which gives two beats:
+//!
+//! | events | name |
+//! |---|---|
+//! | `10..11` | n0 sends A1 |
+//! | `11..15` | n1, n2 and n3 acknowledge A1 |
+//!
+//! A beat ends with the event of its last item, so each join *postpones* it. That must not reorder the story: if a node
+//! crashed in event 13, the reply of n3 would get a separate beat after the crash.
+//!
+//! # Passes
+//!
+//! 1. [`join_groups`] joins the items of each group.
+//! 2. [`without_told_losses`] drops the losses that a later beat mentions anyway.
+//! 3. [`join_neighbours`] joins the items that have become adjacent.
+//! 4. [`interleave_folds`] words the beats, and inserts a fold where repetitions were left out.
+//! 5. In a broadcast, [`words::tell_namesakes_apart`] marks the deliveries that would read alike.
 
 use super::beat::{Beat, BeatMessage, Fate};
 use super::claim::{BeatClaim, Fold, Reason, Vote};
@@ -13,18 +42,20 @@ use consensus_engine::simulation::World;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The number of beats over which an item is joined with a later one of its group.
+/// The number of earlier beats that are searched, for example for another item of the same group.
 const REACH: usize = 12;
 
-/// Items that are joined.
+/// One or more items that will become one beat.
 struct Joined {
     item: Item,
+    /// The nodes of all its items.
     nodes: NodeSet,
+    /// Whether its first item was chosen as [`Choice::Again`].
     again: bool,
 }
 
-/// Returns the beats of a part of the run, which begins with the event `from`. If the run ends there, the last beat leads to
-/// its `end`.
+/// Returns the beats of a part of the run, which begins with the event `from`. If the run ends with this part, `end` is
+/// its number of events, and a final beat says that it has ended.
 pub fn assemble(world: &World, context: &Context<'_>, choices: &[Choice], from: u32, end: Option<u32>) -> Vec<Beat> {
     let chosen = || context.items.iter().zip(choices.iter().copied());
     let told: Vec<(&Item, Choice)> = chosen().filter(|(_, choice)| choice.is_told()).collect();
@@ -40,13 +71,13 @@ pub fn assemble(world: &World, context: &Context<'_>, choices: &[Choice], from: 
     beats
 }
 
-/// Joins each item with the earlier ones of its group, where their beat can wait for it.
+/// Joins each item with the earlier ones of its group, if their beat can be postponed until this item.
 fn join_groups(context: &Context<'_>, told: &[(&Item, Choice)]) -> Vec<Joined> {
     let mut joined: Vec<Joined> = Vec::new();
     for (number, &(item, choice)) in told.iter().enumerate() {
         let new = Joined { item: item.clone(), nodes: NodeSet::of(item.node), again: choice == Choice::Again };
-        let earlier = earlier_part(context, &joined, item).filter(|place| may_wait(&joined[*place..], &told[number..]));
-        match earlier.map(|place| joined.remove(place)) {
+        let earlier = earlier_part(context, &joined, item).filter(|index| may_wait(&joined[*index..], &told[number..]));
+        match earlier.map(|index| joined.remove(index)) {
             Some(earlier) => joined.push(join(earlier, new)),
             None if item.late => {}
             None => joined.push(new),
@@ -55,7 +86,7 @@ fn join_groups(context: &Context<'_>, told: &[(&Item, Choice)]) -> Vec<Joined> {
     joined
 }
 
-/// Leaves out each loss that the beat of its message tells, because that beat comes later.
+/// Drops each lost message that also appears in a later beat of requests, answers or votes. That beat mentions the loss.
 fn without_told_losses(mut joined: Vec<Joined>) -> Vec<Joined> {
     let mut told = BTreeSet::new();
     for Joined { item, .. } in joined.iter_mut().rev() {
@@ -71,16 +102,18 @@ fn without_told_losses(mut joined: Vec<Joined>) -> Vec<Joined> {
     joined
 }
 
-/// Returns whether the first of `joined` can be put off past the others, to be told with the first of the `coming` items.
+/// Returns whether the first of `joined` can be postponed until after the others, to join the first of the `coming` items.
 fn may_wait(joined: &[Joined], coming: &[(&Item, Choice)]) -> bool {
     let ([earlier, between @ ..], [(item, _), ..]) = (joined, coming) else { return false };
     let coming = || coming.iter().map(|(item, _)| item);
-    // A late message may put off its beat past the beats that are put off, too, and past the reason for its value.
+    // A late message is not worth reordering the story. It joins its beat only if each beat in between will be postponed as
+    // well, or explains how the message's sender chose its value.
     let goes_on = |other: &Joined| {
         let explains = matches!(other.item.claim, BeatClaim::Applied { .. }) && other.nodes.contains(item.node);
         explains || coming().any(|next| !next.late && next.group.is_some() && next.group == other.item.group)
     };
-    // How a node came to its value is not put off past a beat that shows it using that value, unless that beat follows.
+    // The beat in which a node chooses a value must stay before the beat in which it sends that value. So the first can be
+    // postponed only if a coming item will postpone the second as well.
     let uses_value = |other: &&Joined| {
         let is_round = other.item.is_in(ThreadKind::Round);
         is_round && matches!(other.item.claim, BeatClaim::Sent { .. }) && !other.nodes.is_disjoint(earlier.nodes)
@@ -94,7 +127,7 @@ fn may_wait(joined: &[Joined], coming: &[(&Item, Choice)]) -> bool {
     keeps_order && (!item.late || between.iter().all(goes_on))
 }
 
-/// Returns a beat for each of `joined`, and between them the folds. If the story `goes_on`, none follows the last beat.
+/// Returns a beat for each of `joined`, with folds between them. If the story `goes_on`, no fold follows the last beat.
 fn interleave_folds(
     world: &World,
     context: &Context<'_>,
@@ -105,11 +138,11 @@ fn interleave_folds(
 ) -> Vec<Beat> {
     let mut beats: Vec<Beat> = Vec::new();
     let next_event = |beats: &[Beat]| beats.last().map_or(first, |last| last.events.end);
-    for (place, next) in joined.iter().enumerate() {
+    for (index, next) in joined.iter().enumerate() {
         let is_earlier_part = |earlier: &Joined| earlier.item.thread == next.item.thread;
         let continues = next.item.thread.is_some()
             && !next.item.opens
-            && joined[..place].iter().rev().take(REACH).any(is_earlier_part);
+            && joined[..index].iter().rev().take(REACH).any(is_earlier_part);
         let from = next_event(&beats);
         let before = fold(context, folded, from..next.item.event.max(from), continues || next.again);
         beats.extend(before.map(|(events, fold)| folding(world, events, fold)));
@@ -121,7 +154,7 @@ fn interleave_folds(
     beats
 }
 
-/// Returns the place of the earlier items of the same group, if they can be told together with `item`.
+/// Returns the index in `joined` of the earlier items of `item`'s group, unless they must stay separate from `item`.
 fn earlier_part(context: &Context<'_>, joined: &[Joined], item: &Item) -> Option<usize> {
     let group = Some(item.group?);
     let back = joined.iter().rev().take(REACH).position(|earlier| earlier.item.group == group)?;
@@ -143,7 +176,7 @@ fn earlier_part(context: &Context<'_>, joined: &[Joined], item: &Item) -> Option
             }
         }
     };
-    // The first decision has a reason of its own, and so has a delivery that had to wait.
+    // The first decision and a delivery that had to wait each keep their own beat, because each has its own reason.
     let has_waited = |item: &Item| item.notes.iter().any(|note| matches!(note, Note::Waited(_)));
     let alone = match context.problem {
         Problem::Consensus => earlier.item.wins(),
@@ -152,7 +185,7 @@ fn earlier_part(context: &Context<'_>, joined: &[Joined], item: &Item) -> Option
     (!alone && !between.iter().any(separates)).then(|| joined.len() - 1 - back)
 }
 
-/// Joins the parts of a request or of a rule that have become neighbours, because what stood between them is told later.
+/// Joins the parts of a request or of a rule that have become neighbours, because the beats between them were postponed.
 fn join_neighbours(all: Vec<Joined>) -> Vec<Joined> {
     let mut joined: Vec<Joined> = Vec::new();
     for next in all {
@@ -181,9 +214,9 @@ fn join(earlier: Joined, later: Joined) -> Joined {
                 commands.clear();
             }
             // A node that has refused may agree when it is asked again.
-            if let Some(place) = answers.iter().position(|answer| answer.from == later.item.node) {
-                answers.remove(place);
-                item.messages.remove(place);
+            if let Some(index) = answers.iter().position(|answer| answer.from == later.item.node) {
+                answers.remove(index);
+                item.messages.remove(index);
             }
             answers.extend(more);
             *tally = newer;
@@ -194,7 +227,7 @@ fn join(earlier: Joined, later: Joined) -> Joined {
             votes.extend(more);
         }
         (BeatClaim::Delivered { nodes, reason, .. }, BeatClaim::Delivered { nodes: more, reason: theirs, .. }) => {
-            // A reason stays if it is that of each node. The messages that one node has counted are not.
+            // The beat keeps its reason only if all nodes share it. A note, such as the counted messages, is about one node.
             let is_shared = |own: &Reason| {
                 theirs.is_some_and(|theirs| (own.rule, &own.operands) == (theirs.rule, &theirs.operands))
             };
@@ -247,21 +280,21 @@ fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joine
     Beat { nodes, support, position, repeats: *again, ..beat }
 }
 
-/// Returns the notes of an item. Of the earlier commands in a log, it keeps those that the story has passed over.
+/// Returns the notes of an item. Of the notes on earlier commands in the log, it keeps only those that the story has skipped.
 fn news(item: &Item, earlier: &[Beat]) -> Vec<Note> {
     let committed = earlier.last().and_then(|beat| match &beat.claim {
         BeatClaim::Committed { commands, .. } => commands.last(),
         _ => None,
     });
     let last_told =
-        item.notes.iter().position(|note| matches!(note, Note::Behind { command, .. } if Some(command) == committed));
+        item.notes.iter().position(|note| matches!(note, Note::After { command, .. } if Some(command) == committed));
     let is_shown = |command: &Command| {
         let messages = earlier.iter().rev().take(REACH).flat_map(|beat| &beat.messages).chain(&item.messages);
         messages.flat_map(BeatMessage::commands).any(|shown| shown == *command)
     };
-    let is_news = |(place, note): &(usize, &Note)| match note {
-        Note::Behind { command, open } => {
-            (*open || last_told.is_some_and(|last| *place > last)) && !command.is_noop() && !is_shown(command)
+    let is_news = |(index, note): &(usize, &Note)| match note {
+        Note::After { command, open } => {
+            (*open || last_told.is_some_and(|last| *index > last)) && !command.is_noop() && !is_shown(command)
         }
         _ => true,
     };

@@ -32,7 +32,7 @@ pub struct Beat {
     pub position: Option<u64>,
     /// Whether it shows only what earlier beats have shown, and no news follows soon. A slide ends before it.
     pub repeats: bool,
-    /// Whether its sentence ends with a lecturer's words in place of the explanation.
+    /// Whether a lecturer's text replaces the explanation at the end of its sentence.
     pub(crate) own_words: bool,
     /// Its sentence without the remark on what the stage leaves out, if it has that remark.
     pub(crate) diagram_sentence: Option<String>,
@@ -63,7 +63,7 @@ pub struct BeatMessage {
     pub id: u32,
     pub from: NodeId,
     pub to: NodeId,
-    /// Its place among the protocol's kinds of message.
+    /// The index of its kind among the protocol's kinds of message.
     pub kind: u8,
     pub contents: Contents,
     /// What has become of it at the end of the beat.

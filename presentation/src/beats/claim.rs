@@ -10,7 +10,7 @@ use consensus_engine::simulation::Event;
 pub enum BeatClaim {
     /// These events are faults, repairs, or changes to single messages.
     Faults(Vec<Fault>),
-    /// The nodes have two faces by now, and in the last event a face has sent its first message of which a beat can tell.
+    /// The nodes have two faces by now, and in the last event a face has sent its first message that can appear in a beat.
     /// `audiences` are the honest nodes that hear the first faces, and those that hear the second ones.
     Lies { nodes: NodeSet, audiences: [NodeSet; 2] },
     /// A timer of the node has fired in `event`, and the node has begun an election because of it.
@@ -35,11 +35,11 @@ pub enum BeatClaim {
     Delivered { nodes: NodeSet, command: Command, before: bool, reason: Option<Reason> },
     /// The nodes have applied the rule. If it gives them a value for a new round, that value is on their disks.
     Applied { nodes: NodeSet, reason: Reason },
-    /// Each of the commands has stood at a position of one of these logs, and no longer does.
+    /// Each of the commands was removed from a position in the log of one of these nodes.
     Removed { nodes: NodeSet, commands: Vec<Command> },
     /// The nodes have been sent committed entries that they lacked, and have them now.
     CaughtUp { nodes: NodeSet },
-    /// The node has been recovering, and no longer is.
+    /// The node has finished its recovery.
     Recovered { node: NodeId },
     /// The beat's messages, which belong to one round, are lost while that round still needs them.
     Lost,
@@ -47,7 +47,7 @@ pub enum BeatClaim {
     Violated { property: &'static str, why: String },
     /// The beat's events hold repetitions of what was told before.
     Folded(Fold),
-    /// No event follows by itself.
+    /// The run has no further event, unless the user acts.
     Ended,
 }
 
@@ -57,7 +57,7 @@ pub enum BeatClaim {
 pub struct Fault {
     pub number: u32,
     pub event: Event,
-    /// Whether its node led before it.
+    /// Whether the affected node was the leader before the fault.
     pub led: bool,
     /// After a partition: the sides of the network.
     pub sides: Vec<NodeSet>,
@@ -67,8 +67,8 @@ pub struct Fault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Silence {
-    /// It took `leader` for the leader. `for_us`: the time since a message of that node last arrived, if it is known and
-    /// time counts in this run. `up`: that node has not crashed.
+    /// It believed that `leader` leads. `for_us` is the time since the last message from that node, if that is known and
+    /// time counts in this run. `up` says that the leader has not crashed.
     Leader { leader: NodeId, for_us: Option<u64>, up: bool },
     /// It had chosen `leader` in an election, and was waiting for that node to bring it into its epoch.
     Unsynchronized { leader: NodeId },
@@ -80,7 +80,7 @@ pub enum Silence {
     OwnQuorum,
     /// It is a liar, and only its second face has acted. The engine does not show what that face waits for.
     SecondFace,
-    /// It knew no leader, or no decision.
+    /// It knew of no leader, or of no decision.
     Unknown,
 }
 
@@ -128,7 +128,7 @@ pub enum Merit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tally {
-    /// It has the asker, if that counts itself.
+    /// The nodes that have said yes, including the asker if it counts itself.
     pub have: NodeSet,
     /// The size of a quorum.
     pub need: usize,
@@ -152,9 +152,9 @@ pub struct Reason {
     pub event: u32,
     /// The name of the rule.
     pub rule: &'static str,
-    /// The values that decided. Those that the beat does not name are empty.
+    /// The operands of the rule, as text. Those that the beat does not name are empty.
     pub operands: Vec<String>,
-    /// All of them as data.
+    /// All operands, as data.
     pub(crate) values: Vec<Operand>,
 }
 
@@ -166,11 +166,12 @@ pub struct Fold {
     pub failed: Vec<u32>,
     /// Whether all of these are still under way at the end of the beat.
     pub under_way: bool,
-    /// Whether only the last ballot is.
+    /// Whether the last ballot is still under way, although an earlier one has failed.
     pub(crate) last_is_open: bool,
     /// The ballots that were told and were still open, and that a quorum refuses here.
     pub ended: Vec<u64>,
-    /// In a duel: those of them whose Accept is refused for a higher ballot of another node. They are more than half.
+    /// In a duel of proposers: the `failed` ballots whose Accept is refused for a higher ballot of another node. They are
+    /// more than half of `failed`.
     pub preempted: Vec<u32>,
     /// The proposers of the preempted ballots: none, or several.
     pub rivals: NodeSet,

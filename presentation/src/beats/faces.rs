@@ -1,4 +1,5 @@
-//! The faces of a liar.
+//! The faces of a liar. A liar is a Byzantine node that equivocates: it runs as two copies, its *faces*, each with its own
+//! audience.
 
 use consensus_engine::internal::trace::TraceMessage;
 

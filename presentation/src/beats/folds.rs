@@ -8,12 +8,12 @@ use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{NodeSet, Problem};
 use std::ops::Range;
 
-/// The fewest commits or broadcasts that are worth a fold: between two threads that are told, and within one.
+/// The fewest commits or broadcasts that get a fold: `FEW` between two told threads, and `MANY` in the middle of one.
 const FEW: usize = 2;
 const MANY: usize = 6;
 
-/// Returns what the folded items among `events` amount to, and the events up to the last of them; `None` if that is too little
-/// for a beat. `interrupts`: the beat would stand between those of one thread.
+/// Sums up the folded items among `events`, and returns the sum with the events up to the last such item. Returns `None` if
+/// they are too few for a beat. `interrupts` says that the fold would separate two beats of one thread.
 pub fn fold(
     context: &Context<'_>,
     folded: &[&Item],

@@ -5,7 +5,7 @@ use crate::headline::Headline;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scenario;
 
-/// Puts the beat in place of what the headline says. What it suggests stays.
+/// Replaces the title and the lead of the headline with the beat. The suggestion stays.
 pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     if beat.own_words {
         (headline.title, headline.lead) = (beat.title(), (String::new(), beat.details().to_owned()));
@@ -17,7 +17,7 @@ pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     }
     let title = std::mem::replace(&mut headline.title, beat.title());
     let (stress, body) = std::mem::take(&mut headline.lead);
-    // Where the story sums up, the state of the run says why it goes no further.
+    // A fold says little, so the headline keeps its explanation of why the run makes no progress.
     let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
     let (more, is_log) = (beat.details(), scenario.protocol.problem == Problem::Replication);
     headline.lead = match &beat.claim {

@@ -24,7 +24,7 @@ pub enum ThreadKind {
     /// An election, a view change or a ballot.
     Attempt,
     Command,
-    /// All that a leader sends to bring logs up to date.
+    /// The messages with which a leader brings logs up to date.
     Repair,
     Round,
     /// A recovery, or what a protocol without phrases does by itself.
@@ -48,8 +48,8 @@ pub enum Note {
     ToAll,
     /// The messages of other nodes that a node has counted for its decision.
     Counted(Vec<BeatMessage>),
-    /// An earlier command in the sender's log. `open`: it is not committed yet.
-    Behind { command: Command, open: bool },
+    /// The item's command comes after this one in the sender's log. `open` says that this one is not committed yet.
+    After { command: Command, open: bool },
     /// The other face of the sender has sent a command for the same position, in that thread.
     OtherFace { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
     /// The node is a liar, and the item is about its first face.
@@ -80,7 +80,7 @@ pub struct Item {
     pub thread: Option<Thread>,
     /// Whether it is the first of its thread.
     pub opens: bool,
-    /// Whether a node sends it in a phase that another node has already left. It gets no beat of its own.
+    /// Whether it is a message of a phase that another node has already left. It can join a beat, but gets none of its own.
     pub late: bool,
     /// Items with the same group can be joined. `parent` is the group that has caused it.
     pub group: Option<u32>,
@@ -121,7 +121,7 @@ impl Item {
         self.thread.is_some_and(|thread| thread.kind == kind)
     }
 
-    /// Returns whether the story begins afresh behind it: what was routine before is told again.
+    /// Returns whether the selection starts afresh after this item, so that what had become routine is told again.
     pub fn is_turning_point(&self) -> bool {
         match &self.claim {
             BeatClaim::Faults(_) => self.messages.is_empty(),
@@ -129,7 +129,7 @@ impl Item {
         }
     }
 
-    /// Returns whether it is the success of its attempt.
+    /// Returns whether the item completes its attempt: a node is elected, or is the first to deliver.
     pub fn wins(&self) -> bool {
         matches!(self.claim, BeatClaim::Leads { .. } | BeatClaim::Delivered { before: false, .. })
     }

@@ -7,8 +7,11 @@
 //! assembly   joins their items into beats, and folds the rest
 //! ```
 //!
-//! What is particular to a protocol is in the narration of its view. A protocol without one
-//! is told by the purposes of its messages.
+//! A [`Beat`] is one step of the narration, with a name and a sentence. An *item* is what one event contributes to a beat, and
+//! a *thread* is a chain of causes. An item is *told* if it appears in a beat. `assembly.rs` has a worked example.
+//!
+//! The words for a particular protocol are in the narration of its view. A protocol without a narration is described by the
+//! purposes of its messages.
 //!
 //! A beat shows no effect without its cause:
 //!

@@ -7,7 +7,7 @@ use consensus_engine::protocol::Purpose;
 const ROUTINE: Phrase = phrase(Part::Routine, "{kind}", "", "");
 const ANSWER: Phrase = phrase(Part::Answer, "{kind}", "", "");
 
-/// Returns how a protocol is told.
+/// Returns the narration of a protocol.
 pub fn narration(protocol: &AnyProtocol) -> &'static Narration {
     &crate::protocols::view(protocol).narration
 }

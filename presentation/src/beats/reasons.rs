@@ -18,9 +18,9 @@ pub fn applied<'a>(
 ) -> impl Iterator<Item = Reason> + 'a {
     let table = if handler.rules.is_empty() { &[] } else { phrases::narration(world.scenario().protocol).reasons };
     table.iter().filter(move |told| wanted(told.used)).flat_map(move |told| {
-        // Nodes share a beat unless they differ in an operand that its words name.
-        let is_named = move |place: usize| told.words.contains(&format!("{{{place}}}"));
-        let named = move |(place, operand)| if is_named(place) { show(world, operand) } else { String::new() };
+        // Operands that the sentence omits are left empty, so that nodes which differ only in those share a beat.
+        let is_named = move |index: usize| told.words.contains(&format!("{{{index}}}"));
+        let named = move |(index, operand)| if is_named(index) { show(world, operand) } else { String::new() };
         handler.rules.iter().filter(|applied| applied.rule.name == told.rule.name).map(move |applied| Reason {
             event: handler.number,
             rule: applied.rule.name,
@@ -48,7 +48,7 @@ pub fn note(world: &World, handler: &TraceEvent) -> Option<String> {
     let table = phrases::narration(world.scenario().protocol).reasons;
     handler.rules.iter().rev().find_map(|applied| {
         let told = table.iter().find(|told| told.used == Use::Note && told.rule.name == applied.rule.name)?;
-        let fill = |words: String, (place, operand)| words.replace(&format!("{{{place}}}"), &show(world, operand));
+        let fill = |words: String, (index, operand)| words.replace(&format!("{{{index}}}"), &show(world, operand));
         Some(applied.operands.iter().enumerate().fold(told.words.to_owned(), fill))
     })
 }

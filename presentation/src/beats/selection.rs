@@ -1,5 +1,5 @@
-//! Chooses the items that are told. After each fault, the first thread of each kind is told in full, and so is the election
-//! that ends the trouble. The others are repetitions.
+//! Chooses the items that are told. After each fault, the first thread of each kind is told in full, as is the election
+//! after which the log grows again. The other threads are repetitions.
 
 use super::claim::{BeatClaim, Silence};
 use super::faces::Face;
@@ -8,10 +8,10 @@ use consensus_engine::protocol::Command;
 use consensus_engine::protocol::{NodeId, Problem};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most commands that are passed over before the first fault of a story.
+/// The most commands that are skipped before the first fault of a story.
 const PRELUDE: usize = 4;
 
-/// What repeats itself.
+/// A category of threads or items that can repeat. Each category has its own quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Routine {
     Failure,
@@ -35,7 +35,7 @@ pub struct Context<'a> {
     pub problem: Problem,
     /// The name of the rule by which a node refuses a proposal for a rival's.
     pub preemption: Option<&'static str>,
-    /// Whether a script or a person picks each message. More is told then.
+    /// Whether a script or a person picks each message. The narration then has more detail.
     pub manual: bool,
     /// The items of the part, and those that are known to follow.
     pub items: &'a [Item],
@@ -47,7 +47,7 @@ pub struct Context<'a> {
 }
 
 impl Context<'_> {
-    /// Returns how often something is told between two faults.
+    /// Returns how often a routine may be told between two faults.
     fn quota(&self, routine: Routine) -> usize {
         match routine {
             Routine::Failure if self.problem == Problem::Consensus => 2,
@@ -61,7 +61,7 @@ impl Context<'_> {
         }
     }
 
-    /// Returns whether a thread is the daily work of a protocol: a command, or an epoch of a log without a leader.
+    /// Returns whether a thread orders commands: it is a command, or an epoch of a log without a leader.
     fn orders(&self, thread: Thread) -> bool {
         thread.kind == ThreadKind::Command || thread.kind == ThreadKind::Round && self.problem == Problem::Replication
     }
@@ -75,10 +75,10 @@ impl Context<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Choice {
     Told,
-    /// It is told for want of news: nothing but further commands follows soon.
+    /// The item repeats earlier ones, but is told because only further commands follow soon.
     Again,
     Folded,
-    /// It is passed over without a word.
+    /// The item gets no beat, and no fold counts it.
     Skipped,
 }
 
@@ -117,7 +117,7 @@ struct Survey<'a> {
     successes: BTreeSet<Thread>,
     /// The last event of each thread.
     ends: BTreeMap<Thread, u32>,
-    /// The event from which on there is nothing but commands, if they go on beyond the part.
+    /// The event after which the part has only commands, if they continue beyond it.
     calm_from: Option<u32>,
     /// Whether the part has a few commands only, and then a fault that concerns none of their messages.
     is_prelude: bool,
@@ -164,7 +164,7 @@ impl<'a> Survey<'a> {
         }
     }
 
-    /// Returns whether an attempt begins during the decisive election, at a node that takes no part in that.
+    /// Returns whether an attempt begins during the decisive election, at a node that is not involved in that election.
     fn is_aside(&self, attempt: Thread) -> bool {
         let during =
             |thread: &&Thread| (thread.number..self.ends.get(thread).copied().unwrap_or(0)).contains(&attempt.number);
@@ -179,7 +179,7 @@ impl Selection {
     /// Returns the choice for each item of the part.
     pub fn choose(&mut self, context: &Context<'_>) -> Vec<Choice> {
         let mut survey = Survey::of(context);
-        // Only a story's first part can be a prelude: one that begins shortly before a fault begins with that fault.
+        // A story that begins shortly before a fault skips ahead to that fault. This applies only to its first part.
         survey.is_prelude &= self.threads.is_empty() && !context.manual;
         if survey.conflict.is_some() && !self.count(context, Routine::Conflict) {
             survey.conflict = None;
@@ -219,7 +219,7 @@ impl Selection {
         // Candidates for a log often begin at the same time. Proposers take turns.
         let is_overtaken = self.folded_attempts > usize::from(survey.context.problem != Problem::Consensus);
         match (choice, &item.claim) {
-            // A late answer or toss would lead back to before a fold.
+            // Telling a late answer or coin toss would return to a thread from before the fold.
             (Choice::Told, BeatClaim::Answered { .. } | BeatClaim::Applied { .. })
                 if is_overtaken && !is_decisive && !thread.kind.spreads_commands() =>
             {
@@ -246,7 +246,8 @@ impl Selection {
         }
     }
 
-    /// Chooses a lost message. It is told if nothing comes of its thread, and that is told or began before the story.
+    /// Decides whether a lost message is told. That requires a thread that fails, and that is told or began before the
+    /// story.
     fn choose_loss(&mut self, survey: &Survey<'_>, thread: Thread, item: &Item) -> Choice {
         let is_told = self.threads.get(&thread).is_some_and(|choice| choice.is_told());
         let began_earlier = !self.threads.contains_key(&thread) && self.folded_attempts == 0;
@@ -260,7 +261,7 @@ impl Selection {
         Choice::Told
     }
 
-    /// Chooses for a thread, at its `first` item in the story.
+    /// Decides whether a thread is told, given its `first` item in the story.
     fn choose_thread(&mut self, survey: &Survey<'_>, thread: Thread, first: &Item) -> Choice {
         let (routine, is_command) = (survey.routine(thread), thread.kind == ThreadKind::Command);
         let is_free = self.busy_until.get(&routine).is_none_or(|until| *until < first.event);
@@ -289,7 +290,7 @@ impl Selection {
         }
     }
 
-    /// Chooses an item without regard to a thread.
+    /// Decides whether an item is told, regardless of its thread.
     fn choose_single(&mut self, context: &Context<'_>, item: &Item) -> Choice {
         if item.is_turning_point() {
             self.told.clear();
@@ -333,7 +334,8 @@ fn conflict(item: &Item) -> Option<[Thread; 2]> {
     })
 }
 
-/// Returns the threads in which a liar sends the commands that two logs come to differ in, if the part ends with that fork.
+/// Returns the threads in which a liar sends the two commands on which the logs diverge, if the part ends with that
+/// divergence.
 fn fork(context: &Context<'_>) -> BTreeSet<Thread> {
     let part = context.part();
     let violation = part.last().filter(|last| matches!(last.claim, BeatClaim::Violated { .. }));
@@ -342,8 +344,8 @@ fn fork(context: &Context<'_>) -> BTreeSet<Thread> {
     part.iter().filter(is_there).filter_map(conflict).next_back().into_iter().flatten().collect()
 }
 
-/// Returns the threads that are told however often their kind was: the visitor's commands, the one that decides, the last election if something
-/// comes of it, and the last one before a violation.
+/// Returns the threads that are told regardless of any quota: the visitor's commands, the thread that decides, the last
+/// election if a commit or a violation follows it, and the last thread before a violation.
 fn decisive(context: &Context<'_>) -> BTreeSet<Thread> {
     let part = context.part();
     let violates = part.last().is_some_and(|item| matches!(item.claim, BeatClaim::Violated { .. }));

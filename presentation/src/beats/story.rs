@@ -10,16 +10,16 @@ use consensus_engine::learning::deck::Stop;
 use consensus_engine::session::Session;
 use std::ops::Range;
 
-/// The events that are read before a story begins, so that it knows the rounds that are under way.
+/// The number of events that are read before a story begins, to learn which rounds are under way.
 const WARM_UP: u32 = 600;
-/// The longest part: if a step of the script or an intervention is still to come, and otherwise. An adversary and a protocol in
-/// JavaScript take much longer for an event.
+/// The most events in a part: while a script step or an intervention is still to come, in the usual case, and where events
+/// are slow to compute (with an adversary or a protocol in JavaScript).
 const SCRIPTED_EVENTS: u32 = 100_000;
 const PART_EVENTS: u32 = 2_000;
 const SLOW_PART_EVENTS: u32 = 300;
-/// The share of these events that is read beyond a part, so that the fate of its last elections is known.
+/// The reader looks ahead by the usual length of a part divided by this number, to learn how the part's last elections end.
 const BEYOND: u32 = 8;
-/// The number of parts without any beat after which a story is taken to be over.
+/// The story ends after this many consecutive parts without a beat.
 const SILENT_PARTS: u32 = 10;
 
 /// The beats of a run from one event on.
@@ -37,7 +37,7 @@ pub struct Story {
 }
 
 impl Story {
-    /// Prepares the story of these events of the present branch. The session stays as it is.
+    /// Prepares the story of `events` on the current branch, without changing the session.
     pub fn new(session: &Session, events: Range<u32>) -> Story {
         let mut reader = Reader::new(session.at(events.start.saturating_sub(WARM_UP)));
         while reader.world().events() < events.start && reader.read() {}
@@ -46,7 +46,8 @@ impl Story {
         Story { reader, selection, events, beats: Vec::new(), interventions, read: false, over: false }
     }
 
-    /// Returns the story from `start` on with only the beats of these stops, in their words.
+    /// Returns the story from `start` on, with only the beats that `stops` select. The text of a stop replaces the
+    /// explanation.
     pub fn of_stops(session: &Session, start: u32, stops: &[Stop]) -> Story {
         let mut story = Story::new(session, start..u32::MAX);
         let (mut chosen, mut next) = (Vec::new(), 0);
@@ -56,7 +57,7 @@ impl Story {
             }
             let Some(mut beat) = story.get(next).cloned() else { break };
             // Two stops within one beat are one stop.
-            if chosen.last().is_none_or(|(place, _)| *place < next) {
+            if chosen.last().is_none_or(|(index, _)| *index < next) {
                 beat.repeats = false;
                 if !stop.text.is_empty() {
                     (beat.own_words, beat.diagram_sentence) = (true, None);
@@ -68,14 +69,14 @@ impl Story {
         Story { beats: chosen.into_iter().map(|(_, beat)| beat).collect(), over: true, ..story }
     }
 
-    /// Returns how a [`Stop`] names the beat at a place: by the event with which it ends, and by its number among the beats
-    /// that end there.
-    pub fn name_of(&mut self, place: usize) -> Option<(u32, u8)> {
-        let event = self.get(place)?.events.end;
-        Some((event, self.beats[..=place].iter().rev().take_while(|beat| beat.events.end == event).count() as u8))
+    /// Returns how a [`Stop`] identifies the beat at `index`: by the event with which it ends, and by its number among the
+    /// beats that end there.
+    pub fn name_of(&mut self, index: usize) -> Option<(u32, u8)> {
+        let event = self.get(index)?.events.end;
+        Some((event, self.beats[..=index].iter().rev().take_while(|beat| beat.events.end == event).count() as u8))
     }
 
-    /// Returns the number of events at which it begins.
+    /// Returns the number of events before the story begins.
     pub fn start(&self) -> u32 {
         self.events.start
     }
@@ -90,16 +91,16 @@ impl Story {
         self.reader.world().trace().events.get(event as usize).map_or(0, |event| event.at)
     }
 
-    /// Returns the beat at a place, and computes it if necessary.
-    pub fn get(&mut self, place: usize) -> Option<&Beat> {
+    /// Returns the beat at `index`, and computes it if necessary.
+    pub fn get(&mut self, index: usize) -> Option<&Beat> {
         let mut silent = 0;
-        while self.beats.len() <= place && !self.over {
+        while self.beats.len() <= index && !self.over {
             let known = self.beats.len();
             self.read_part();
             silent = if self.beats.len() == known { silent + 1 } else { 0 };
             self.over |= silent == SILENT_PARTS;
         }
-        self.beats.get(place)
+        self.beats.get(index)
     }
 
     /// Puts the beats of the events from `start` on before the others; returns their number.
@@ -133,7 +134,8 @@ impl Story {
         for mut beat in assemble(world, &context, &choices, from, ends.then(|| world.events())) {
             beat.repeats |=
                 beat.folded && !context.leads_somewhere && self.beats.last().is_some_and(|last| last.folded);
-            // The end is a beat for the sake of its headline, which a violation has shown already.
+            // The `Ended` beat exists only to show the final headline. A violation in the same event has shown that
+            // already.
             let is_shown = self.beats.last().is_none_or(|last| matches!(last.claim, BeatClaim::Violated { .. }));
             if beat.claim != BeatClaim::Ended || !(beat.events.is_empty() && is_shown) {
                 self.beats.push(beat);
@@ -166,22 +168,22 @@ impl Story {
         let items = &self.reader.items;
         let length = match turning_point {
             // The faults of one instant stay together.
-            Some(place) => {
-                let mut groups = items[place..].chunk_by(|a, b| a.group.is_some() && a.group == b.group);
-                place + groups.next().map_or(1, <[_]>::len)
+            Some(index) => {
+                let mut groups = items[index..].chunk_by(|a, b| a.group.is_some() && a.group == b.group);
+                index + groups.next().map_or(1, <[_]>::len)
             }
             None if self.read => return self.before_end(),
             None => searched,
         };
         let within = items.partition_point(|item| item.event < self.events.end);
-        (length.min(within), turning_point.is_some_and(|place| place < within))
+        (length.min(within), turning_point.is_some_and(|index| index < within))
     }
 
-    /// Returns the same as [`Story::read_items`], where the run has ended within the few events beyond the part.
+    /// Finishes [`Story::read_items`] if the run has ended within the part or its lookahead.
     fn before_end(&self) -> (usize, bool) {
         let within = self.reader.items.partition_point(|item| item.event < self.events.end);
         let turning_point = self.reader.items[..within].iter().position(|item| item.is_turning_point());
-        (turning_point.map_or(within, |place| place + 1), turning_point.is_some())
+        (turning_point.map_or(within, |index| index + 1), turning_point.is_some())
     }
 
     fn read_one(&mut self) -> bool {
@@ -190,7 +192,7 @@ impl Story {
     }
 }
 
-/// Returns the beats of these events of the present branch, which need not be computed yet. The session stays as it is.
+/// Returns the beats of `events` on the current branch, without changing the session. The range may reach into the future.
 pub fn between(session: &Session, events: Range<u32>) -> Vec<Beat> {
     let mut story = Story::new(session, events);
     story.get(usize::MAX);

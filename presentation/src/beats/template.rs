@@ -16,7 +16,7 @@ use super::faces::Face;
 use crate::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
 
-/// The command without effect.
+/// The words for a no-op.
 pub const NO_OP: &str = "a no-op";
 /// The most nodes that a sentence names one by one.
 const NAMED: usize = 5;
@@ -96,7 +96,7 @@ impl Blanks<'_> {
                 field.map_or(0, |(_, number)| *number).to_string()
             }
             _ => {
-                let operand = name.parse().ok().and_then(|place: usize| self.operands.get(place));
+                let operand = name.parse().ok().and_then(|index: usize| self.operands.get(index));
                 operand.unwrap_or_else(|| panic!("{{{name}}} is no placeholder")).clone()
             }
         }

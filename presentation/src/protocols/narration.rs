@@ -174,7 +174,7 @@ pub enum Use {
     Addition,
     /// A clause that says why a leader steps down.
     StepDown,
-    /// A sentence behind that of a request or of an election.
+    /// A sentence after that of a request or of an election.
     Remark,
     /// A clause that says why a node delivers or decides.
     Delivery,

@@ -20,7 +20,7 @@ pub struct ProtocolView {
     pub id: &'static str,
     /// Returns what a message says, or `None` for the neutral sentence.
     pub message: fn(&Sent<'_>) -> Option<Speech>,
-    /// Returns what stands on a message's arrow behind its epoch, or `None` for its commands and its answer.
+    /// Returns what stands on a message's arrow after its epoch, or `None` for its commands and its answer.
     pub label: fn(&Labelled<'_>) -> Option<Vec<String>>,
     /// Returns the label of a message's field. A field without one has only its name in the paper.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,

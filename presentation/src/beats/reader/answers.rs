@@ -11,27 +11,29 @@ use consensus_engine::protocol::{Problem, Purpose};
 
 impl Reader {
     pub(super) fn read_answers(&mut self, event: u32, handler: &TraceEvent, sent: Vec<BeatMessage>) {
-        let Some(place) = self.cause(handler) else { return };
-        let (node, asker) = (handler.event.node, self.rounds[place].from);
-        self.index.by_message.extend(sent.iter().map(|message| (message.id, place)));
+        let Some(round_index) = self.cause(handler) else { return };
+        let (node, asker) = (handler.event.node, self.rounds[round_index].from);
+        self.index.by_message.extend(sent.iter().map(|message| (message.id, round_index)));
         let to_all = sent.iter().any(|message| message.to != asker && message.to != node) && self.has_phrases();
         let mut notes = Vec::from_iter(to_all.then_some(Note::ToAll));
-        // Copies for other learners say nothing new.
+        // Only the answer to the asker is told. Its copies for other learners add nothing.
         let Some(message) = sent.into_iter().find(|message| message.to == asker) else { return };
         let yes = message.contents.purpose != Purpose::Refuse;
         let reason = reasons::first(self.world(), handler, if yes { Use::Addition } else { Use::Refusal });
         let (frontier, is_log) = (self.world().frontier(), self.is_log());
         let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
-        let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[place].epoch));
+        let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[round_index].epoch));
         let is_broadcast = self.protocol().problem == Problem::Broadcast && self.has_phrases();
-        let is_delivered =
-            self.rounds[place].commands.iter().all(|(_, command)| self.world().application(asker).knows(*command));
+        let is_delivered = self.rounds[round_index]
+            .commands
+            .iter()
+            .all(|(_, command)| self.world().application(asker).knows(*command));
         // In a repair, each node gets the entries that it lacks.
-        let is_repair = self.rounds[place].thread.kind == ThreadKind::Repair;
+        let is_repair = self.rounds[round_index].thread.kind == ThreadKind::Repair;
         let own = handler.message.as_ref().filter(|request| is_repair && request.record.from != node);
-        let commands = own.map_or(&self.rounds[place].commands, |request| &request.contents.commands).clone();
+        let commands = own.map_or(&self.rounds[round_index].commands, |request| &request.contents.commands).clone();
         let is_committed = commands.last().is_some_and(|last| last.0 > 0 && self.is_committed(last));
-        let round = &mut self.rounds[place];
+        let round = &mut self.rounds[round_index];
         let position = commands.last().map_or(0, |(position, _)| *position);
         let is_done = if is_broadcast { is_delivered } else { frontier > 0 };
         let decided = if is_log { round.part == Part::Command && is_committed } else { is_done };

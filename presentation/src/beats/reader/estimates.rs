@@ -1,5 +1,5 @@
-//! Finds how a node comes to its value for a new round. That is told when the value is on its disk: until then no other node
-//! hears of it, and the node's row does not show it.
+//! Finds how a node chooses its value for a new round. The choice is told once the value is on the disk, because neither
+//! other nodes nor the stage can see it earlier.
 
 use super::{Reader, Topic};
 use crate::beats::claim::BeatClaim;

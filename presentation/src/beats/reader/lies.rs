@@ -19,8 +19,8 @@ pub struct Lies {
 }
 
 impl Reader {
-    /// Puts the beginning of the lie before the items of the last event, if they have the first message of a face. Those
-    /// items begin at the place `first`.
+    /// Inserts the item that introduces the liars, if the last event has the first message of a face. The items of that
+    /// event begin at the index `first`.
     pub(super) fn read_lie(&mut self, event: u32, first: usize) {
         let mut messages = self.items[first..].iter().flat_map(|item| &item.messages);
         let Some(&BeatMessage { from: liar, .. }) = messages.find(|message| message.face.is_some()) else { return };

@@ -11,7 +11,7 @@ use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Effect, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus};
 
-/// The number of last rounds among which those that a cut stops are found.
+/// The number of recent rounds that are searched for messages that a cut stops.
 const RECENT: usize = 8;
 
 impl Reader {
@@ -19,14 +19,14 @@ impl Reader {
     pub(super) fn read_loss(&mut self, seen: &TraceEvent) {
         let is_loss = matches!(seen.event.kind, EventKind::Lose | EventKind::Drop);
         let Some(message) = is_loss.then(|| BeatMessage::about(seen)).flatten() else { return };
-        let Some(&place) = self.index.by_message.get(&message.id) else { return };
-        let round = &self.rounds[place];
+        let Some(&round_index) = self.index.by_message.get(&message.id) else { return };
+        let round = &self.rounds[round_index];
         let is_consent = round.consents.contains(&message.id) && !round.received.contains(message.from);
         let is_request = message.kind == round.kind && round.answered.iter().all(|(node, _)| *node != message.to);
         let up = self.world().up();
         let is_needed = (is_consent || is_request) && self.is_open(round) && up.contains(message.to);
         let usual = (round.part != Part::Round && self.is_log()).then(|| self.world().quorum());
-        let round = &mut self.rounds[place];
+        let round = &mut self.rounds[round_index];
         if is_consent {
             round.unheard.insert(message.from);
         }

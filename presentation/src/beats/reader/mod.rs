@@ -1,6 +1,13 @@
-//! Reads the events of a run, and finds the items of its story: [`requests`], [`answers`] and [`votes`] those about
-//! messages, which [`rounds`] and [`threads`] relate to each other, and [`estimates`], [`lies`], [`losses`] and
-//! [`results`] all others. [`echoes`] counts the votes that go to all nodes, and [`support`] what a node has received.
+//! Reads the events of a run, and finds the items of its story.
+//!
+//! | module | task |
+//! |---|---|
+//! | [`requests`], [`answers`], [`votes`] | find the items about messages |
+//! | [`estimates`], [`lies`], [`losses`], [`results`] | find all other items |
+//! | [`rounds`], [`threads`] | relate messages to each other |
+//! | [`echoes`] | counts the votes that go to all nodes |
+//! | [`support`] | counts what a node has received towards a quorum |
+//! | [`notes`] | finds what has led to an item |
 
 mod answers;
 mod echoes;
@@ -28,7 +35,7 @@ use consensus_engine::simulation::{EventKind, World};
 use indexmap::IndexMap;
 use std::rc::Rc;
 
-/// What an item of a group is about, apart from the rounds of messages.
+/// What identifies a group of items that is not a round of messages.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Topic {
     /// The faults of one instant, µs.
@@ -101,7 +108,7 @@ impl Reader {
         self.tracer.world()
     }
 
-    /// Reads one event. Returns false if none follows by itself.
+    /// Reads one event. Returns `false` if the run has no further event.
     pub fn read(&mut self) -> bool {
         let Some(seen) = self.tracer.goes_on().then(|| self.tracer.next()).flatten() else { return false };
         let known = self.items.len();
@@ -135,12 +142,12 @@ impl Reader {
         self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
     }
 
-    /// Returns the event `number` if its effects have waited for the disk until the event `seen`, and else `seen`.
+    /// Returns the event `number` if its effects waited for the disk until the event `seen`. Otherwise returns `seen`.
     fn handler(&self, seen: &Rc<TraceEvent>, number: u32) -> Rc<TraceEvent> {
         self.tracer.handler(seen.event.node, number).unwrap_or(seen).clone()
     }
 
-    /// Returns the event whose effects take place in `seen`: an earlier one if the disk has just written.
+    /// Returns the event whose effects are carried out in `seen`. That is an earlier event if `seen` ends a disk write.
     fn acting(&self, seen: &Rc<TraceEvent>) -> Rc<TraceEvent> {
         self.handler(seen, if seen.event.kind == EventKind::Write { seen.event.cause } else { seen.number })
     }

@@ -61,7 +61,7 @@ impl Reader {
         let last = if thread == ThreadKind::Command && self.is_log() { first.contents.commands.last() } else { None };
         let earlier = last.map_or(0..0, |(position, _)| position.saturating_sub(EARLIER).max(1)..*position);
         let note =
-            |at| Some(Note::Behind { command: self.entry_of_sender(first, at)?.command, open: at > world.frontier() });
+            |at| Some(Note::After { command: self.entry_of_sender(first, at)?.command, open: at > world.frontier() });
         earlier.filter_map(note).collect()
     }
 

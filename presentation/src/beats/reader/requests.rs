@@ -17,7 +17,8 @@ use consensus_engine::simulation::EventKind;
 const RECENT: usize = 16;
 
 impl Reader {
-    /// Reads messages of one kind that a handler has sent. `silent`: an election tells of them already.
+    /// Reads messages of one kind that a handler has sent. `silent` says that the item of an election already includes
+    /// them.
     pub(super) fn read_request(
         &mut self,
         event: u32,
@@ -53,32 +54,33 @@ impl Reader {
         };
         let (kind, epoch) = (first.kind, first.contents.epoch);
         let key = RoundKey { thread: (thread.kind, thread.number), kind, epoch, owner, depth, command };
-        let place = *self.index.by_key.entry(key).or_insert(known);
-        if place == known {
+        let round_index = *self.index.by_key.entry(key).or_insert(known);
+        if round_index == known {
             self.open(thread, part, &sent, depth, parent);
         }
-        self.index.by_message.extend(sent.iter().map(|message| (message.id, place)));
+        self.index.by_message.extend(sent.iter().map(|message| (message.id, round_index)));
         let mut other_face = None;
         if part == Part::Command {
             self.open_poll(&first, thread);
             other_face = self.compare_faces(&first, thread);
         }
         if !thread.kind.spreads_commands() {
-            self.index.by_node.insert(node, place);
+            self.index.by_node.insert(node, round_index);
         }
         let opens = match thread.kind {
             ThreadKind::Round => self.rounds[..known].iter().rev().take(RECENT).all(|round| round.thread != thread),
-            _ => place == known && (thread.number, thread.node) == (event, node) && parent.is_none(),
+            _ => round_index == known && (thread.number, thread.node) == (event, node) && parent.is_none(),
         };
-        let parent = parent.filter(|parent| *parent != place).map(|parent| self.rounds[parent].replies);
-        // What follows the first decision only spreads it.
+        let parent = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].replies);
+        // Messages after the first decision only spread that decision, so they are not told.
         let is_over = run::has_decided(self.world());
         let is_vote = part == Part::Call && self.narration().voting.is_some();
         // Votes that come after the first execution change nothing.
         let is_idle = part == Part::Echo && first.contents.commands.iter().all(|command| self.is_committed(command));
-        let round = &mut self.rounds[place];
-        let joins = part == Part::Call && place != known && !is_vote;
-        // Of what all nodes send to all, a vote is shown on its way to the candidate, and a call on its way back to the caller.
+        let round = &mut self.rounds[round_index];
+        let joins = part == Part::Call && round_index != known && !is_vote;
+        // Where all nodes send to all, only one message of each sender is shown: a vote goes to its candidate, and a call
+        // goes back to the node that called first.
         let addressee =
             vote.map(|vote| vote.candidate).filter(|chosen| *chosen != node).or(joins.then_some(round.from));
         let is_untold = |to: NodeId| match part {
@@ -145,8 +147,8 @@ impl Reader {
         sent.iter().map(count).max().unwrap_or(0)
     }
 
-    /// Adds a message that brings commands once more to the round that first brought one of them, so that its answer counts.
-    /// It is told if that round has left its receiver out.
+    /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts there.
+    /// The message is told only if that round has left out its receiver.
     fn repeat(&mut self, event: u32, message: &BeatMessage) {
         let Contents { epoch, commands, .. } = &message.contents;
         let repeats = |round: &Round| {
@@ -155,10 +157,13 @@ impl Reader {
                 && round.commands.last().is_some_and(|last| commands.contains(last))
         };
         let recent = self.rounds.len().saturating_sub(RECENT);
-        let Some(place) = self.rounds[recent..].iter().position(repeats).map(|place| recent + place) else { return };
-        self.index.by_message.insert(message.id, place);
-        let is_open = self.rounds[place].commands.last().is_some_and(|last| !self.is_committed(last));
-        let round = &mut self.rounds[place];
+        let Some(round_index) = self.rounds[recent..].iter().position(repeats).map(|round_index| recent + round_index)
+        else {
+            return;
+        };
+        self.index.by_message.insert(message.id, round_index);
+        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_committed(last));
+        let round = &mut self.rounds[round_index];
         if is_open && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
             let (from, to) = (NodeSet::of(message.from), NodeSet::of(message.to));
             let claim = BeatClaim::Sent { kind: message.kind, from, to, epoch: *epoch, joins: false, reason: None };
@@ -173,7 +178,7 @@ impl Reader {
         let cluster = self.world().cluster();
         let is_prompted = BeatMessage::about(handler).is_some_and(|message| message.contents.purpose == Purpose::Alive);
         match (part, commands.last()) {
-            // Where no node leads, what answers a `Status` has been sent before.
+            // Without a leader, a reply to `Status` is always a retransmission.
             _ if is_prompted && self.has_phrases() && self.protocol().model().leadership == LeaderModel::None => false,
             _ if self.has_echoes() => !is_prompted,
             (Part::Call, _) => *purpose != Purpose::Alive,

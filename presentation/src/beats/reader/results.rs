@@ -1,4 +1,4 @@
-//! Finds faults, and what the messages have brought about: elections, commits, deliveries, changed logs and violations.
+//! Finds faults and results: elections, commits, deliveries, changed logs and violations.
 
 use super::{Reader, Topic};
 use crate::beats::beat::BeatMessage;
@@ -25,10 +25,10 @@ const CONSEQUENCE_EVENTS: u32 = 1000;
 
 /// The number of positions by which a node can be behind without lagging.
 const USUAL_LAG: u64 = 2;
-/// The number of last rounds among which those of an election that is won are found.
+/// The number of recent rounds that are searched for those of a won election.
 const ELECTION_ROUNDS: usize = 64;
 
-/// What later results depend on.
+/// The state that is needed to recognise later results.
 #[derive(Default)]
 pub struct Results {
     /// The rules that nodes have applied, with their operands.
@@ -59,7 +59,7 @@ impl Reader {
         let mut messages = Vec::new();
         let topic = match event.kind {
             EventKind::Drop | EventKind::Duplicate | EventKind::Delay => {
-                // A lost heartbeat is no news.
+                // A lost heartbeat is not worth a beat.
                 let Some(message) =
                     BeatMessage::about(seen).filter(|message| self.index.by_message.contains_key(&message.id))
                 else {
@@ -134,7 +134,7 @@ impl Reader {
         let rules = reasons::beats(world, handler);
         // A message that is held back belongs to its broadcast.
         let thread = if self.is_log() { None } else { self.cause(handler).map(|round| self.rounds[round].thread) };
-        // With the same values, a rule is news once.
+        // A rule is told only once for the same node and operands.
         let applied = &mut self.results.applied;
         for reason in rules.into_iter().filter(|reason| applied.insert((node, reason.rule, reason.operands.clone()))) {
             claims.push((Some(Topic::applied(&reason, thread)), BeatClaim::Applied { nodes, reason }));
@@ -243,7 +243,7 @@ impl Reader {
         let all: Vec<Reason> = reasons::applied(self.world(), handler, |used| used == Use::Delivery).collect();
         let (reason, has_reason_each) = (all.first().cloned(), all.len() == deliveries.len());
         let decides = self.protocol().problem == Problem::Consensus;
-        for (place, delivery) in deliveries.iter().enumerate() {
+        for (index, delivery) in deliveries.iter().enumerate() {
             let command = delivery.command;
             let before = if decides {
                 !is_first(seen, delivery) && self.is_decided(node, command)
@@ -258,8 +258,8 @@ impl Reader {
             let brings = |message: &BeatMessage| message.commands().any(|carried| carried == command);
             let by_quorum = decides && self.cause(handler).is_some();
             let told = match decides {
-                false if has_reason_each => Some(all[place].clone()),
-                _ => reason.clone().filter(|_| decides || place > 0),
+                false if has_reason_each => Some(all[index].clone()),
+                _ => reason.clone().filter(|_| decides || index > 0),
             };
             // A message that meets the condition for a delivery need not carry what is delivered.
             let releases = !decides && has_reason_each;
@@ -272,13 +272,13 @@ impl Reader {
                 notes.append(&mut self.results.untold);
             }
             notes.extend(
-                (!decides && place > 0 && reason.is_some()).then(|| Note::Waited(deliveries[place - 1].command)),
+                (!decides && index > 0 && reason.is_some()).then(|| Note::Waited(deliveries[index - 1].command)),
             );
             self.items.push(Item { thread, group, messages, notes, ..Item::new(number, node, claim) });
         }
     }
 
-    /// Returns whether the protocol is one of ours, with all its rules. Only then is a result known to rest on a quorum.
+    /// Returns whether the protocol is built in and unbroken. Only then is a result known to rest on a quorum.
     pub(super) fn is_trusted(&self) -> bool {
         self.has_phrases() && !is_broken_variant(self.world().scenario())
     }
@@ -307,7 +307,7 @@ impl Reader {
             _ => None,
         };
         let claim = BeatClaim::Committed { node, commands, stored };
-        // A follower takes the word of its leader, which may be one face of a liar.
+        // A follower trusts its leader, which may be one face of a liar.
         let is_believed = |message: &BeatMessage| message.face.is_some() && !cause.has_led() && !self.has_echoes();
         let messages = Vec::from_iter(BeatMessage::about(cause).filter(is_believed));
         let (position, notes) = (Some(last.position), Vec::from_iter(quorum));

@@ -30,7 +30,7 @@ pub struct RoundKey {
     pub command: Option<(Command, Option<Face>)>,
 }
 
-/// Finds the places of rounds, and the threads of commands.
+/// Lookup tables for the indices of rounds, and for the threads of commands.
 #[derive(Default)]
 pub struct Index {
     pub by_key: IndexMap<RoundKey, usize>,
@@ -67,7 +67,7 @@ pub struct Round {
     pub replies: u32,
     /// The group of its messages and answers that are lost.
     pub losses: u32,
-    /// Those that were lost while it needed them, and how many of these are in items.
+    /// The messages that were lost while the round needed them, and how many of these already have an item.
     pub lost: Vec<BeatMessage>,
     pub told_losses: usize,
     /// The nodes that have answered, each with whether it has said yes.
@@ -78,7 +78,7 @@ pub struct Round {
     /// The nodes of the tally whose consent has reached the first sender, and those whose last consent is lost.
     pub received: NodeSet,
     pub unheard: NodeSet,
-    /// Whether it has had its effect, or has been given up. Further messages of it are no news.
+    /// Whether the round has had its effect, or has been given up. Its further messages get no beat of their own.
     pub settled: bool,
 }
 
@@ -114,12 +114,13 @@ impl Reader {
         }
     }
 
-    /// Adds the messages to an election, if its handler has sent them. Returns whether it has.
+    /// Adds the messages to the item of an election, if they come from the handler that won it. Returns whether they do.
     fn announce(&mut self, event: u32, handler: &TraceEvent, messages: &[BeatMessage]) -> bool {
         let Some((_, group)) = self.results.election.filter(|(of, _)| *of == handler.number) else { return false };
-        // The messages may have waited for the disk. If something else has happened meanwhile, the election goes without them.
+        // The messages may have waited for the disk. If another item has been added meanwhile, the election is told without
+        // them.
         let Some(election) = self.items.last_mut().filter(|last| last.group == Some(group)) else { return true };
-        // One message for each node says it.
+        // The beat needs only the first message to each node.
         let is_first = |message: &&BeatMessage| election.messages.iter().all(|old| old.to != message.to);
         let messages: Vec<BeatMessage> = messages.iter().filter(is_first).cloned().collect();
         election.messages.extend(messages);
@@ -127,12 +128,13 @@ impl Reader {
         true
     }
 
-    /// Lets a request that is sent again be news: after a restart or a change of the links, it may reach other nodes.
+    /// Forgets the requests so far, so that a retransmission is told. After a restart or a change of links, it may reach
+    /// other nodes.
     pub(super) fn forget_requests(&mut self) {
         let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round | Part::Echo);
         let rounds = &mut self.rounds;
-        self.index.by_key.retain(|_, place| {
-            let round = &mut rounds[*place];
+        self.index.by_key.retain(|_, round_index| {
+            let round = &mut rounds[*round_index];
             if is_request(round) {
                 round.receivers = round.answered.iter().map(|(node, _)| *node).collect();
             }

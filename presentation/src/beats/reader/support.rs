@@ -14,7 +14,7 @@ impl Reader {
         if self.has_echoes() {
             self.receive_echo(message.record.to, &BeatMessage::of(message));
         }
-        let Some(round) = self.cause(seen).map(|place| &mut self.rounds[place]) else { return };
+        let Some(round) = self.cause(seen).map(|round_index| &mut self.rounds[round_index]) else { return };
         if round.consents.contains(&message.original) {
             round.received.insert(message.record.from);
         }
@@ -29,7 +29,7 @@ impl Reader {
 }
 
 impl Support {
-    /// Returns the quorum that the node of a handler has if it counts the message that it receives, and has lacked so far.
+    /// Returns the quorum that the received message completes, or `None` if it completes none.
     pub(crate) fn completed(handler: &TraceEvent) -> Option<Support> {
         let (node, message) = (handler.event.node, handler.received()?);
         let completed = |wait: &Wait| {

@@ -73,7 +73,7 @@ impl Words<'_> {
         self.notes.iter().filter_map(sentence).collect::<Vec<_>>().join(" ")
     }
 
-    /// Says which of the beat's messages the network has lost already. One that goes to a crashed node is no news.
+    /// Says which of the beat's messages the network has already lost. Messages to a crashed node are not mentioned.
     pub(super) fn losses(&self) -> String {
         let trace = self.world.trace();
         let is_lost = |message: &&BeatMessage| {

@@ -132,10 +132,10 @@ impl Words<'_> {
             upper(&if reason.is_empty() { format!("{answer}.") } else { format!("{answer}, {link} {reason}.") })
         };
         let mut sentences: Vec<String> = alike.iter().copied().map(clause).collect();
-        // The count stands behind the answers that it counts.
+        // The tally comes after the sentences about the consents that it counts.
         let consents = alike.iter().filter(|((refuses, ..), _)| !refuses).count();
-        let place = if consents > 0 { consents } else { sentences.len() };
-        sentences.splice(place..place, tally.map(|tally| self.tally(asker, answers, tally)));
+        let index = if consents > 0 { consents } else { sentences.len() };
+        sentences.splice(index..index, tally.map(|tally| self.tally(asker, answers, tally)));
         let is_preempted =
             tally.is_some_and(|tally| tally.have.len() >= tally.need) && answers.iter().any(|own| !own.yes);
         if is_preempted && self.narration().preemption.is_some() {

@@ -29,7 +29,7 @@ use std::ops::Range;
 
 pub const NEXT: &str = "Next";
 pub const BACK: &str = "Back";
-/// Their full names. A lesson has a *Next* and a *Back* of its own.
+/// The full names of the controls, which tell them from a lesson's own *Next* and *Back*.
 pub const NEXT_BEAT: &str = "Next beat";
 pub const BACK_BEAT: &str = "Back one beat";
 /// The label of the list of the beats so far.

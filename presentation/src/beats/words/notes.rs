@@ -114,8 +114,8 @@ impl Words<'_> {
     pub(super) fn left_out(&self) -> String {
         let drawn =
             self.stage_shows(&format!("to {}", nodes(self.messages.iter().map(|message| message.to).collect())));
-        let behind = |note: &Note| if let Note::Behind { command, .. } = note { Some(*command) } else { None };
-        let passed: Vec<Command> = self.notes.iter().filter_map(behind).collect::<IndexSet<_>>().into_iter().collect();
+        let earlier = |note: &Note| if let Note::After { command, .. } = note { Some(*command) } else { None };
+        let passed: Vec<Command> = self.notes.iter().filter_map(earlier).collect::<IndexSet<_>>().into_iter().collect();
         if self.messages.len() < self.all.len() {
             drawn
         } else if self.notes.iter().any(|note| matches!(note, Note::ToAll)) {
