@@ -7,8 +7,9 @@ fn the_example_runs() -> Result<(), String> {
     use consensus_presentation::figure::{Figure, Request};
 
     // Run three nodes of Raft for two seconds.
-    let scenario = Scenario::from_json(r#"{"version": 1, "protocol": "raft", "nodes": 3, "stop": {"at_ms": 2000}}"#)?;
-    let mut session = Session::new(scenario)?;
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 3,
+        "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 2000}}"#;
+    let mut session = Session::new(Scenario::from_json(json)?)?;
     session.run();
 
     // Print the key moments, such as the first election.
