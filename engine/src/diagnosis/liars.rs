@@ -17,6 +17,6 @@ pub fn find(world: &World) -> Option<Diagnosis> {
     };
     let waits = world.clients().outstanding() > 0
         && !world.network().manual()
-        && world.now() - world.advanced_at >= long_wait::long(world);
+        && world.now() - world.advanced_at() >= long_wait::long(world);
     waits.then(|| Diagnosis::pending(Cause::Liars, why, liars))
 }

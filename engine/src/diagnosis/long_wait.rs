@@ -31,7 +31,7 @@ fn scheduled(world: &World) -> u64 {
 /// wait again, unless faults keep coming.
 fn overdue(world: &World, everywhere: bool) -> Option<Obligation> {
     let (now, long) = (world.now(), long(world));
-    let [third_last, _, last] = world.last_faults;
+    let [third_last, _, last] = world.last_faults();
     let least = if now - last >= long {
         long
     } else if third_last > 0 && now - third_last <= FAULTS * long {
@@ -40,7 +40,7 @@ fn overdue(world: &World, everywhere: bool) -> Option<Obligation> {
         return None;
     };
     // Under a manual scheduler, time says nothing.
-    if world.network().manual() || now - world.advanced_at < least {
+    if world.network().manual() || now - world.advanced_at() < least {
         return None;
     }
     world.obligation(everywhere).filter(|obligation| now - obligation.since >= least)
@@ -147,12 +147,12 @@ fn disturbance(world: &World) -> Option<Reason> {
         late("The adversary holds messages back")
     } else if world.is_unstable() {
         late("Before GST, messages can be late or lost")
-    } else if world.now() - world.last_faults[2] < long(world) {
+    } else if world.now() - world.last_faults()[2] < long(world) {
         Some((Cause::RepeatedFaults, "One fault follows another".to_owned(), running))
     } else if !slowed.is_empty() {
         Some((Cause::LateMessages, format!("Messages of {} are slowed down", names(slowed)), slowed))
-    } else if !world.wiped.is_empty() {
-        Some((Cause::LostDisk, lost_disks::lost(world.wiped), world.wiped))
+    } else if !world.wiped().is_empty() {
+        Some((Cause::LostDisk, lost_disks::lost(world.wiped()), world.wiped()))
     } else if !world.can_progress() {
         Some((
             Cause::LeftOut,

@@ -6,7 +6,7 @@ use crate::simulation::World;
 
 /// Returns the running nodes that only learn, because they have lost their disks.
 pub(super) fn learners(world: &World) -> NodeSet {
-    world.wiped.iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
+    world.wiped().iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
 }
 
 /// Finds nodes without which the others are no quorum.

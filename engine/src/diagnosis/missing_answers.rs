@@ -81,7 +81,7 @@ fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
             "is down"
         } else if world.paused(other) {
             "is paused"
-        } else if world.wiped.contains(other) {
+        } else if world.wiped().contains(other) {
             "has lost its disk"
         } else if network.blocked(node, other) {
             "cannot be reached"

@@ -6,7 +6,9 @@ use crate::persistent_map::PersistentMap;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{Action, Operation, Reply};
 use crate::protocol::{Command, Value};
+use crate::protocol::{NodeId, SnapshotRef};
 use crate::scenario::StateMachine;
+use std::ops::{Index, IndexMut};
 
 /// A command that the protocol delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -171,6 +173,49 @@ impl Application {
             })
             .collect();
         pairs.join(" ")
+    }
+}
+
+/// The applications of all nodes, indexed by node, and the snapshots that were taken of them.
+#[derive(Clone)]
+pub(super) struct Applications {
+    by_node: Vec<Application>,
+    snapshots: PersistentVec<(SnapshotRef, Application)>,
+}
+
+impl Applications {
+    pub fn new(machine: StateMachine, nodes: usize) -> Self {
+        Applications { by_node: vec![Application::new(machine); nodes], snapshots: PersistentVec::default() }
+    }
+
+    /// Keeps a copy of the application of `node`, which has delivered up to `position`.
+    pub fn take_snapshot(&mut self, node: NodeId, position: u64) {
+        let application = self[node].clone();
+        debug_assert_eq!(application.position, position, "{node} takes a snapshot of what it delivered");
+        self.snapshots.push((SnapshotRef { taken_by: node, position }, application));
+    }
+
+    /// Replaces the application of `node` by a snapshot.
+    pub fn install_snapshot(&mut self, node: NodeId, snapshot: SnapshotRef) {
+        let kept = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
+        let (_, application) = kept.expect("a snapshot that was taken");
+        self.by_node[node.index()] = application.clone();
+    }
+}
+
+impl Index<NodeId> for Applications {
+    type Output = Application;
+
+    #[inline]
+    fn index(&self, node: NodeId) -> &Application {
+        &self.by_node[node.index()]
+    }
+}
+
+impl IndexMut<NodeId> for Applications {
+    #[inline]
+    fn index_mut(&mut self, node: NodeId) -> &mut Application {
+        &mut self.by_node[node.index()]
     }
 }
 

@@ -52,7 +52,7 @@ pub struct Clients {
     pub(super) regular: Vec<Client>,
     pub(super) one_shot: PersistentVec<Client>,
     pub(super) history: PersistentVec<ClientOperation>,
-    pub(super) answered: u32,
+    answered: u32,
     /// How many clients of `propose` steps wait for a reply.
     pub(super) one_shot_waiting: u32,
     /// The highest number of operations that have waited for a reply at once.
@@ -152,6 +152,67 @@ impl Clients {
     pub(super) fn awaits(&self, node: NodeId, command: Command) -> Option<u32> {
         let client = self.client(command.client.0)?;
         client.waiting.filter(|place| client.asked.contains(node) && self.history[*place as usize].command == command)
+    }
+
+    /// Draws a pause between two operations, µs: the think time of the workload, varied by up to one half.
+    pub(super) fn draw_think_time(&mut self) -> u64 {
+        let think = self.workload.map_or(0, |workload| workload.think_us);
+        self.random.within(think / 2, think + think / 2)
+    }
+
+    /// Adds the client of a `propose` step, and returns its id.
+    pub(super) fn add_one_shot(&mut self, target: NodeId, retries: bool) -> u32 {
+        let id = FIRST_ONE_SHOT + self.one_shot.len() as u32;
+        self.one_shot.push(Client { retries, ..Client::new(target) });
+        self.one_shot_waiting += 1;
+        id
+    }
+
+    /// Records that a client invokes an operation in the event `event`, and returns its command.
+    pub(super) fn invoke(&mut self, id: u32, value: Value, now: u64, event: u32) -> Command {
+        let index = self.history.len() as u32;
+        let client = self.client_mut(id);
+        client.begun += 1;
+        client.waiting = Some(index);
+        (client.asked, client.tried) = Default::default();
+        client.tries = 0;
+        let command = Command { client: ClientId(id), serial: client.begun, value };
+        self.history.push(ClientOperation { command, invoked: (now, event), answered: None });
+        self.most_outstanding = self.most_outstanding.max(self.outstanding() as u32);
+        command
+    }
+
+    /// Records the answer to the operation at `index` in the history, and returns its command.
+    pub(super) fn complete(&mut self, id: u32, index: u32, answer: (u64, u32, Reply)) -> Command {
+        let client = self.client_mut(id);
+        client.waiting = None;
+        client.seq = 0;
+        self.answered += 1;
+        if id >= FIRST_ONE_SHOT {
+            self.one_shot_waiting -= 1;
+        }
+        let operation = &mut self.history[index as usize];
+        operation.answered = Some(answer);
+        operation.command
+    }
+
+    /// Changes the target of a client after a timeout. With `asks_all`, it skips the nodes that it has tried.
+    pub(super) fn turn_to_next_node(&mut self, id: u32) {
+        let nodes = self.nodes as u8;
+        let asks_all = self.workload.is_some_and(|workload| workload.asks_all);
+        let client = self.client_mut(id);
+        let after = |step: u8| NodeId((client.target.0 + step) % nodes);
+        let step = (1..=nodes).find(|step| !asks_all || !client.tried.contains(after(*step)));
+        if step.is_none() {
+            client.tried = NodeSet::default();
+        }
+        client.target = after(step.unwrap_or(1));
+    }
+
+    /// Returns the commands of `propose` steps whose clients keep asking.
+    pub(super) fn retried_proposals(&self) -> impl Iterator<Item = Command> {
+        let waiting = self.one_shot.iter().filter(|client| client.retries).filter_map(|client| client.waiting);
+        waiting.map(|index| self.history[index as usize].command)
     }
 
     pub(super) fn expects(&self, id: u32, seq: u64) -> bool {

@@ -7,9 +7,7 @@
 //! - Otherwise the connection breaks. It also breaks if the packets of one message are lost for so long, and if one of
 //!   its nodes crashes. All its messages in flight are lost. The next message opens a new connection.
 
-use super::network::{Network, Stopped, Transmission};
-use super::script::FollowUp;
-use super::world::World;
+use super::network::{Network, Stopped};
 use crate::protocol::NodeId;
 
 /// The time without acknowledgements after which a connection breaks, µs.
@@ -41,7 +39,7 @@ impl Network {
     }
 
     /// Updates the connections after a change of the cuts. Returns those that are no longer stopped.
-    fn resume_connections(&mut self, now: u64, nodes: usize) -> Vec<Stopped> {
+    pub(super) fn resume_connections(&mut self, now: u64, nodes: usize) -> Vec<Stopped> {
         for a in NodeId::all(nodes) {
             for b in NodeId::all(nodes).filter(|b| a < *b) {
                 if self.blocked(a, b) && self.breaks_at(a, b).is_none() {
@@ -52,71 +50,5 @@ impl Network {
         let (still, resumed) = self.stopped.iter().partition(|stopped| self.blocked(stopped.nodes.0, stopped.nodes.1));
         self.stopped = still;
         resumed
-    }
-}
-
-impl World {
-    /// Stops and resumes connections after a change of the partitions and cuts.
-    pub(super) fn update_connections(&mut self) {
-        if !self.network.in_order() {
-            return;
-        }
-        for Stopped { nodes: (a, b), breaks_at } in self.network.resume_connections(self.now, self.nodes.len()) {
-            if breaks_at <= self.now {
-                self.break_connection(a, b);
-            } else {
-                self.send_again(a, b);
-                self.send_again(b, a);
-            }
-        }
-    }
-
-    /// Returns until when a message that is due waits for the end of a cut, µs.
-    pub(super) fn waits_for_connection(&self, slot: u32) -> Option<u64> {
-        let flight = &self.in_flight[slot as usize];
-        self.network.breaks_at(flight.from, flight.to).filter(|breaks_at| self.now < *breaks_at)
-    }
-
-    /// Loses all messages in flight between two nodes.
-    pub(super) fn break_connection(&mut self, a: NodeId, b: NodeId) {
-        if self.network.in_order() {
-            let mut lost = self.on_link(a, b);
-            lost.extend(self.on_link(b, a));
-            lost.sort_unstable();
-            self.follow_ups.extend(lost.into_iter().map(|(id, slot)| FollowUp::Lose { id, slot }));
-        }
-    }
-
-    /// Delays a message to `at`. On a link in order, the messages behind it wait for it.
-    pub(super) fn postpone(&mut self, slot: u32, at: u64) {
-        let flight = self.in_flight[slot as usize];
-        self.schedule(slot, at);
-        if self.network.in_order() {
-            self.network.in_turn(flight.from, flight.to, at);
-            for (_, slot) in self.on_link(flight.from, flight.to).into_iter().filter(|(id, _)| *id > flight.id) {
-                let behind = self.in_flight[slot as usize];
-                if !behind.held {
-                    self.schedule(slot, at.max(behind.arrives_at));
-                }
-            }
-        }
-    }
-
-    /// Sends all messages in flight from one node to another again.
-    fn send_again(&mut self, from: NodeId, to: NodeId) {
-        self.network.forget_arrivals(from, to);
-        for (_, slot) in self.on_link(from, to) {
-            match self.network.transmit(self.now, from, to) {
-                _ if self.in_flight[slot as usize].held => {}
-                Transmission::Arrives(at) => self.schedule(slot, at),
-                _ => return self.break_connection(from, to),
-            }
-        }
-    }
-
-    /// The messages in flight from one node to another, by id and slot, in the order in which they were sent.
-    fn on_link(&self, from: NodeId, to: NodeId) -> Vec<(u32, u32)> {
-        let here = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
-        here.map(|(slot, flight)| (flight.id, slot)).collect()
     }
 }

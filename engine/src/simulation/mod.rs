@@ -2,49 +2,36 @@
 //!
 //! Virtual time is an integer number of microseconds. The same scenario always gives the same trace: nothing here uses
 //! a wall clock, entropy, floating-point numbers or a hash map.
+//!
+//! A [`World`] is the state of a run at one instant. It consists of parts that do not know it, such as the nodes, the disks,
+//! the [`Network`], the [`Clients`] and the script. A [`Timeline`] keeps checkpoints of a world, and so can go back.
 
-mod adversary;
 mod application;
 mod clients;
 mod clock;
 mod connections;
-mod effects;
-mod expectations;
-mod faults;
-mod init;
-mod lapses;
-mod liveness;
-mod lying;
-mod manual;
-mod membership;
+mod disks;
 mod network;
-mod obligations;
-mod queries;
+mod nodes;
+mod progress;
 mod queue;
-mod quiescence;
 mod random;
-mod requests;
-mod roles;
 mod script;
-mod stability;
+mod step_notes;
 mod timeline;
-mod timing;
 mod trace;
+mod traffic;
 mod types;
 mod values;
-mod verbs;
-mod withholding;
 mod world;
 
 pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
-pub use lying::{NoHonestQuorum, TooManyLiars};
 pub use network::{InFlight, Network};
-pub(crate) use obligations::Obligation;
 pub use random::Random;
 pub use timeline::{Branch, Timeline};
-pub use timing::{TimingAssumption, TimingBreach};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
-pub use world::{Adversary, Judge, Pick, World};
+pub(crate) use world::Obligation;
+pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyLiars, World};

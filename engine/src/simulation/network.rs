@@ -299,6 +299,35 @@ impl Network {
         let span = base * self.random.doubling(TAIL);
         self.random.below(span)
     }
+
+    /// Returns the delays that a `destabilize` step has set, until a `stabilize` step ends them.
+    pub fn lateness(&self) -> Option<Lateness> {
+        self.lateness
+    }
+
+    /// Returns the longest delay of a message that is on time, µs: Δ. The asynchronous model has no bound, and there it is
+    /// twice the usual delay.
+    pub fn late_after(&self) -> u64 {
+        match self.config.model {
+            Model::Asynchronous => 2 * self.usual_delay(),
+            _ => self.config.delta_us,
+        }
+    }
+
+    /// Returns Δ, or in the asynchronous model the delay within which most messages arrive, µs.
+    pub(super) fn usual_delay(&self) -> u64 {
+        match self.config.model {
+            Model::Asynchronous => self.config.min_us + self.usual_tail(),
+            _ => self.config.delta_us,
+        }
+    }
+
+    /// Draws whether a message that is sent now is late, and if so returns the time of its arrival.
+    #[inline]
+    pub(super) fn draw_late(&mut self, now: u64) -> Option<u64> {
+        let Lateness { share_ppm, min_us, max_us } = self.lateness?;
+        self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us))
+    }
 }
 
 #[cfg(test)]

@@ -1,8 +1,11 @@
-//! The state of the script: the next step, and its rules for messages.
+//! The state of the script: the next step, its rules for messages, and the interventions of a person.
 
+use super::network::InFlight;
+use super::traffic::fits;
 use crate::protocol::*;
-use crate::scenario::{Pattern, Scenario};
+use crate::scenario::{Intervention, Pattern, Scenario};
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 /// A fault of one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,12 +60,35 @@ pub(super) struct Script {
     pub(super) delivering: VecDeque<(u32, u32)>,
     /// Whether a `settle` step is in progress.
     pub(super) settling: bool,
+    /// The rest of actions that take several events, since each step executes one event.
+    pub follow_ups: VecDeque<FollowUp>,
 }
 
 impl Script {
     /// The number of unfinished parts of steps.
     pub fn under_way(&self) -> usize {
         self.delivering.len() + usize::from(self.settling)
+    }
+
+    /// Returns the number of unfinished actions.
+    pub fn unfinished(&self) -> usize {
+        self.follow_ups.len() + self.under_way()
+    }
+
+    /// Applies the first rule that fits to a message that was just sent.
+    pub fn apply_rules(&mut self, slot: u32, flight: &InFlight) {
+        let fitting = |rule: &Rule| flight.from != flight.to && fits(rule.pattern, flight);
+        let Some(index) = self.rules.iter().position(fitting) else { return };
+        let rule = &mut self.rules[index];
+        if rule.pattern.skip > 0 {
+            rule.pattern.skip -= 1;
+            return;
+        }
+        rule.left -= 1;
+        self.follow_ups.push_back(FollowUp::Fault { id: flight.id, slot, fault: rule.fault });
+        if rule.left == 0 {
+            self.rules.remove(index);
+        }
     }
 
     /// Skips the rest of the script.
@@ -76,5 +102,49 @@ impl Script {
     /// Whether the script is finished.
     pub fn done(&self, scenario: &Scenario) -> bool {
         self.next >= scenario.script.len() && self.under_way() == 0
+    }
+}
+
+/// The actions of a person, of which the first ones are executed.
+#[derive(Clone)]
+pub(super) struct Interventions {
+    all: Arc<Vec<Intervention>>,
+    executed: usize,
+}
+
+impl Interventions {
+    /// Creates interventions that are all still to come.
+    pub fn pending(all: Arc<Vec<Intervention>>) -> Self {
+        Interventions { all, executed: 0 }
+    }
+
+    /// Creates interventions that are all executed.
+    pub fn completed(all: Arc<Vec<Intervention>>) -> Self {
+        Interventions { executed: all.len(), all }
+    }
+
+    pub fn all(&self) -> &Arc<Vec<Intervention>> {
+        &self.all
+    }
+
+    pub fn executed(&self) -> &[Intervention] {
+        &self.all[..self.executed]
+    }
+
+    /// Returns whether the next intervention is due after `events` events.
+    pub fn is_due(&self, events: u32) -> bool {
+        self.all.get(self.executed).is_some_and(|next| next.event <= u64::from(events))
+    }
+
+    /// Counts the next intervention as executed, and returns its index.
+    pub fn advance(&mut self) -> usize {
+        self.executed += 1;
+        self.executed - 1
+    }
+
+    /// Replaces the list by one that begins with the executed interventions.
+    pub fn replace(&mut self, all: Arc<Vec<Intervention>>) {
+        debug_assert!(self.executed <= all.len());
+        self.all = all;
     }
 }

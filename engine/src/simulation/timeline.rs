@@ -59,7 +59,7 @@ impl Branch {
     #[inline(never)]
     fn add_checkpoint(&mut self) {
         self.checkpoints.push(Rc::new(self.head.clone()));
-        let messages: usize = self.checkpoints.iter().map(|world| world.in_flight.len()).sum();
+        let messages: usize = self.checkpoints.iter().map(|world| world.traffic.slots()).sum();
         if self.checkpoints.len() > CHECKPOINTS || messages > MESSAGES {
             let mut keep = false;
             self.checkpoints.retain(|_| {
@@ -194,7 +194,7 @@ impl Timeline {
     /// the branch continues with it. In the past, or before later interventions, it starts a new branch. A run that
     /// has reached its event limit, or whose program has failed, accepts no actions.
     pub fn act(&mut self, action: Action) -> bool {
-        let (event, intervened) = (self.world().events(), self.world().intervened);
+        let (event, intervened) = (self.world().events(), self.world().interventions().len());
         if !self.world().accepts_actions() {
             return false;
         }
@@ -281,7 +281,7 @@ mod tests {
         let scenario = Arc::new(Scenario::from_json(storm).unwrap());
         let mut timeline = Timeline::new(scenario, Vec::new(), Options::default(), None, None).unwrap();
         while timeline.step() {}
-        let messages = |world: &Rc<World>| world.in_flight.len();
+        let messages = |world: &Rc<World>| world.traffic.slots();
         let kept: Vec<usize> = timeline.branches[0].checkpoints.iter().map(messages).collect();
         assert!(kept.len() > 2 && kept.iter().sum::<usize>() <= MESSAGES, "{kept:?}");
         timeline.seek(20_000);

@@ -1,9 +1,7 @@
 //! Types that belong to a world.
 
-use super::clock::Clock;
-use super::queue::Entry;
 use super::random::Random;
-use crate::protocol::{Command, Effect, Fields, NodeId};
+use crate::protocol::NodeId;
 use serde::Serialize;
 
 /// What a run records.
@@ -66,21 +64,6 @@ pub struct LeadershipInterval {
     pub to: Option<u64>,
 }
 
-/// What a step has done and the trace does not keep. Only a [reporting](super::World::step_reporting) step notes it.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct StepNotes {
-    /// The effects that the handler has asked for.
-    pub effects: Vec<Effect>,
-    /// For each of the [sent messages](super::World::sent_contents): the event of its handler, its fields and its face.
-    pub sent: Vec<(u32, Fields, u8)>,
-    /// For each write that has become durable, the event of its handler.
-    pub durable: Vec<u32>,
-    /// The command that a client has sent.
-    pub request: Option<Command>,
-    /// The commands whose clients have got their answers.
-    pub answered: Vec<Command>,
-}
-
 /// What a stream of random numbers decides. The numbers must never change: old links depend on them.
 pub(super) enum Stream {
     Network = 1,
@@ -95,56 +78,6 @@ impl Stream {
     /// Returns this stream of the run with `seed`.
     pub fn of(self, seed: u64) -> Random {
         Random::stream(seed, self as u64)
-    }
-}
-
-/// An armed timer of a node.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Armed {
-    pub on: bool,
-    /// The local time at which it fires. In the asynchronous model: true time.
-    pub local: u64,
-    /// The true time at which it fires.
-    pub at: u64,
-    /// The time at which it was armed.
-    pub since: u64,
-    /// The number of its newest entry in the queue.
-    pub seq: u64,
-    /// The number and time of the entry that is in the queue; the number is 0 if there is none. If the timer is armed
-    /// again for a later time, this entry stays and is moved when it is due.
-    pub queued: u64,
-    pub queued_at: u64,
-    /// The event that armed it.
-    pub cause: u32,
-}
-
-pub(super) const TIMERS: usize = 8;
-
-/// The world's part of a node.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Node {
-    pub up: bool,
-    pub paused: bool,
-    pub clock: Clock,
-    pub timers: [Armed; TIMERS],
-    /// Effects that wait for the disk, each with the event that caused it.
-    pub outbox: Vec<(Effect, u32)>,
-    /// The number of the present write in the queue.
-    pub writing: Option<u64>,
-    /// The number of outbox entries that this write covers.
-    pub covered: usize,
-    /// Entries that were due while the node was paused.
-    pub inbox: Vec<Entry>,
-    /// The number of its leadership, while it leads.
-    pub leads: Option<usize>,
-    /// The leadership that its last crash has ended.
-    pub led_at_crash: Option<usize>,
-}
-
-impl Node {
-    /// Returns whether the node is up and not paused.
-    pub fn is_running(&self) -> bool {
-        self.up && !self.paused
     }
 }
 
@@ -166,33 +99,6 @@ pub struct Period {
     pub from: u64,
     /// The end, µs; `None` while it lasts.
     pub to: Option<u64>,
-}
-
-/// The result of a check for quiescence: without progress after `since`, the run is not quiescent before `earliest`, µs.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct QuiescenceCheck {
-    pub since: u64,
-    pub earliest: u64,
-}
-
-/// A message that the adversary withholds.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Withheld {
-    pub id: u32,
-    pub to: NodeId,
-    /// It is released when its receiver is in a later epoch than this one.
-    pub epoch: u64,
-    /// The time at which it arrives in any case, µs.
-    pub until: u64,
-}
-
-/// The state of the adversary of a `start-adversary` step.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Withholding {
-    pub active: bool,
-    pub periods: Vec<Period>,
-    /// In the order of their ids.
-    pub messages: Vec<Withheld>,
 }
 
 /// What suspends the bounds.

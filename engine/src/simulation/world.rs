@@ -1,135 +1,118 @@
 //! The world: the state of a run at one instant, and the step to the next event.
+//!
+//! Each part of the state has the methods that need only that part. The submodules have what involves several parts.
 
-use super::application::Application;
+mod adversary;
+mod connections;
+mod effects;
+mod expectations;
+mod faults;
+mod init;
+mod lapses;
+mod liveness;
+mod lying;
+mod manual;
+mod membership;
+mod obligations;
+mod queries;
+mod quiescence;
+mod requests;
+mod roles;
+mod stability;
+mod timing;
+mod verbs;
+mod withholding;
+
+pub use adversary::{Adversary, Pick};
+pub use lying::{NoHonestQuorum, TooManyLiars};
+pub(crate) use obligations::Obligation;
+pub use timing::{TimingAssumption, TimingBreach};
+
+use super::application::Applications;
 use super::clients::Clients;
-use super::network::{InFlight, Network};
+use super::disks::Disks;
+use super::network::Network;
+use super::nodes::Nodes;
+use super::progress::{Disturbances, ProgressTracker};
 use super::queue::{Due, Entry, Queue};
 use super::random::Random;
-use super::script::{FollowUp, Script};
+use super::script::{Interventions, Script};
+use super::step_notes::StepNotes;
 use super::trace::{Event, EventKind, Milestone, MilestoneKind, Trace};
-use super::types::{
-    EndReason, Lapse, LeadershipInterval, MessageCounts, Node, Options, QuiescenceCheck, StepNotes, Withholding,
-};
+use super::traffic::Traffic;
+use super::types::{EndReason, Options};
 use super::values::Values;
 use crate::erased::cluster::{Cluster, Input};
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::protocol::pseudocode::AppliedRule;
 use crate::protocol::*;
 use crate::scenario::{Action, Condition, Intervention, Model, Scenario};
-use std::collections::VecDeque;
-use std::rc::Rc;
+use adversary::AdversaryScheduler;
+use lapses::Lapses;
+use lying::Lying;
+use membership::Configuration;
+use quiescence::QuiescenceCheck;
 use std::sync::Arc;
+use withholding::Withholding;
 
 /// Returns whether a condition holds. Conditions also speak of the diagnosis, which this module does not know.
 pub type Judge = fn(&Condition, &World) -> bool;
 
-/// An event that an adversary picks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pick {
-    /// The message with this id arrives.
-    Deliver(u32),
-    /// The timer of the node fires.
-    Fire(NodeId, u8),
-}
-
-/// Picks what happens next in a run.
-pub trait Adversary {
-    /// Returns the next events, in this order; an empty plan if nothing is left to happen. The world asks for another
-    /// plan when this one is done, or when an intervention has changed the run.
-    ///
-    /// The plan depends on `world` and on nothing else, so that a replay takes the same course.
-    fn plan(&self, world: &World) -> Vec<Pick>;
-}
-
 /// The state of a run after some number of events. Clones share everything that grows with the run.
 #[derive(Clone)]
 pub struct World {
+    // The run and its position.
     pub(super) scenario: Arc<Scenario>,
-    pub(super) options: Options,
-    pub(super) cluster: Box<dyn Cluster>,
-    pub(super) nodes: Vec<Node>,
-    pub(super) applications: Vec<Application>,
-    pub(super) network: Network,
-    pub(super) in_flight: Vec<InFlight>,
-    /// Messages that wait for a manual delivery, by id and slot. Some may have been delivered since.
-    pub(super) held: PersistentMap<(u32, u32)>,
-    pub(super) messages: u32,
-    pub(super) queue: Queue,
-    pub(super) now: u64,
-    pub(super) events: u32,
-    pub(super) timer_random: Random,
-    pub(super) disk_random: Random,
-    pub(super) choose_random: Random,
-    pub(super) script: Script,
-    /// The rest of actions that take several events, since each step executes one event.
-    pub(super) follow_ups: VecDeque<FollowUp>,
-    pub(super) clients: Clients,
-    pub(super) values: Values,
-    pub(super) trace: Trace,
-    pub(super) monitor: Monitor,
-    pub(super) ledger: AssumptionLedger,
-    pub(super) lapses: PersistentVec<Lapse>,
-    pub(super) leaderships: PersistentVec<LeadershipInterval>,
-    pub(super) snapshots: PersistentVec<(SnapshotRef, Application)>,
-    pub(super) message_counts: Vec<MessageCounts>,
-    pub(super) interventions: Arc<Vec<Intervention>>,
-    pub(super) intervened: usize,
-    /// The time of the last disturbance. Progress is owed from then on.
-    pub(super) stable_since: u64,
-    /// The time of the last fault, intervention or client operation.
-    pub(super) last_input_at: u64,
-    pub(super) quiescence_check: QuiescenceCheck,
-    /// The time of the last delivery or election.
-    pub(super) progress_at: u64,
-    /// The time of the last new command: the first delivery of a command in a log, and any delivery elsewhere.
-    pub(crate) advanced_at: u64,
-    /// The last three times at which a fault has happened or ended, the oldest first; 0 where there were fewer.
-    pub(crate) last_faults: [u64; 3],
-    /// The nodes that have lost a disk.
-    pub(crate) wiped: NodeSet,
-    /// The time until which timers are late because clocks were set back.
-    pub(super) set_back_until: u64,
-    /// The time at which the highest epoch began.
-    pub(super) epoch_at: u64,
-    /// The highest position that any node has delivered.
-    pub(super) frontier: u64,
-    pub(super) highest_epoch: u64,
-    /// How many epochs have become the highest since the last delivery.
-    pub(super) epochs_without_delivery: u64,
-    /// The members by the last committed change of the membership, and the position of that change.
-    pub(super) members: NodeSet,
-    pub(super) members_position: u64,
-    /// The liars of the scenario, and those that lie by now.
-    pub(super) liars: liars::Liars,
-    pub(super) lying: NodeSet,
-    pub(super) no_honest_quorum: Option<super::NoHonestQuorum>,
-    /// Picks the events under the adversary scheduler; all checkpoints of a run share it.
-    pub(super) adversary: Option<Rc<dyn Adversary>>,
-    /// The adversary of a `start-adversary` step.
-    pub(super) withholding: Withholding,
-    /// Judges `expect` steps.
-    pub(super) judge: Option<Judge>,
-    /// The next picks of the adversary.
-    pub(super) plan: VecDeque<Pick>,
-    pub(super) ended: Option<EndReason>,
+    options: Options,
+    now: u64,
+    events: u32,
+    queue: Queue,
+    ended: Option<EndReason>,
+
+    // The nodes.
+    /// The protocol's state on each node.
+    cluster: Box<dyn Cluster>,
+    nodes: Nodes,
+    disks: Disks,
+    applications: Applications,
+    configuration: Configuration,
+    timer_random: Random,
+    choose_random: Random,
     /// Whether the protocol is a program, whose handlers can fail.
-    pub(super) can_fail: bool,
-    /// Whether a promised property was violated.
-    pub(super) violated: bool,
+    can_fail: bool,
     /// An empty list that is reused for the effects of handlers.
-    pub(super) scratch: Vec<Effect>,
-    /// The rules that the handler has reported; only during [`World::step_reporting`].
-    pub(super) applied: Option<Vec<AppliedRule>>,
-    /// See [`World::sent_contents`].
-    pub(super) sent_contents: Vec<(u32, Contents)>,
-    /// What else the last [`World::step_reporting`] has done.
+    scratch: Vec<Effect>,
+
+    // Their environment.
+    network: Network,
+    pub(super) traffic: Traffic,
+    clients: Clients,
+    values: Values,
+
+    // The sources of faults.
+    script: Script,
+    interventions: Interventions,
+    lying: Lying,
+    scheduler: AdversaryScheduler,
+    withholding: Withholding,
+
+    // What is recorded and judged.
+    trace: Trace,
     pub(crate) notes: StepNotes,
+    monitor: Monitor,
+    /// Whether a promised property was violated.
+    violated: bool,
+    ledger: AssumptionLedger,
+    lapses: Lapses,
+    progress: ProgressTracker,
+    disturbances: Disturbances,
+    quiescence_check: QuiescenceCheck,
+    /// Judges `expect` steps.
+    judge: Option<Judge>,
 }
 
 impl World {
-    pub(super) fn break_assumption(&mut self, assumption: Assumption, by: &str) {
+    fn break_assumption(&mut self, assumption: Assumption, by: &str) {
         self.ledger.broke(assumption, self.events.saturating_sub(1), self.now, || by.to_owned());
     }
 
@@ -139,12 +122,11 @@ impl World {
         while self.events == before && self.ended.is_none() {
             if self.at_event_limit() {
                 self.end(EndReason::Events);
-            } else if self.is_intervention_due() {
-                let interventions = self.interventions.clone();
-                self.intervened += 1;
+            } else if self.interventions.is_due(self.events) {
+                let (interventions, index) = (self.interventions.all().clone(), self.interventions.advance());
                 self.end_settling();
-                self.intervene(&interventions[self.intervened - 1].action);
-            } else if let Some(follow_up) = self.follow_ups.pop_front() {
+                self.intervene(&interventions[index].action);
+            } else if let Some(follow_up) = self.script.follow_ups.pop_front() {
                 self.do_follow_up(follow_up);
             } else if let Some(node) = self.to_start() {
                 self.boot(node, false, self.events);
@@ -155,24 +137,18 @@ impl World {
         self.events > before
     }
 
-    fn is_intervention_due(&self) -> bool {
-        self.interventions.get(self.intervened).is_some_and(|next| next.event <= u64::from(self.events))
-    }
-
     /// Executes exactly one event, and returns the rules that its handler reported. Returns `None` if the run has ended.
     pub fn step_reporting(&mut self) -> Option<Vec<AppliedRule>> {
-        self.applied = Some(Vec::new());
-        self.sent_contents.clear();
-        self.notes = StepNotes::default();
+        self.notes.start();
         let stepped = self.step();
-        let applied = self.applied.take();
+        let applied = self.notes.finish();
         if stepped { applied } else { None }
     }
 
     /// Returns the ids and contents of the messages that were sent in the last [`World::step_reporting`], those that were
     /// lost at once included. Copies that the network makes are left out.
     pub fn sent_contents(&self) -> &[(u32, Contents)] {
-        &self.sent_contents
+        &self.notes.sent_contents
     }
 
     /// Whether the run has reached its event limit.
@@ -197,7 +173,7 @@ impl World {
         self.ended = Some(self.end_with_expectations(ended));
     }
 
-    pub(super) fn refuse(&mut self, sentence: String) {
+    fn refuse(&mut self, sentence: String) {
         self.ended = Some(EndReason::Refused(sentence));
     }
 
@@ -222,7 +198,7 @@ impl World {
             return self.end(EndReason::Quiescent);
         }
         if self.now < self.network.config().gst_us && at >= self.network.config().gst_us {
-            self.stable_since = self.stable_since.max(self.network.config().gst_us);
+            self.disturbances.note_gst(self.network.config().gst_us);
         }
         self.now = self.now.max(at);
         let others_first = || self.step_follows_others() && due.is_some_and(|due| due <= at);
@@ -236,7 +212,7 @@ impl World {
 
     /// Whether the adversary picks the next event. It does if nothing else is due at this instant.
     fn adversary_picks(&self, step: Option<u64>, due: Option<u64>) -> bool {
-        if self.adversary.is_none() || !self.network.adversarial() {
+        if !self.scheduler.has_adversary() || !self.network.adversarial() {
             return false;
         }
         let now = self.now;
@@ -246,15 +222,15 @@ impl World {
 
     /// Removes stale entries from the front of the queue, and returns the time of the next entry, µs.
     #[inline]
-    pub(super) fn next_due(&mut self) -> Option<u64> {
+    fn next_due(&mut self) -> Option<u64> {
         loop {
             let entry = self.queue.peek()?;
             let live = match entry.due {
                 Due::Arrival { slot } => {
-                    let flight = &self.in_flight[slot as usize];
+                    let flight = &self.traffic[slot];
                     flight.live && flight.seq == entry.seq
                 }
-                Due::Written { node } => self.nodes[usize::from(node)].writing == Some(entry.seq),
+                Due::Written { node } => self.nodes[NodeId(node)].disk.expects(entry.seq),
                 _ if entry.seq < self.script.ignored_below => false,
                 Due::Client { client } => self.clients.expects(client, entry.seq),
                 Due::Timer { node, timer } => self.timer_due(entry, node, timer),
@@ -268,7 +244,7 @@ impl World {
 
     /// Whether the timer fires now. If it was armed again for a later time, moves its entry there.
     fn timer_due(&mut self, entry: Entry, node: u8, timer: u8) -> bool {
-        let armed = &mut self.nodes[usize::from(node)].timers[usize::from(timer)];
+        let armed = &mut self.nodes[NodeId(node)].timers[usize::from(timer)];
         if armed.queued != entry.seq {
             return false;
         }
@@ -284,11 +260,11 @@ impl World {
     }
 
     /// Adds an entry for the timer to the queue, unless an earlier one is there.
-    pub(super) fn arm(&mut self, node: NodeId, timer: u8) {
+    fn arm(&mut self, node: NodeId, timer: u8) {
         if self.network.manual() {
             return;
         }
-        let armed = &mut self.nodes[node.index()].timers[usize::from(timer)];
+        let armed = &mut self.nodes[node].timers[usize::from(timer)];
         if armed.queued == 0 || armed.queued_at > armed.at {
             (armed.queued, armed.queued_at) = (armed.seq, armed.at);
             self.queue.push(armed.at, armed.seq, Due::Timer { node: node.0, timer });
@@ -301,7 +277,7 @@ impl World {
         if self.ended.is_some() || self.at_event_limit() {
             return None;
         }
-        if self.is_intervention_due() || !self.follow_ups.is_empty() || self.to_start().is_some() {
+        if self.interventions.is_due(self.events) || !self.script.follow_ups.is_empty() || self.to_start().is_some() {
             return Some(self.now);
         }
         let due = self.next_due();
@@ -315,18 +291,18 @@ impl World {
     fn process(&mut self, entry: Entry) {
         match entry.due {
             Due::Arrival { slot } => {
-                let to = self.in_flight[slot as usize].to;
-                if self.nodes[to.index()].paused {
+                let to = self.traffic[slot].to;
+                if self.nodes[to].paused {
                     self.check_delay(slot);
-                    self.nodes[to.index()].inbox.push(entry);
+                    self.nodes[to].inbox.push(entry);
                 } else if let Some(breaks_at) = self.waits_for_connection(slot) {
                     self.schedule(slot, breaks_at);
                 } else {
                     self.arrive(slot);
                 }
             }
-            Due::Timer { node, .. } | Due::Written { node } if self.nodes[usize::from(node)].paused => {
-                self.nodes[usize::from(node)].inbox.push(entry)
+            Due::Timer { node, .. } | Due::Written { node } if self.nodes[NodeId(node)].paused => {
+                self.nodes[NodeId(node)].inbox.push(entry)
             }
             Due::Timer { node, timer } => self.fire(NodeId(node), timer),
             Due::Written { node } => self.written(NodeId(node)),
@@ -335,7 +311,7 @@ impl World {
     }
 
     /// Records an event and returns its number.
-    pub(super) fn event(&mut self, what: EventKind, node: NodeId, peer: NodeId, aux: u8, data: u32, cause: u32) -> u32 {
+    fn event(&mut self, what: EventKind, node: NodeId, peer: NodeId, aux: u8, data: u32, cause: u32) -> u32 {
         let number = self.events;
         self.events += 1;
         if self.options.trace {
@@ -344,7 +320,7 @@ impl World {
         number
     }
 
-    pub(super) fn mark(&mut self, node: NodeId, kind: MilestoneKind) {
+    fn mark(&mut self, node: NodeId, kind: MilestoneKind) {
         if self.options.trace {
             self.trace.milestones.push(Milestone { event: self.events.saturating_sub(1), node, kind });
         }
@@ -352,7 +328,7 @@ impl World {
 
     /// Passes an observation to the properties, and marks the first violation.
     #[inline]
-    pub(super) fn observe(&mut self, observation: &Observation) {
+    fn observe(&mut self, observation: &Observation) {
         if !self.options.properties {
             return;
         }
@@ -368,26 +344,26 @@ impl World {
     }
 
     /// Starts `node` with the state on its disk.
-    pub(super) fn boot(&mut self, node: NodeId, again: bool, cause: u32) {
+    fn boot(&mut self, node: NodeId, again: bool, cause: u32) {
         let event = self.event(EventKind::Start, node, node, u8::from(again), 0, cause);
         if !again {
             self.script.started += 1;
         }
-        self.nodes[node.index()].up = true;
+        self.nodes[node].up = true;
         self.run(node, Input::Start, event);
     }
 
     /// Runs a handler and executes its effects.
-    pub(super) fn run(&mut self, node: NodeId, input: Input, event: u32) {
+    fn run(&mut self, node: NodeId, input: Input, event: u32) {
         let mut effects = std::mem::take(&mut self.scratch);
         let local = match self.network.config().model {
             // There are no clocks: the local time only increases.
             Model::Asynchronous => u64::from(event),
-            _ => self.nodes[node.index()].clock.local(self.now),
+            _ => self.nodes[node].clock.local(self.now),
         };
         self.let_liars_lie();
         let chooser = &mut self.choose_random;
-        match &mut self.applied {
+        match &mut self.notes.applied {
             None => self.cluster.run(node, input, local, chooser, &mut effects),
             Some(applied) => {
                 applied.extend(self.cluster.run_reporting(node, input, local, chooser, &mut effects));
@@ -402,11 +378,11 @@ impl World {
             if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
                 continue;
             }
-            let state = &mut self.nodes[node.index()];
-            if state.writing.is_none() {
-                self.execute(node, effect, event);
+            let disk = &mut self.nodes[node].disk;
+            if disk.is_writing() {
+                disk.outbox.push((*effect, event));
             } else {
-                state.outbox.push((*effect, event));
+                self.execute(node, effect, event);
             }
         }
         effects.clear();
@@ -416,7 +392,7 @@ impl World {
         {
             self.refuse(failure.sentence);
         }
-        if self.withholding.active {
+        if self.withholding.is_active() {
             self.release_outdated(node);
         }
     }
@@ -425,12 +401,11 @@ impl World {
     /// has changed. Only for the timeline.
     pub(super) fn act(&mut self, action: &Action, interventions: &Arc<Vec<Intervention>>) -> bool {
         self.end_settling();
-        let before = (self.events, self.unfinished());
+        let before = (self.events, self.script.unfinished());
         let unchanged = self.clone();
         self.intervene(action);
-        let began = (self.events, self.unfinished()) != before;
-        self.interventions = interventions.clone();
-        self.intervened = interventions.len();
+        let began = (self.events, self.script.unfinished()) != before;
+        self.interventions = Interventions::completed(interventions.clone());
         let done = began && (self.events > before.0 || self.step());
         if !done {
             *self = unchanged;
@@ -443,15 +418,9 @@ impl World {
         !self.script.done(&self.scenario)
     }
 
-    /// The number of unfinished actions.
-    fn unfinished(&self) -> usize {
-        self.follow_ups.len() + self.script.under_way()
-    }
-
     /// Replaces the interventions that are not executed yet. Only for the timeline.
     pub(super) fn set_interventions(&mut self, interventions: Arc<Vec<Intervention>>) {
-        debug_assert!(self.intervened <= interventions.len());
-        self.interventions = interventions;
+        self.interventions.replace(interventions);
     }
 
     /// Extends the time limit of the run to `at`, µs, if it has one. Only for the timeline.

@@ -119,7 +119,7 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
 fn is_growing(world: &World) -> bool {
     let protocol = world.scenario().protocol;
     let is_log = protocol.problem == Problem::Replication && protocol.model().randomised;
-    is_log && world.ended() != Some(&EndReason::Quiescent) && world.now() - world.advanced_at < TOSSING_US
+    is_log && world.ended() != Some(&EndReason::Quiescent) && world.now() - world.advanced_at() < TOSSING_US
 }
 
 /// Returns whether commands are undelivered, and each of them comes from a client that is cut off from a possible leader, or

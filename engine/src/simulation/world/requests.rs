@@ -1,15 +1,15 @@
 //! The events of simulated clients: they send commands, wait for answers, and try other nodes.
 
-use super::application::FIRST_ONE_SHOT;
-use super::clients::*;
-use super::queue::Due;
-use super::trace::{Event, EventKind};
-use super::values::Op;
-use super::world::World;
+use super::World;
 use crate::erased::cluster::Input;
 use crate::properties::{Observation, Reply};
 use crate::protocol::*;
 use crate::scenario::StateMachine;
+use crate::simulation::application::FIRST_ONE_SHOT;
+use crate::simulation::clients::*;
+use crate::simulation::queue::Due;
+use crate::simulation::trace::{Event, EventKind};
+use crate::simulation::values::Op;
 
 /// The delay after which a redirected client asks the other node, µs.
 const REDIRECT_US: u64 = 1_000;
@@ -26,15 +26,9 @@ const KEYS: [&str; 3] = ["x", "y", "z"];
 impl World {
     pub(super) fn start_clients(&mut self) {
         for client in 0..self.clients.regular.len() as u32 {
-            let think = self.think();
+            let think = self.clients.draw_think_time();
             self.wake_client(client, think);
         }
-    }
-
-    /// The think time of the workload, varied by up to one half.
-    fn think(&mut self) -> u64 {
-        let think = self.clients.workload.map_or(0, |workload| workload.think_us);
-        self.clients.random.within(think / 2, think + think / 2)
     }
 
     fn wake_client(&mut self, id: u32, after: u64) {
@@ -44,10 +38,8 @@ impl World {
 
     /// Executes a `propose` step: a new client sends `text` to `node`.
     pub(super) fn propose(&mut self, node: NodeId, text: &str, retries: bool) {
-        let id = FIRST_ONE_SHOT + self.clients.one_shot.len() as u32;
         let value = self.values.parse(text, self.clients.machine(), self.clients.nodes);
-        self.clients.one_shot.push(Client { retries, ..Client::new(node) });
-        self.clients.one_shot_waiting += 1;
+        let id = self.clients.add_one_shot(node, retries);
         self.begin(id, value);
         self.ask(id);
     }
@@ -70,30 +62,14 @@ impl World {
             return self.observe(&Observation::GaveUp { client: ClientId(id), serial: begun });
         }
         if self.clients.tries_other_nodes() && tries > 0 {
-            let nodes = self.clients.nodes as u8;
-            let asks_all = self.clients.workload.is_some_and(|workload| workload.asks_all);
-            let client = self.clients.client_mut(id);
-            let after = |step: u8| NodeId((client.target.0 + step) % nodes);
-            let step = (1..=nodes).find(|step| !asks_all || !client.tried.contains(after(*step)));
-            if step.is_none() {
-                client.tried = NodeSet::default();
-            }
-            client.target = after(step.unwrap_or(1));
+            self.clients.turn_to_next_node(id);
         }
         self.ask(id);
     }
 
     fn begin(&mut self, id: u32, value: Value) {
-        let place = self.clients.history.len() as u32;
-        let client = self.clients.client_mut(id);
-        client.begun += 1;
-        client.waiting = Some(place);
-        (client.asked, client.tried) = Default::default();
-        client.tries = 0;
-        self.last_input_at = self.now;
-        let command = Command { client: ClientId(id), serial: client.begun, value };
-        self.clients.history.push(ClientOperation { command, invoked: (self.now, self.events), answered: None });
-        self.clients.most_outstanding = self.clients.most_outstanding.max(self.clients.outstanding() as u32);
+        let command = self.clients.invoke(id, value, self.now, self.events);
+        self.disturbances.note_operation(self.now);
         let operation = self.values.operation(value, self.clients.machine());
         self.observe(&Observation::Invoked { client: ClientId(id), serial: command.serial, operation });
     }
@@ -144,7 +120,7 @@ impl World {
         client.tries += 1;
         client.tried.insert(client.target);
         let (node, again) = (client.target, client.tries > 1);
-        let works = self.nodes[node.index()].is_running();
+        let works = self.nodes[node].is_running();
         let there = works && self.clients.home(id).is_none_or(|home| !self.network.blocked(home, node));
         if there {
             self.clients.client_mut(id).asked.insert(node);
@@ -160,7 +136,7 @@ impl World {
             let query = self.values.reads(command.value);
             self.run(node, if query { Input::Read(command) } else { Input::Request(command) }, event);
             let decided = self.clients.problem == Problem::Consensus
-                && self.applications[node.index()].position > 0
+                && self.applications[node].position > 0
                 && self.reaches_client(node, id);
             if decided && self.clients.client(id).is_some_and(|client| client.waiting == Some(place)) {
                 self.answered(id, place, Reply::Done);
@@ -227,23 +203,12 @@ impl World {
     }
 
     fn answered(&mut self, id: u32, place: u32, reply: Reply) {
-        let event = self.events.saturating_sub(1);
-        let operation = &mut self.clients.history[place as usize];
-        operation.answered = Some((self.now, event, reply));
-        let serial = operation.command.serial;
-        if self.applied.is_some() {
-            self.notes.answered.push(operation.command);
-        }
-        self.clients.answered += 1;
-        let client = self.clients.client_mut(id);
-        client.waiting = None;
-        client.seq = 0;
-        self.observe(&Observation::Returned { client: ClientId(id), serial, reply });
+        let command = self.clients.complete(id, place, (self.now, self.events.saturating_sub(1), reply));
+        self.notes.note_answered(command);
+        self.observe(&Observation::Returned { client: ClientId(id), serial: command.serial, reply });
         if id < FIRST_ONE_SHOT {
-            let think = self.think();
+            let think = self.clients.draw_think_time();
             self.wake_client(id, think);
-        } else {
-            self.clients.one_shot_waiting -= 1;
         }
     }
 }

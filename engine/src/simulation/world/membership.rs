@@ -7,26 +7,32 @@
 //!   leader that wants to add it (thesis §4.2.3).
 //! - The leader makes one change at a time, so repeated requests to add such a node can hold up all others.
 
-use super::world::World;
+use super::World;
 use crate::properties::Newcomers;
 use crate::protocol::{Membership, NodeId, NodeSet, SettingValue};
+
+/// The members by the last committed change of the membership.
+#[derive(Clone, Copy)]
+pub(super) struct Configuration {
+    pub members: NodeSet,
+    /// The position of that change, or 0 before the first one.
+    pub position: u64,
+}
 
 impl World {
     /// Returns the nodes that the protocol need not add, even if the members make progress.
     pub fn newcomers(&self) -> Newcomers {
         let running = self.honest(self.running());
-        let outside = NodeSet::all(self.nodes.len()).difference(self.members);
+        let outside = NodeSet::all(self.nodes.len()).difference(self.members());
         let reaches_leaders =
             |node: NodeId| running.contains(node) && self.can_lead().is_subset(self.network().neighbors(node, running));
         let without_pre_vote = self.given("pre_vote") == Some(SettingValue::Flag(false));
         let unreachable: NodeSet = outside.iter().filter(|node| !reaches_leaders(*node)).collect();
         let disruptive = if without_pre_vote { outside } else { NodeSet::default() };
-        let waiting = self.clients.one_shot.iter().filter(|client| client.retries).filter_map(|client| client.waiting);
-        let requested =
-            waiting.filter_map(|place| match self.clients.history[place as usize].command.value.membership() {
-                Some(Membership::Add(node)) if unreachable.contains(node) || disruptive.contains(node) => Some(node),
-                _ => None,
-            });
+        let requested = self.clients.retried_proposals().filter_map(|command| match command.value.membership() {
+            Some(Membership::Add(node)) if unreachable.contains(node) || disruptive.contains(node) => Some(node),
+            _ => None,
+        });
         Newcomers { unreachable, disruptive, requested: requested.collect() }
     }
 
@@ -39,7 +45,7 @@ impl World {
         }
         for node in self.up().iter() {
             let Some(summary) = self.cluster.summary(node) else { continue };
-            let positions = summary.committed.max(self.members_position) + 1..=summary.last;
+            let positions = summary.committed.max(self.configuration.position) + 1..=summary.last;
             let changes = positions.filter_map(|at| self.cluster.log_entry(node, at)?.command.value.membership());
             configurations.extend(changes.map(|change| change.applied_to(self.members())));
         }

@@ -14,17 +14,53 @@
 //! | dropped message between two nodes that are up | when it was sent | when it is dropped |
 //! | change of a clock | at once | at once after a jump; after a change of rate, when the drift is within its bound again |
 
-use super::network::InFlight;
-use super::types::{Lapse, LapseCause};
-use super::world::World;
+use super::World;
+use crate::persistent_vec::PersistentVec;
 use crate::protocol::NodeId;
 use crate::scenario::Model;
+use crate::simulation::network::InFlight;
+use crate::simulation::types::{Lapse, LapseCause};
+
+/// The lapses of a run, the oldest first. Only the last one can be open.
+#[derive(Clone, Default)]
+pub(super) struct Lapses {
+    list: PersistentVec<Lapse>,
+}
+
+impl Lapses {
+    pub fn is_empty(&self) -> bool {
+        self.list.is_empty()
+    }
+
+    fn is_open(&self) -> bool {
+        self.list.last().is_some_and(|lapse| lapse.to.is_none())
+    }
+
+    /// Returns the end of the last lapse, µs, or `None` if it is open or there is none.
+    fn last_end(&self) -> Option<u64> {
+        self.list.last()?.to
+    }
+
+    /// Adds an open lapse. If it overlaps the last one, opens that one again instead.
+    fn join(&mut self, lapse: Lapse) {
+        match self.list.last_mut().filter(|last| last.to.is_none_or(|to| lapse.from <= to)) {
+            Some(last) => last.to = None,
+            None => self.list.push(lapse),
+        }
+    }
+
+    fn end(&mut self, now: u64) {
+        if let Some(last) = self.list.last_mut() {
+            last.to = Some(now);
+        }
+    }
+}
 
 impl World {
     /// Returns the lapses up to the time `at`, µs, the oldest first. A time before the last event counts as the time of that
     /// event. A message counts as soon as it is due too late, and a held one as soon as it has waited too long.
     pub fn lapses(&self, at: u64) -> Vec<Lapse> {
-        let mut lapses: Vec<Lapse> = self.lapses.iter().copied().collect();
+        let mut lapses: Vec<Lapse> = self.lapses.list.iter().copied().collect();
         if let Some(flight) = self.overdue_message(at) {
             match lapses.last_mut().filter(|last| last.to.is_none_or(|to| flight.sent_at <= to)) {
                 Some(last) => last.to = None,
@@ -46,16 +82,16 @@ impl World {
         if !bounded || self.is_unstable() || self.lapse_cause(at).is_some() {
             return None;
         }
-        self.stabilized_at().max(self.lapses.last().and_then(|lapse| lapse.to))
+        self.stabilized_at().max(self.lapses.last_end())
     }
 
     /// Begins or ends a lapse after a step has changed the links, the nodes or their clocks.
     pub(super) fn review_lapse(&mut self) {
-        match (self.lasting_fault(), self.is_in_lapse()) {
+        match (self.lasting_fault(), self.lapses.is_open()) {
             (Some(cause), false) => {
-                self.lapses.push(Lapse { cause, event: self.events.saturating_sub(1), from: self.now, to: None });
+                self.lapses.list.push(Lapse { cause, event: self.events.saturating_sub(1), from: self.now, to: None });
             }
-            (None, true) => self.end_lapse(),
+            (None, true) => self.lapses.end(self.now),
             _ => {}
         }
     }
@@ -86,26 +122,13 @@ impl World {
         self.note_lapse(Lapse { cause, event: self.events.saturating_sub(1), from: self.now, to: None });
     }
 
-    /// Records a lapse that lasts at least until now. It joins the last one if they overlap.
+    /// Records a lapse that lasts at least until now.
     fn note_lapse(&mut self, lapse: Lapse) {
         if self.network.config.model == Model::Asynchronous {
             return;
         }
-        match self.lapses.last_mut().filter(|last| last.to.is_none_or(|to| lapse.from <= to)) {
-            Some(last) => last.to = None,
-            None => self.lapses.push(lapse),
-        }
+        self.lapses.join(lapse);
         self.review_lapse();
-    }
-
-    fn end_lapse(&mut self) {
-        if let Some(last) = self.lapses.last_mut() {
-            last.to = Some(self.now);
-        }
-    }
-
-    fn is_in_lapse(&self) -> bool {
-        self.lapses.last().is_some_and(|lapse| lapse.to.is_none())
     }
 
     /// Returns a fault that suspends the bounds until a step ends it.
@@ -116,9 +139,9 @@ impl World {
         }
         let nodes = NodeId::all(self.nodes.len());
         // A slowdown that leaves some messages on time counts from the first one that is late.
-        let tolerated = if self.is_in_lapse() { 0 } else { config.delta_us.saturating_sub(config.min_us) };
+        let tolerated = if self.lapses.is_open() { 0 } else { config.delta_us.saturating_sub(config.min_us) };
         let is_slow = |from| nodes.clone().any(|to| from != to && self.network.slowness(from, to) > tolerated);
-        let drifts = |node: &NodeId| self.nodes[node.index()].clock.ppm().unsigned_abs() > config.drift_ppm;
+        let drifts = |node: &NodeId| self.nodes[*node].clock.ppm().unsigned_abs() > config.drift_ppm;
         (!self.network.whole())
             .then_some(LapseCause::Cut)
             .or_else(|| nodes.clone().find(|node| self.paused(*node)).map(LapseCause::Pause))
@@ -141,13 +164,13 @@ impl World {
 
     /// Returns the time by which a message must arrive, µs: Δ after it was sent, or after the bounds began to hold again.
     fn deadline(&self, flight: &InFlight) -> u64 {
-        let timely_since = self.lapses.last().and_then(|lapse| lapse.to).unwrap_or(0);
+        let timely_since = self.lapses.last_end().unwrap_or(0);
         flight.sent_at.max(self.network.config.gst_us).max(timely_since) + self.network.config.delta_us
     }
 
     /// Returns whether a message is between two nodes that are up. The models promise nothing about other messages.
     fn is_owed(&self, flight: &InFlight) -> bool {
-        flight.from != flight.to && self.nodes[flight.from.index()].up && self.nodes[flight.to.index()].up
+        flight.from != flight.to && self.nodes[flight.from].up && self.nodes[flight.to].up
     }
 
     /// Returns the lapse that a late message begins.

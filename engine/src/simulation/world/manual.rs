@@ -1,9 +1,9 @@
 //! Manual control of a run that was scheduled at random.
 
-use super::trace::EventKind;
-use super::world::World;
+use super::World;
 use crate::protocol::NodeId;
 use crate::scenario::Intervention;
+use crate::simulation::trace::EventKind;
 
 impl World {
     /// Switches the run to the manual scheduler. Only disk writes and messages from a node to itself continue on their
@@ -11,21 +11,15 @@ impl World {
     pub(super) fn take_over(&mut self, seed: u32) {
         self.fault(EventKind::TakeOver, NodeId(0), NodeId(0), 0);
         self.network.take_over();
-        self.dismiss_adversary();
+        self.withholding.stop(self.now);
         self.choose_random = World::choices(seed.into());
         self.script.skip_rest(self.scenario.script.len());
         self.script.ignored_below = self.queue.number();
-        let now = self.now;
-        for (slot, flight) in
-            (0..).zip(&mut self.in_flight).filter(|(_, flight)| flight.live && flight.from != flight.to)
-        {
-            (flight.held, flight.seq, flight.arrives_at) = (true, 0, now);
-            self.held.insert((flight.id, slot), ());
-        }
+        self.traffic.hold_all(self.now);
     }
 
     /// The interventions so far. A replay with them and with the same adversary gives the same run.
     pub fn interventions(&self) -> &[Intervention] {
-        &self.interventions[..self.intervened]
+        self.interventions.executed()
     }
 }

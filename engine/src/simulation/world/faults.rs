@@ -1,19 +1,19 @@
 //! Faults of nodes: crash and restart, pause, and clock skew.
 
-use super::application::Application;
-use super::queue::Due;
-use super::script::FollowUp;
-use super::trace::{EventKind, MilestoneKind};
-use super::types::LapseCause;
-use super::world::World;
+use super::World;
 use crate::properties::{Assumption, Observation};
 use crate::protocol::*;
 use crate::scenario::{Model, Network as NetworkConfig};
+use crate::simulation::application::Application;
+use crate::simulation::queue::Due;
+use crate::simulation::script::FollowUp;
+use crate::simulation::trace::{EventKind, MilestoneKind};
+use crate::simulation::types::LapseCause;
 
 impl World {
     /// Crashes `node`. Everything that is not on its disk is lost, messages that waited for a write included.
     pub(super) fn crash(&mut self, node: NodeId) {
-        if !self.nodes[node.index()].up {
+        if !self.nodes[node].up {
             return;
         }
         self.note_overdue();
@@ -22,27 +22,24 @@ impl World {
         for other in NodeSet::all(self.nodes.len()).without(node).iter() {
             self.break_connection(node, other);
         }
-        let inbox = std::mem::take(&mut self.nodes[node.index()].inbox);
+        let inbox = std::mem::take(&mut self.nodes[node].inbox);
         for entry in inbox {
             if let Due::Arrival { slot } = entry.due
-                && self.in_flight[slot as usize].seq == entry.seq
-                && self.in_flight[slot as usize].live
+                && self.traffic[slot].seq == entry.seq
+                && self.traffic[slot].live
             {
-                self.follow_ups.push_back(FollowUp::Lose { id: self.in_flight[slot as usize].id, slot });
+                self.script.follow_ups.push_back(FollowUp::Lose { id: self.traffic[slot].id, slot });
             }
         }
-        let state = &mut self.nodes[node.index()];
-        (state.up, state.paused, state.writing) = (false, false, None);
-        state.led_at_crash = state.leads;
-        state.timers = Default::default();
-        for (effect, _) in state.outbox.drain(..) {
+        self.nodes[node].crash();
+        for effect in self.nodes[node].disk.cancel_write() {
             if let Effect::Send { slot, .. } = effect {
                 self.cluster.discard(slot);
             }
         }
-        self.end_leadership(node);
+        self.nodes.end_leadership(node, self.now);
         self.observe(&Observation::Crashed { node });
-        let is_quorum = |nodes: NodeSet| nodes.intersection(self.members).len() >= self.quorum();
+        let is_quorum = |nodes: NodeSet| nodes.intersection(self.members()).len() >= self.quorum();
         if self.scenario.protocol.liveness_condition.majority() && !is_quorum(self.recovered()) {
             let by = if is_quorum(self.up()) { "crash while another node recovers" } else { "crash" };
             self.break_assumption(Assumption::MajorityUp, by);
@@ -59,26 +56,26 @@ impl World {
     }
 
     pub(super) fn restart(&mut self, node: NodeId, disk_lost: bool) {
-        if self.nodes[node.index()].up || node.index() >= self.script.started {
+        if self.nodes[node].up || node.index() >= self.script.started {
             return;
         }
-        self.note_disturbance();
+        self.disturbances.note_fault(self.now);
         if !disk_lost {
             return self.start_again(node, false, self.events);
         }
-        self.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
+        self.script.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
         self.fault(EventKind::Wipe, node, node, 0);
         self.cluster.wipe(node);
         // Nothing is assumed of a liar.
         if !self.lying.contains(node) {
-            self.wiped.insert(node);
+            self.disks.note_wiped(node);
             self.break_assumption(Assumption::StableStorage, "restart with the disk lost");
         }
     }
 
     /// Restarts `node`, from its disk or from nothing.
     pub(super) fn start_again(&mut self, node: NodeId, disk_lost: bool, cause: u32) {
-        self.applications[node.index()] = Application::new(self.clients.machine());
+        self.applications[node] = Application::new(self.clients.machine());
         self.observe(&Observation::Restarted { node, disk_lost });
         self.boot(node, true, cause);
         self.mark(node, MilestoneKind::Fault);
@@ -88,9 +85,9 @@ impl World {
     }
 
     pub(super) fn pause(&mut self, node: NodeId) {
-        if self.nodes[node.index()].is_running() {
+        if self.nodes[node].is_running() {
             self.fault(EventKind::Pause, node, node, 0);
-            self.nodes[node.index()].paused = true;
+            self.nodes[node].paused = true;
             if self.network.config().model == Model::Synchronous {
                 self.break_assumption(Assumption::StepsWithinDelta, "pause");
             }
@@ -98,15 +95,15 @@ impl World {
     }
 
     pub(super) fn resume(&mut self, node: NodeId) {
-        if !self.nodes[node.index()].paused {
+        if !self.nodes[node].paused {
             return;
         }
         self.fault(EventKind::Resume, node, node, 0);
-        self.nodes[node.index()].paused = false;
+        self.nodes[node].paused = false;
         self.observe(&Observation::Resumed { node });
-        for entry in std::mem::take(&mut self.nodes[node.index()].inbox) {
+        for entry in std::mem::take(&mut self.nodes[node].inbox) {
             if let Due::Timer { timer, .. } = entry.due {
-                self.nodes[node.index()].timers[usize::from(timer)].queued_at = self.now;
+                self.nodes[node].timers[usize::from(timer)].queued_at = self.now;
             }
             self.queue.push(self.now, entry.seq, entry.due);
         }
@@ -127,16 +124,16 @@ impl World {
         }
         let now = self.now;
 
-        self.nodes[node.index()].clock.skew(now, by_us, ppm);
+        self.nodes[node].clock.skew(now, by_us, ppm);
         if by_us < 0 {
-            self.set_back_until = self.set_back_until.max(now) + by_us.unsigned_abs();
+            self.disturbances.note_clock_set_back(now, by_us.unsigned_abs());
         }
         if by_us != 0 {
             self.note_momentary(LapseCause::Clock(node));
         }
-        for timer in 0..self.nodes[node.index()].timers.len() {
-            let clock = self.nodes[node.index()].clock;
-            let armed = &mut self.nodes[node.index()].timers[timer];
+        for timer in 0..self.nodes[node].timers.len() {
+            let clock = self.nodes[node].clock;
+            let armed = &mut self.nodes[node].timers[timer];
             if armed.on && model != Model::Asynchronous {
                 armed.at = clock.when(armed.local, now);
                 self.arm(node, timer as u8);

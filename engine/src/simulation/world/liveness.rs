@@ -13,9 +13,9 @@
 //! [`LivenessCondition`] says what a quorum is for a protocol. If a flag is off that [`Setting::partial_cuts`] marks, no
 //! message may pass between the quorum and the other nodes.
 
-use super::network::Network;
-use super::world::World;
+use super::World;
 use crate::protocol::*;
+use crate::simulation::network::Network;
 use std::cmp::Reverse;
 
 impl World {
@@ -88,12 +88,12 @@ impl World {
 
     /// Returns the nodes that are up and not paused.
     pub(crate) fn running(&self) -> NodeSet {
-        NodeId::all(self.nodes.len()).filter(|node| self.nodes[node.index()].is_running()).collect()
+        self.nodes.running()
     }
 
     /// Returns the running members that do not lie.
     pub(super) fn running_members(&self) -> NodeSet {
-        self.honest(self.running()).intersection(self.members)
+        self.honest(self.running()).intersection(self.members())
     }
 
     /// Returns the largest group of nodes in `up` with a node that reaches all of them.

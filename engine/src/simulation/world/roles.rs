@@ -1,6 +1,6 @@
 //! Steps and conditions that name a node by its role: `"leader"` or `"follower"`.
 
-use super::world::World;
+use super::World;
 use crate::protocol::{NodeId, NodeSet};
 use crate::scenario::condition::NodeState;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
@@ -10,15 +10,11 @@ impl World {
     /// role that it had. Of several leaders, the one with the highest epoch is meant, and of several followers the first.
     pub fn node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, &'static str> {
         let mut nodes = NodeId::all(self.nodes.len()).filter(|node| match state {
-            NodeState::Up => self.nodes[node.index()].up && (name == LEADER || !self.paused(*node)),
-            NodeState::Crashed => !self.nodes[node.index()].up,
+            NodeState::Up => self.nodes[*node].up && (name == LEADER || !self.paused(*node)),
+            NodeState::Crashed => !self.nodes[*node].up,
             NodeState::Paused => self.paused(*node),
         });
-        let epoch = |node: &NodeId| {
-            let node = &self.nodes[node.index()];
-            let leadership = if node.up { node.leads } else { node.led_at_crash };
-            leadership.map(|place| self.leaderships[place].epoch)
-        };
+        let epoch = |node: &NodeId| self.nodes.led_epoch(*node);
         let (no_leader, no_follower) = match state {
             NodeState::Up => ("no node leads", "no running node follows"),
             NodeState::Crashed => ("no leader has crashed", "no follower has crashed"),

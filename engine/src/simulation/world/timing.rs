@@ -1,7 +1,7 @@
 //! The assumptions about time on which progress rests: timeouts that outlast the delays of the network and the disks. They
 //! follow from the scenario alone, so a run that breaks one does so from its start.
 
-use super::world::World;
+use super::World;
 use crate::protocol::{Deadline, SettingKind, SettingValue};
 use crate::scenario::Model;
 

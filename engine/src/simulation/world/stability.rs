@@ -4,46 +4,15 @@
 //! has not reached that time yet. So `destabilize` makes GST unknown, `stabilize` sets it to the present, and everything
 //! that depends on GST follows: losses, the ledger of assumptions, the bound on liveness, and quiescence.
 
-use super::network::{InFlight, Network};
-use super::trace::{EventKind, MessageStatus};
-use super::types::Period;
-use super::world::World;
+use super::World;
 use crate::protocol::NodeId;
 use crate::scenario::{Lateness, Model, Step, Verb};
+use crate::simulation::network::InFlight;
+use crate::simulation::trace::{EventKind, MessageStatus};
+use crate::simulation::types::Period;
 
 /// Stands for a time that is not known yet. Delays can be added to it without an overflow.
 pub(super) const UNKNOWN: u64 = u64::MAX / 2;
-
-impl Network {
-    /// Returns the delays that a `destabilize` step has set, until a `stabilize` step ends them.
-    pub fn lateness(&self) -> Option<Lateness> {
-        self.lateness
-    }
-
-    /// Returns the longest delay of a message that is on time, µs: Δ. The asynchronous model has no bound, and there it is
-    /// twice the usual delay.
-    pub fn late_after(&self) -> u64 {
-        match self.config.model {
-            Model::Asynchronous => 2 * self.usual_delay(),
-            _ => self.config.delta_us,
-        }
-    }
-
-    /// Returns Δ, or in the asynchronous model the delay within which most messages arrive, µs.
-    pub(super) fn usual_delay(&self) -> u64 {
-        match self.config.model {
-            Model::Asynchronous => self.config.min_us + self.usual_tail(),
-            _ => self.config.delta_us,
-        }
-    }
-
-    /// Draws whether a message that is sent now is late, and if so returns the time of its arrival.
-    #[inline]
-    pub(super) fn draw_late(&mut self, now: u64) -> Option<u64> {
-        let Lateness { share_ppm, min_us, max_us } = self.lateness?;
-        self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us))
-    }
-}
 
 impl World {
     /// Executes a `destabilize` step.
@@ -98,7 +67,7 @@ impl World {
             NodeId::all(nodes).for_each(|from| self.network.forget_arrivals(from, to));
         }
         for (slot, InFlight { id, from, to, arrives_at, .. }) in messages {
-            let at = self.withheld_until(id).unwrap_or_else(|| {
+            let at = self.withholding.until(id, self.now).unwrap_or_else(|| {
                 let (least, most) = (self.network.config.min_us, self.network.usual_delay());
                 arrives_at.min(now + self.network.random.within(least, most) + self.network.slowness(from, to))
             });
@@ -153,14 +122,14 @@ impl World {
         (gst != UNKNOWN).then_some(gst)
     }
 
-    /// Returns whether a message in flight is due later than [`Network::late_after`] allows. It may not have been in flight
+    /// Returns whether a message in flight is due later than [`late_after`](crate::simulation::Network::late_after) allows. It may not have been in flight
     /// for that long yet. Under a manual scheduler no message is late.
     pub fn is_late(&self, flight: &InFlight) -> bool {
         let arrives_at = if flight.held { self.now } else { flight.arrives_at };
         !self.network.manual() && arrives_at.saturating_sub(flight.sent_at) > self.network.late_after()
     }
 
-    /// Returns whether message `id` has been in flight for longer than [`Network::late_after`], up to its arrival or up to
+    /// Returns whether message `id` has been in flight for longer than [`late_after`](crate::simulation::Network::late_after), up to its arrival or up to
     /// now. The time in which it waited for a paused node counts. It needs the trace.
     pub fn was_late(&self, id: u32) -> bool {
         let Some(message) = self.trace.messages.get(id as usize) else { return false };
@@ -176,7 +145,7 @@ impl World {
     /// Returns what the clock of `node` shows at the time `at`, µs, and by how many parts per million it runs fast. `None` in
     /// the asynchronous model, which has no clocks. A time before the last event counts as the time of that event.
     pub fn clock(&self, node: NodeId, at: u64) -> Option<(u64, i32)> {
-        let clock = self.nodes[node.index()].clock;
+        let clock = self.nodes[node].clock;
         (self.network.config.model != Model::Asynchronous).then(|| (clock.local(at.max(self.now)), clock.ppm()))
     }
 }

@@ -1,9 +1,9 @@
 //! `expect` steps, and what conditions over time ask of a run.
 
-use super::types::EndReason;
-use super::world::{Judge, World};
+use super::{Judge, World};
 use crate::protocol::NodeId;
 use crate::scenario::{Condition, Verb};
+use crate::simulation::types::EndReason;
 
 impl World {
     /// Sets the function that judges `expect` steps. Without one they are skipped.
@@ -13,7 +13,7 @@ impl World {
 
     /// Returns the same run before its first event. Its `expect` steps are skipped.
     pub fn at_start(&self) -> Result<World, String> {
-        let mut world = World::new(self.scenario.clone(), self.interventions.clone(), self.options)?;
+        let mut world = World::new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
         if let Some(adversary) = self.adversary() {
             world.consult(adversary);
         }

@@ -1,18 +1,18 @@
 //! What a world tells about itself, and the judgement of its properties.
 
-use super::application::{Application, FIRST_ONE_SHOT};
-use super::clients::Clients;
-use super::network::{InFlight, Network};
-use super::trace::Trace;
-use super::types::{EndReason, LeadershipInterval, MessageCounts};
-use super::values::{Values, letters};
-use super::world::World;
+use super::World;
 use crate::erased::cluster::Cluster;
 use crate::erased::program::ProgramFailure;
 use crate::persistent_vec::PersistentVec;
 use crate::properties::{AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
 use crate::protocol::*;
 use crate::scenario::Scenario;
+use crate::simulation::application::{Application, FIRST_ONE_SHOT};
+use crate::simulation::clients::Clients;
+use crate::simulation::network::{InFlight, Network};
+use crate::simulation::trace::Trace;
+use crate::simulation::types::{EndReason, LeadershipInterval, MessageCounts};
+use crate::simulation::values::{Values, letters};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -28,7 +28,7 @@ impl World {
     pub fn properties(&self, stalled: Option<&str>) -> Vec<Property> {
         let conditions = self.conditions(stalled);
         let mut properties = self.judged(&conditions);
-        let all = self.honest(self.up()).intersection(self.members);
+        let all = self.honest(self.up()).intersection(self.configuration.members);
         if all != conditions.must_deliver {
             // A node that is cut off or paused is owed nothing for now, but what it lacks is still pending.
             for (property, for_all) in properties.iter_mut().zip(self.judged(&self.unowed(conditions))) {
@@ -62,7 +62,7 @@ impl World {
             let own = self.application(node);
             // A liar can make a node skip a command of a client. The node then takes it for an old one.
             let exact: Option<BTreeSet<Command>> =
-                (!self.lying.is_empty()).then(|| own.delivered.iter().map(|delivery| delivery.command).collect());
+                (!self.lying().is_empty()).then(|| own.delivered.iter().map(|delivery| delivery.command).collect());
             let has = |command| exact.as_ref().map_or_else(|| own.knows(command), |exact| exact.contains(&command));
             nodes.iter().find_map(|other| {
                 let mut applied = self.application(other).delivered.iter().filter(|delivery| delivery.applied);
@@ -179,22 +179,22 @@ impl World {
 
     /// All intervals in which a node believed that it leads.
     pub fn leaderships(&self) -> &PersistentVec<LeadershipInterval> {
-        &self.leaderships
+        self.nodes.leaderships()
     }
 
     /// The present leadership of `node`, if it believes that it leads.
     pub fn leadership(&self, node: NodeId) -> Option<&LeadershipInterval> {
-        self.nodes[node.index()].leads.and_then(|place| self.leaderships.get(place))
+        self.nodes.leadership(node)
     }
 
     /// The message counts, by kind.
     pub fn message_counts(&self) -> &[MessageCounts] {
-        &self.message_counts
+        self.traffic.counts()
     }
 
     /// The application on `node`.
     pub fn application(&self, node: NodeId) -> &Application {
-        &self.applications[node.index()]
+        &self.applications[node]
     }
 
     /// The clients.
@@ -204,7 +204,7 @@ impl World {
 
     /// The nodes that are up.
     pub fn up(&self) -> NodeSet {
-        NodeId::all(self.nodes.len()).filter(|node| self.nodes[node.index()].up).collect()
+        self.nodes.up()
     }
 
     /// Whether `node` has started. Nodes start in the first events of a run.
@@ -220,43 +220,37 @@ impl World {
 
     /// The members of the cluster by the last committed change; all nodes, if the membership never changes.
     pub fn members(&self) -> NodeSet {
-        self.members
+        self.configuration.members
     }
 
     /// Whether `node` is paused.
     pub fn paused(&self, node: NodeId) -> bool {
-        self.nodes[node.index()].paused
+        self.nodes[node].paused
     }
 
     /// The messages in flight with their slots, in no particular order.
     pub fn in_flight(&self) -> impl Iterator<Item = (u32, &InFlight)> {
-        (0..).zip(&self.in_flight).filter(|(_, flight)| flight.live)
+        self.traffic.in_flight()
     }
 
     /// The messages in flight that are `wanted`, with their slots, in the order in which they were sent.
     pub fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
-        let wanted = self.in_flight().filter(|(_, flight)| wanted(flight));
-        let mut messages: Vec<(u32, u32)> = wanted.map(|(slot, flight)| (flight.id, slot)).collect();
-        messages.sort_unstable();
-        messages.into_iter().map(|(_, slot)| (slot, &self.in_flight[slot as usize]))
+        self.traffic.oldest_first(wanted)
     }
 
     /// What the message in `slot` is for and what it carries. See [`World::in_flight`] for the slots.
     pub fn message_contents(&self, slot: u32) -> Contents {
-        self.cluster.message_contents(self.in_flight[slot as usize].from, slot)
+        self.cluster.message_contents(self.traffic[slot].from, slot)
     }
 
     /// The armed timers of `node`: index, time of arming, and time of firing, µs.
     pub fn timers(&self, node: NodeId) -> impl Iterator<Item = (u8, u64, u64)> {
-        (0..)
-            .zip(&self.nodes[node.index()].timers)
-            .filter(|(_, armed)| armed.on)
-            .map(|(i, armed)| (i, armed.since, armed.at))
+        (0..).zip(&self.nodes[node].timers).filter(|(_, armed)| armed.on).map(|(i, armed)| (i, armed.since, armed.at))
     }
 
     /// The effects of `node` that wait for its disk, in order.
     pub fn outbox(&self, node: NodeId) -> impl Iterator<Item = &Effect> {
-        self.nodes[node.index()].outbox.iter().map(|(effect, _)| effect)
+        self.nodes[node].disk.outbox.iter().map(|(effect, _)| effect)
     }
 
     /// The index of the next step of the script.
@@ -266,34 +260,49 @@ impl World {
 
     /// Whether the disk of `node` is writing.
     pub fn writing(&self, node: NodeId) -> bool {
-        self.nodes[node.index()].writing.is_some()
+        self.nodes[node].disk.is_writing()
     }
 
     /// Whether only manual steps can continue the run: the script is done, no disk is writing, and every message in
     /// flight is held or waits at a paused node.
     pub fn only_manual_steps_left(&self) -> bool {
         self.script.done(&self.scenario)
-            && self.nodes.iter().all(|node| node.writing.is_none())
+            && self.nodes.iter().all(|node| !node.disk.is_writing())
             && self.in_flight().all(|(_, flight)| flight.held || self.paused(flight.to))
     }
 
     /// The time of the last fault or other disturbance, µs. Progress is owed from then on.
     pub fn stable_since(&self) -> u64 {
-        self.stable_since
+        self.disturbances.stable_since
     }
 
     /// The time of the last delivery or election, µs.
     pub fn progress_at(&self) -> u64 {
-        self.progress_at
+        self.progress.last_at
+    }
+
+    /// Returns the time of the last new command, µs: the first delivery of a command in a log, and any delivery elsewhere.
+    pub(crate) fn advanced_at(&self) -> u64 {
+        self.progress.advanced_at
+    }
+
+    /// Returns the last three times at which a fault has happened or ended, µs, the oldest first; 0 where there were fewer.
+    pub(crate) fn last_faults(&self) -> [u64; 3] {
+        self.disturbances.last_faults
+    }
+
+    /// Returns the nodes that have lost a disk.
+    pub(crate) fn wiped(&self) -> NodeSet {
+        self.disks.wiped()
     }
 
     /// How many epochs have begun since the last delivery. Only epochs that are higher than all before count.
     pub fn epochs_without_delivery(&self) -> u64 {
-        self.epochs_without_delivery
+        self.progress.epochs_without_delivery
     }
 
     /// The highest position that any node has delivered.
     pub fn frontier(&self) -> u64 {
-        self.frontier
+        self.progress.frontier
     }
 }

@@ -1,6 +1,6 @@
 //! The [liars](crate::protocol::liars) of a run: when they begin, and what the run then promises.
 
-use super::world::World;
+use super::World;
 use crate::protocol::liars::Liars;
 use crate::protocol::{NodeId, NodeSet};
 use crate::scenario::Scenario;
@@ -66,42 +66,72 @@ fn counted_liars(count: usize) -> String {
     format!("{count} {}", if count == 1 { "Byzantine node" } else { "Byzantine nodes" })
 }
 
+/// The liars of a run.
+#[derive(Clone)]
+pub(super) struct Lying {
+    /// The liars of the scenario, and those that lie by now.
+    liars: Liars,
+    nodes: NodeSet,
+    no_honest_quorum: Option<NoHonestQuorum>,
+}
+
+impl Lying {
+    pub fn new(liars: Liars) -> Self {
+        Lying { liars, nodes: NodeSet::default(), no_honest_quorum: None }
+    }
+
+    /// Returns whether `node` lies by now.
+    pub fn contains(&self, node: NodeId) -> bool {
+        self.nodes.contains(node)
+    }
+
+    /// Lets the liars begin once it is time. Returns whether they begin now.
+    #[inline]
+    fn begin_if_due(&mut self, now: u64) -> bool {
+        let begins = self.nodes != self.liars.nodes && now >= self.liars.from_us;
+        if begins {
+            self.nodes = self.liars.nodes;
+        }
+        begins
+    }
+}
+
 impl World {
     /// Returns the liars of the scenario, also before they begin to lie.
     pub fn liars(&self) -> &Liars {
-        &self.liars
+        &self.lying.liars
     }
 
     /// Returns the nodes that lie by now.
     pub fn lying(&self) -> NodeSet {
-        self.lying
+        self.lying.nodes
     }
 
     /// Returns the assumption about liars that the run has broken, if there are more than the protocol tolerates.
     pub fn too_many_liars(&self) -> Option<TooManyLiars> {
-        TooManyLiars::among(&self.scenario, self.lying.len(), self.liars.from_us)
+        TooManyLiars::among(&self.scenario, self.lying.nodes.len(), self.lying.liars.from_us)
     }
 
     /// Returns the assumption that the run has broken, if the protocol tolerates its liars, but not together with its crashes.
     pub fn no_honest_quorum(&self) -> Option<&NoHonestQuorum> {
-        self.no_honest_quorum.as_ref()
+        self.lying.no_honest_quorum.as_ref()
     }
 
     /// Returns the number of honest nodes that are down, if that number and a tolerable number of liars leave no quorum.
     fn crashes_beside_liars(&self) -> Option<usize> {
-        if self.lying.is_empty() || self.too_many_liars().is_some() {
+        if self.lying.nodes.is_empty() || self.too_many_liars().is_some() {
             return None;
         }
-        let down = NodeId::all(self.nodes.len()).filter(|node| self.started(*node) && !self.nodes[node.index()].up);
+        let down = NodeId::all(self.nodes.len()).filter(|node| self.started(*node) && !self.nodes[*node].up);
         let crashes = self.honest(down.collect()).len();
-        (self.nodes.len() - self.lying.len() - crashes < self.quorum()).then_some(crashes)
+        (self.nodes.len() - self.lying.nodes.len() - crashes < self.quorum()).then_some(crashes)
     }
 
     /// Records that too few nodes have been honest and up since `at_us`, if that happens for the first time.
     pub(super) fn watch_honest_quorum(&mut self, at_us: u64) {
-        let (None, Some(crashes)) = (&self.no_honest_quorum, self.crashes_beside_liars()) else { return };
-        let (liars, noun) = (counted_liars(self.lying.len()), if crashes == 1 { "crash" } else { "crashes" });
-        self.no_honest_quorum = Some(NoHonestQuorum {
+        let (None, Some(crashes)) = (&self.lying.no_honest_quorum, self.crashes_beside_liars()) else { return };
+        let (liars, noun) = (counted_liars(self.lying.nodes.len()), if crashes == 1 { "crash" } else { "crashes" });
+        self.lying.no_honest_quorum = Some(NoHonestQuorum {
             sentence: "A quorum is honest and up.",
             breach: "too few nodes are honest and up",
             by: format!("{liars} and {crashes} {noun} among {} nodes", self.nodes.len()),
@@ -123,16 +153,15 @@ impl World {
 
     /// Returns those of `nodes` that do not lie.
     pub(crate) fn honest(&self, nodes: NodeSet) -> NodeSet {
-        nodes.difference(self.lying)
+        nodes.difference(self.lying.nodes)
     }
 
     /// Gives each liar that is up its second face, once it is time.
     #[inline]
     pub(super) fn let_liars_lie(&mut self) {
-        if self.lying != self.liars.nodes && self.now >= self.liars.from_us {
-            self.lying = self.liars.nodes;
-            self.lying.iter().for_each(|liar| self.cluster.begin_to_lie(liar));
-            self.watch_honest_quorum(self.liars.from_us.max(self.last_faults[2]));
+        if self.lying.begin_if_due(self.now) {
+            self.lying.nodes.iter().for_each(|liar| self.cluster.begin_to_lie(liar));
+            self.watch_honest_quorum(self.lying.liars.from_us.max(self.disturbances.last_faults[2]));
         }
     }
 }

@@ -1,21 +1,23 @@
 //! Executes the effects of a handler in their order. A disk write holds back the effects behind it.
 
-use super::network::{InFlight, Transmission};
-use super::queue::Due;
-use super::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
-use super::types::{Armed, LapseCause, LeadershipInterval};
-use super::world::World;
+use super::World;
+use super::membership::Configuration;
 use crate::erased::cluster::Input;
 use crate::properties::{Assumption, Observation};
 use crate::protocol::*;
 use crate::scenario::Model;
+use crate::simulation::network::{InFlight, Transmission};
+use crate::simulation::nodes::Armed;
+use crate::simulation::queue::Due;
+use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
+use crate::simulation::types::LapseCause;
 
 impl World {
     pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {
         match *effect {
             Effect::Send { to, slot, kind } => self.send(node, to, slot, kind, event),
             Effect::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
-            Effect::CancelTimer(timer) => self.nodes[node.index()].timers[usize::from(timer)].on = false,
+            Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].on = false,
             Effect::Persist => self.persist(node, event),
             Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.lying.contains(node) => {}
             Effect::Deliver { position, command } => self.deliver(node, position, command, true),
@@ -23,43 +25,34 @@ impl World {
             Effect::Observe(fact) => self.fact(node, fact),
             Effect::Redirect { command, to } => self.redirect(node, command, to),
             Effect::Reply(command) => {
-                if let Some(reply) = self.applications[node.index()].replied(command) {
+                if let Some(reply) = self.applications[node].replied(command) {
                     self.answer(node, command, reply);
                 }
             }
             Effect::Answer(command) => {
-                let reply = self.applications[node.index()].read(command, &self.values);
+                let reply = self.applications[node].read(command, &self.values);
                 self.answer(node, command, reply);
             }
-            Effect::TakeSnapshot(position) => {
-                let application = self.applications[node.index()].clone();
-                debug_assert_eq!(application.position, position, "{node} takes a snapshot of what it delivered");
-                self.snapshots.push((SnapshotRef { taken_by: node, position }, application));
-            }
+            Effect::TakeSnapshot(position) => self.applications.take_snapshot(node, position),
             Effect::InstallSnapshot(snapshot) => {
-                let kept = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
-                let (_, application) = kept.expect("a snapshot that was taken");
-                self.applications[node.index()] = application.clone();
+                self.applications.install_snapshot(node, snapshot);
                 self.observe(&Observation::SnapshotInstalled { node, from: snapshot });
             }
         }
     }
 
     fn persist(&mut self, node: NodeId, event: u32) {
-        let disk = self.scenario.disk;
-        if disk.max_us == 0 {
+        if self.disks.are_instant() {
             return self.make_durable(node, event);
         }
-        self.nodes[node.index()].outbox.push((Effect::Persist, event));
+        self.nodes[node].disk.outbox.push((Effect::Persist, event));
         self.start_write(node);
     }
 
     /// Completes the oldest write of `node`, which the handler of the event `handler` has asked for.
     fn make_durable(&mut self, node: NodeId, handler: u32) {
         self.cluster.written(node);
-        if self.applied.is_some() {
-            self.notes.durable.push(handler);
-        }
+        self.notes.note_durable(handler);
     }
 
     /// Returns the fields of the message in `slot`, as text if its protocol has no data.
@@ -74,13 +67,12 @@ impl World {
 
     /// Returns the first event whose effects wait for the disk of `node`.
     pub(crate) fn oldest_waiting(&self, node: NodeId) -> Option<u32> {
-        self.nodes[node.index()].outbox.first().map(|(_, event)| *event)
+        self.nodes[node].disk.oldest_waiting()
     }
 
     /// Starts a write for everything that waits for the disk (group commit).
     fn start_write(&mut self, node: NodeId) {
-        let disk = self.scenario.disk;
-        let at = self.now + self.disk_random.within(disk.min_us, disk.max_us);
+        let at = self.now + self.disks.draw_duration();
         let config = self.network.config();
         if config.model == Model::Synchronous && at > self.now + config.delta_us {
             self.break_assumption(Assumption::StepsWithinDelta, "a disk write that took longer than Δ");
@@ -89,23 +81,21 @@ impl World {
             }
         }
         let seq = self.queue.add(at, Due::Written { node: node.0 });
-        let state = &mut self.nodes[node.index()];
-        (state.writing, state.covered) = (Some(seq), state.outbox.len());
+        self.nodes[node].disk.start_write(seq);
     }
 
     /// The disk of `node` has finished a write: executes the effects that waited for it.
     pub(super) fn written(&mut self, node: NodeId) {
-        let state = &mut self.nodes[node.index()];
-        state.writing.take().expect("a write under way");
-        let covered = state.covered;
-        let mut outbox = std::mem::take(&mut state.outbox);
-        let cause = outbox.first().map_or(0, |(_, event)| *event);
+        let disk = &mut self.nodes[node].disk;
+        let covered = disk.finish_write();
+        let cause = disk.oldest_waiting().unwrap_or(0);
+        let mut outbox = std::mem::take(&mut disk.outbox);
         self.event(EventKind::Write, node, node, 0, 0, cause);
         for (done, (effect, event)) in outbox.iter().enumerate() {
             match effect {
                 Effect::Persist if done >= covered => {
                     outbox.drain(..done);
-                    self.nodes[node.index()].outbox = outbox;
+                    self.nodes[node].disk.outbox = outbox;
                     return self.start_write(node);
                 }
                 Effect::Persist => self.make_durable(node, *event),
@@ -113,13 +103,13 @@ impl World {
             }
         }
         outbox.clear();
-        self.nodes[node.index()].outbox = outbox;
+        self.nodes[node].disk.outbox = outbox;
     }
 
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, handler: u32) {
-        self.message_counts[usize::from(kind)].sent += 1;
-        if self.applied.is_some() {
-            self.sent_contents.push((self.messages, self.cluster.message_contents(from, slot)));
+        self.traffic.counts_mut(kind).sent += 1;
+        if self.notes.is_active() {
+            self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
             self.notes.sent.push((handler, self.message_data(slot), self.cluster.message_face(slot)));
         }
         match self.network.transmit(self.now, from, to) {
@@ -127,7 +117,7 @@ impl World {
                 let blocked = self.network.blocked(from, to);
                 self.record_message(from, to, slot, kind, MessageStatus::LostAtOnce);
                 self.cluster.discard(slot);
-                self.message_counts[usize::from(kind)].dropped += 1;
+                self.traffic.counts_mut(kind).dropped += 1;
                 if blocked {
                     self.lost_by_cut();
                 } else if self.network.in_order() {
@@ -151,8 +141,7 @@ impl World {
     /// Adds a message to the trace and returns its id.
     #[inline]
     fn record_message(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, status: MessageStatus) -> u32 {
-        let id = self.messages;
-        self.messages += 1;
+        let id = self.traffic.assign_id();
         if self.options.trace {
             let sent = self.events.saturating_sub(1);
             let ended = if status == MessageStatus::InFlight { MessageRecord::IN_FLIGHT } else { sent };
@@ -170,24 +159,17 @@ impl World {
         let seq = if held { 0 } else { self.queue.add(at, Due::Arrival { slot }) };
         let sent = self.events.saturating_sub(1);
         let flight = InFlight { id, from, to, kind, live: true, held, sent_at: self.now, arrives_at: at, sent, seq };
-        let index = slot as usize;
-        // Messages that wait for a disk have slots as well, and later messages can be sent before them.
-        while self.in_flight.len() <= index {
-            self.in_flight.push(InFlight { live: false, ..flight });
-        }
-        self.in_flight[index] = flight;
-        if held {
-            self.held.insert((id, slot), ());
-        } else if self.withholding.active {
+        self.traffic.insert(slot, flight);
+        if !held && self.withholding.is_active() {
             self.withhold(slot);
         }
     }
 
     /// Delivers the message in `slot`, or loses it if its receiver is down or unreachable.
     pub(super) fn arrive(&mut self, slot: u32) {
-        let InFlight { id, from, to, kind, sent, .. } = self.in_flight[slot as usize];
-        if !self.nodes[to.index()].up || self.network.blocked(from, to) {
-            if self.nodes[to.index()].up {
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
+        if !self.nodes[to].up || self.network.blocked(from, to) {
+            if self.nodes[to].up {
                 self.lost_by_cut();
             }
             self.lose(slot, EventKind::Lose);
@@ -195,11 +177,11 @@ impl World {
             return;
         }
         self.check_delay(slot);
-        self.in_flight[slot as usize].live = false;
+        self.traffic[slot].live = false;
         if self.network.overtakes(from, to, id) {
             self.break_assumption(Assumption::FifoLinks, "a message that overtook another");
         }
-        self.message_counts[usize::from(kind)].delivered += 1;
+        self.traffic.counts_mut(kind).delivered += 1;
         let event = self.event(EventKind::Arrive, to, from, kind, id, sent);
         if self.options.trace {
             self.trace.end(id, event, MessageStatus::Arrived);
@@ -209,10 +191,10 @@ impl World {
 
     /// Loses the message in `slot`, in an event of its own.
     pub(super) fn lose(&mut self, slot: u32, what: EventKind) {
-        let InFlight { id, from, to, kind, sent, .. } = self.in_flight[slot as usize];
-        self.in_flight[slot as usize].live = false;
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
+        self.traffic[slot].live = false;
         self.cluster.discard(slot);
-        self.message_counts[usize::from(kind)].dropped += 1;
+        self.traffic.counts_mut(kind).dropped += 1;
         let event = self.event(what, to, from, kind, id, sent);
         if self.options.trace {
             self.trace.end(id, event, MessageStatus::Lost);
@@ -243,11 +225,11 @@ impl World {
 
     /// Records a broken assumption if the message took longer than the model allows.
     pub(super) fn check_delay(&mut self, slot: u32) {
-        let flight = self.in_flight[slot as usize];
+        let flight = self.traffic[slot];
         if let Some((assumption, _)) = self.overdue(&flight) {
             let reached = self.reached(&flight);
             self.break_assumption(assumption, "a message that took longer than Δ");
-            self.stable_since = self.now;
+            self.disturbances.restart_deadline(self.now);
             self.note_late(&flight, reached);
         }
     }
@@ -256,7 +238,7 @@ impl World {
         let span = self.timer_random.within(min, max);
         let asynchronous = self.network.config().model == Model::Asynchronous;
         let steady = asynchronous && self.has_steady_timers();
-        let state = &mut self.nodes[node.index()];
+        let state = &mut self.nodes[node];
         let (local, at) = if steady {
             (self.now + span, self.now + span)
         } else if asynchronous {
@@ -276,7 +258,7 @@ impl World {
 
     /// Fires a timer of a running node.
     pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
-        let armed = &mut self.nodes[node.index()].timers[usize::from(timer)];
+        let armed = &mut self.nodes[node].timers[usize::from(timer)];
         debug_assert!(armed.on);
         armed.on = false;
         armed.queued = 0;
@@ -287,19 +269,15 @@ impl World {
 
     fn deliver(&mut self, node: NodeId, position: u64, command: Command, checked: bool) {
         let event = self.events.saturating_sub(1);
-        let application = &mut self.applications[node.index()];
+        let application = &mut self.applications[node];
         let known = checked && application.knows(command);
         let (outcome, repeat) = application.deliver(event, position, command, known, &self.values);
-        let is_new = position > self.frontier && !repeat && !command.is_noop();
-        if is_new || self.clients.problem != Problem::Replication {
-            self.advanced_at = self.now;
-        }
-        if position > self.frontier {
-            self.frontier = position;
+        let is_first = position > self.progress.frontier;
+        let is_new = is_first && !repeat && !command.is_noop();
+        self.progress.note_delivery(self.now, position, is_new || self.clients.problem != Problem::Replication);
+        if is_first {
             self.mark(node, MilestoneKind::Delivered { position });
         }
-        self.progress_at = self.now;
-        self.epochs_without_delivery = 0;
         if self.options.trace {
             self.trace.delivered(node, position, command.value.0);
         }
@@ -310,32 +288,20 @@ impl World {
     fn fact(&mut self, node: NodeId, fact: Fact) {
         match fact {
             Fact::Leads { epoch } => {
-                self.end_leadership(node);
-                self.nodes[node.index()].leads = Some(self.leaderships.len());
-                self.leaderships.push(LeadershipInterval { node, epoch, from: self.now, to: None });
-                self.progress_at = self.now;
+                self.nodes.begin_leadership(node, epoch, self.now);
+                self.progress.note_election(self.now);
                 self.mark(node, MilestoneKind::Elected { epoch });
             }
-            Fact::StepsDown => self.end_leadership(node),
+            Fact::StepsDown => self.nodes.end_leadership(node, self.now),
             Fact::Late => self.break_assumption(Assumption::WithinItsRound, "a message that came too late"),
-            Fact::Epoch { epoch } if epoch > self.highest_epoch => {
-                self.highest_epoch = epoch;
-                self.epochs_without_delivery += 1;
-                self.epoch_at = self.now;
-            }
-            Fact::Members { position, members } if position > self.members_position => {
-                (self.members, self.members_position) = (members, position);
+            Fact::Epoch { epoch } => self.progress.note_epoch(self.now, epoch),
+            Fact::Members { position, members } if position > self.configuration.position => {
+                self.configuration = Configuration { members, position };
                 // A new member must make progress from now on, not from the start of the run.
-                self.stable_since = self.now;
+                self.disturbances.restart_deadline(self.now);
             }
             _ => {}
         }
         self.observe(&Observation::Fact { node, fact });
-    }
-
-    pub(super) fn end_leadership(&mut self, node: NodeId) {
-        if let Some(leadership) = self.nodes[node.index()].leads.take() {
-            self.leaderships[leadership].to = Some(self.now);
-        }
     }
 }

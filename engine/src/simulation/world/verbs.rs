@@ -1,14 +1,14 @@
 //! Executes the verbs of scripts and interventions.
 
-use super::network::InFlight;
-use super::queue::Due;
-use super::script::*;
-use super::trace::{EventKind, MilestoneKind};
-use super::world::World;
+use super::World;
 use crate::fingerprint::Digest;
 use crate::properties::Assumption;
 use crate::protocol::*;
 use crate::scenario::{Action, Count, Model, Pattern, Verb};
+use crate::simulation::network::InFlight;
+use crate::simulation::queue::Due;
+use crate::simulation::script::*;
+use crate::simulation::trace::{EventKind, MilestoneKind};
 
 impl World {
     /// The time of the script's next action, µs. `next_due` is the time of the next entry in the queue.
@@ -36,19 +36,19 @@ impl World {
 
     /// Returns whether the disk of a node that is not paused is writing.
     pub(crate) fn is_writing(&self) -> bool {
-        self.nodes.iter().any(|node| node.writing.is_some() && !node.paused)
+        self.nodes.is_writing()
     }
 
     /// Executes the next step of the script, or a part of one.
     pub(super) fn script_step(&mut self) {
         if let Some((id, slot)) = self.script.delivering.pop_front() {
-            if self.is_in_flight(id, slot) {
+            if self.traffic.contains(id, slot) {
                 self.deliver_now(slot);
             }
             return;
         }
         if self.script.settling {
-            match self.oldest_held() {
+            match self.traffic.oldest_held() {
                 Some(slot) => self.deliver_now(slot),
                 None => self.script.settling = false,
             }
@@ -78,34 +78,32 @@ impl World {
 
     pub(super) fn do_follow_up(&mut self, follow_up: FollowUp) {
         match follow_up {
-            FollowUp::Fault { id, slot, fault } if self.is_in_flight(id, slot) => self.apply_fault(slot, fault),
-            FollowUp::Lose { id, slot } if self.is_in_flight(id, slot) => self.lose(slot, EventKind::Lose),
-            FollowUp::Boot { node, cause } if !self.nodes[node.index()].up => self.start_again(node, true, cause),
+            FollowUp::Fault { id, slot, fault } if self.traffic.contains(id, slot) => self.apply_fault(slot, fault),
+            FollowUp::Lose { id, slot } if self.traffic.contains(id, slot) => self.lose(slot, EventKind::Lose),
+            FollowUp::Boot { node, cause } if !self.nodes[node].up => self.start_again(node, true, cause),
             FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } => {}
         }
     }
 
     /// Executes an intervention. An impossible one has no effect.
     pub(super) fn intervene(&mut self, action: &Action) {
-        self.plan.clear();
+        self.scheduler.discard_plan();
         match *action {
-            Action::Step(Verb::Settle) if self.oldest_held().is_none() => {}
+            Action::Step(Verb::Settle) if self.traffic.oldest_held().is_none() => {}
             Action::Step(ref verb) => drop(self.perform(verb)),
             Action::DeliverMessage { id } => {
-                if let Some(slot) = self.find(id) {
+                if let Some(slot) = self.traffic.find(id) {
                     self.deliver_now(slot);
                 }
             }
             Action::HoldMessage { id } => {
-                if let Some(slot) = self.find(id) {
+                if let Some(slot) = self.traffic.find(id) {
                     self.note_message_event(slot, EventKind::Delay);
-                    self.in_flight[slot as usize].held = true;
-                    self.in_flight[slot as usize].seq = 0;
-                    self.held.insert((id, slot), ());
+                    self.traffic.hold(slot);
                 }
             }
             Action::ReleaseMessage { id } => {
-                if let Some(slot) = self.find(id).filter(|slot| self.in_flight[*slot as usize].held) {
+                if let Some(slot) = self.traffic.find(id).filter(|slot| self.traffic[*slot].held) {
                     self.note_message_event(slot, EventKind::Delay);
                     self.schedule(slot, self.now);
                 }
@@ -118,7 +116,7 @@ impl World {
     }
 
     fn apply_fault_to(&mut self, id: u32, fault: MessageFault) {
-        if let Some(slot) = self.find(id) {
+        if let Some(slot) = self.traffic.find(id) {
             self.apply_fault(slot, fault);
         }
     }
@@ -187,7 +185,7 @@ impl World {
             Verb::StartAdversary => self.start_adversary(),
             Verb::StopAdversary => self.stop_adversary(),
             Verb::Deliver { pattern, count } => {
-                let messages = self.matching(pattern, count);
+                let messages = self.traffic.matching(pattern, count);
                 if messages.is_empty() {
                     return Err(format!("deliver: {}", self.no_match(pattern)));
                 }
@@ -195,10 +193,10 @@ impl World {
             }
             Verb::Fire { node, timer } => {
                 let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
-                if !self.nodes[node.index()].timers[usize::from(timer)].on {
+                if !self.nodes[node].timers[usize::from(timer)].on {
                     return Err(format!("fire: the {name} timer of {node} is not armed"));
                 }
-                if self.nodes[node.index()].paused {
+                if self.nodes[node].paused {
                     return Err(format!("fire: {node} is paused"));
                 }
                 self.fire_now(node, timer);
@@ -229,18 +227,7 @@ impl World {
     pub(super) fn fault(&mut self, what: EventKind, node: NodeId, peer: NodeId, data: u32) {
         self.event(what, node, peer, 0, data, self.events);
         self.mark(node, MilestoneKind::Fault);
-        self.note_disturbance();
-    }
-
-    /// Records that a fault or an intervention has disturbed the run.
-    pub(super) fn note_disturbance(&mut self) {
-        self.stable_since = self.now;
-        self.last_input_at = self.now;
-        if let [_, second, last] = self.last_faults
-            && last < self.now
-        {
-            self.last_faults = [second, last, self.now];
-        }
+        self.disturbances.note_fault(self.now);
     }
 
     /// Records that a cut breaks links that were reliable. A connection has to break first.
@@ -267,20 +254,20 @@ impl World {
     /// Applies a fault to matching messages in flight. If there are too few, it also applies to messages that are sent
     /// later, except under a manual scheduler.
     fn rule(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), String> {
-        let messages = self.matching(pattern, count);
+        let messages = self.traffic.matching(pattern, count);
         let manual = self.network.manual();
-        let left_out = self.fitting(pattern).take(pattern.skip as usize).count() as u32;
+        let left_out = self.traffic.fitting(pattern).take(pattern.skip as usize).count() as u32;
         if manual && messages.is_empty() {
             return Err(format!("{}: {}", fault.verb(), self.no_match(pattern)));
         }
         let done = messages.len() as u32;
-        self.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));
+        self.script.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));
         if let Count::Number(number) = count
             && number > done
             && !manual
         {
             self.event(EventKind::Rule, NodeId(0), NodeId(0), 0, number - done, self.events);
-            self.note_disturbance();
+            self.disturbances.note_fault(self.now);
             let pattern = Pattern { skip: pattern.skip - left_out, ..pattern };
             self.script.rules.push(Rule { pattern, fault, left: number - done });
         }
@@ -289,21 +276,8 @@ impl World {
 
     /// Applies the waiting steps to a message that was just sent.
     pub(super) fn follow_rules(&mut self, slot: u32) {
-        if self.script.rules.is_empty() {
-            return;
-        }
-        let flight = self.in_flight[slot as usize];
-        let fitting = |rule: &Rule| flight.from != flight.to && fits(rule.pattern, &flight);
-        let Some(place) = self.script.rules.iter().position(fitting) else { return };
-        let rule = &mut self.script.rules[place];
-        if rule.pattern.skip > 0 {
-            rule.pattern.skip -= 1;
-            return;
-        }
-        rule.left -= 1;
-        self.follow_ups.push_back(FollowUp::Fault { id: flight.id, slot, fault: rule.fault });
-        if rule.left == 0 {
-            self.script.rules.remove(place);
+        if !self.script.rules.is_empty() {
+            self.script.apply_rules(slot, &self.traffic[slot]);
         }
     }
 
@@ -314,8 +288,8 @@ impl World {
             MessageFault::Duplicate if self.network.in_order() => return,
             fault => fault,
         };
-        let flight @ InFlight { from, to, kind, .. } = self.in_flight[slot as usize];
-        self.note_disturbance();
+        let flight @ InFlight { from, to, kind, .. } = self.traffic[slot];
+        self.disturbances.note_fault(self.now);
         match fault {
             MessageFault::Drop => {
                 self.broken_links("drop");
@@ -335,7 +309,7 @@ impl World {
             MessageFault::Delay(by) => {
                 self.note_message_event(slot, EventKind::Delay);
                 if flight.held {
-                    self.in_flight[slot as usize].arrives_at += by;
+                    self.traffic[slot].arrives_at += by;
                 } else {
                     self.postpone(slot, flight.arrives_at + by);
                 }
@@ -345,14 +319,14 @@ impl World {
 
     pub(super) fn schedule(&mut self, slot: u32, at: u64) {
         let seq = self.queue.add(at, Due::Arrival { slot });
-        let flight = &mut self.in_flight[slot as usize];
+        let flight = &mut self.traffic[slot];
         (flight.arrives_at, flight.seq, flight.held) = (at, seq, false);
     }
 
     fn note_message_event(&mut self, slot: u32, what: EventKind) {
-        let InFlight { id, from, to, kind, sent, .. } = self.in_flight[slot as usize];
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
         self.event(what, to, from, kind, id, sent);
-        self.note_disturbance();
+        self.disturbances.note_fault(self.now);
     }
 
     pub(super) fn fire_now(&mut self, node: NodeId, timer: u8) {
@@ -364,11 +338,11 @@ impl World {
     }
 
     pub(super) fn deliver_now(&mut self, slot: u32) {
-        let flight = self.in_flight[slot as usize];
+        let flight = self.traffic[slot];
         if flight.held {
             self.now = self.now.max(flight.arrives_at);
         }
-        if self.nodes[flight.to.index()].paused {
+        if self.nodes[flight.to].paused {
             // A paused node handles no messages: this one waits until the node is resumed.
             self.schedule(slot, self.now);
             self.note_message_event(slot, EventKind::Delay);
@@ -377,62 +351,14 @@ impl World {
         self.arrive(slot);
     }
 
-    /// Whether `slot` still holds message `id`.
-    fn is_in_flight(&self, id: u32, slot: u32) -> bool {
-        let flight = &self.in_flight[slot as usize];
-        flight.live && flight.id == id
-    }
-
-    /// The slot of message `id`, if it is in flight between two nodes.
-    pub(super) fn find(&self, id: u32) -> Option<u32> {
-        let found = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
-        self.in_flight().find(found).map(|(slot, _)| slot)
-    }
-
     /// Ends a `settle` step that has nothing left to deliver. Otherwise it would also deliver the messages of the next
     /// intervention.
     pub(super) fn end_settling(&mut self) {
-        if self.script.settling && self.oldest_held().is_none() && !self.is_writing() {
+        if self.script.settling && self.traffic.oldest_held().is_none() && !self.is_writing() {
             let due = self.next_due();
             self.script.settling = due == Some(self.now);
         }
     }
-
-    fn oldest_held(&mut self) -> Option<u32> {
-        loop {
-            let (id, slot) = *self.held.iter().next()?.0;
-            if self.is_in_flight(id, slot) && self.in_flight[slot as usize].held {
-                return Some(slot);
-            }
-            self.held.remove(&(id, slot));
-        }
-    }
-
-    /// The messages in flight that match, by id and slot.
-    fn fitting(&self, pattern: Pattern) -> impl Iterator<Item = (u32, u32)> {
-        let fitting = self.in_flight().filter(move |(_, flight)| flight.from != flight.to && fits(pattern, flight));
-        fitting.map(|(slot, flight)| (flight.id, slot))
-    }
-
-    /// The oldest messages that match, after the skipped ones.
-    fn matching(&self, pattern: Pattern, count: Count) -> Vec<(u32, u32)> {
-        let mut messages: Vec<(u32, u32)> = self.fitting(pattern).collect();
-        let skip = messages.len().min(pattern.skip as usize);
-        let most = match count {
-            Count::Number(number) => skip + number as usize,
-            Count::All => messages.len(),
-        };
-        messages.sort_unstable();
-        messages.truncate(most);
-        messages.drain(..skip);
-        messages
-    }
-}
-
-fn fits(pattern: Pattern, flight: &InFlight) -> bool {
-    pattern.from.is_none_or(|from| from == flight.from)
-        && pattern.to.is_none_or(|to| to == flight.to)
-        && pattern.kind.is_none_or(|kind| kind == flight.kind)
 }
 
 /// Names the groups of a partition. The nodes that it does not name are one more group.

@@ -1,10 +1,10 @@
 //! What a run owes, and by when: the conditions and the bound by which liveness is judged.
 
-use super::network::InFlight;
-use super::world::World;
+use super::World;
 use crate::properties::{Assumption, Conditions};
 use crate::protocol::*;
 use crate::scenario::Model;
+use crate::simulation::network::InFlight;
 
 /// The longest timeout of a client for which the bounds of the protocols allow, µs.
 const CLIENT_TIMEOUT_US: u64 = 2_000_000;
@@ -29,7 +29,7 @@ impl World {
         let bound_us = self.liveness_bound();
         let can_progress = self.can_progress();
         let is_good = can_progress && self.now >= gst && !self.has_late_message();
-        let good_since = self.stable_since.max(gst).max(self.set_back_until).max(self.last_toss().unwrap_or(0));
+        let good_since = self.disturbances.over_at().max(gst).max(self.last_toss().unwrap_or(0));
         Conditions {
             bound_us,
             good_since: is_good.then_some(good_since),
@@ -39,7 +39,7 @@ impl World {
             quiescent: (self.ended.is_some() || self.script.done(&self.scenario))
                 && self.in_flight().next().is_none()
                 && !self.may_rely_on_retries()
-                && self.nodes.iter().all(|node| node.writing.is_none() && node.timers.iter().all(|timer| !timer.on)),
+                && self.nodes.iter().all(|node| !node.disk.is_writing() && node.timers.iter().all(|timer| !timer.on)),
             stalled_why,
             promised: (bound_us.is_some() || self.needs_no_bound())
                 && can_progress
@@ -60,7 +60,7 @@ impl World {
 
     /// Returns the conditions under which every member that is up counts, although progress is not promised to it.
     pub(super) fn unowed<'a>(&self, conditions: Conditions<'a>) -> Conditions<'a> {
-        let all = self.honest(self.up()).intersection(self.members);
+        let all = self.honest(self.up()).intersection(self.members());
         Conditions { up: all, must_deliver: all, promised: false, quiescent: false, stalled_why: None, ..conditions }
     }
 
@@ -75,7 +75,10 @@ impl World {
         let conditions = self.conditions(None);
         let monitor = self.judged_monitor(&if everywhere { self.unowed(conditions) } else { conditions });
         let (since, what) = monitor.longest_pending()?;
-        Some(Obligation { since: since.max(self.advanced_at), what: self.in_words(|words| what.render(words)) })
+        Some(Obligation {
+            since: since.max(self.progress.advanced_at),
+            what: self.in_words(|words| what.render(words)),
+        })
     }
 
     /// Returns the time within which the protocol must make progress under good conditions, µs. It grows with the timeouts,
@@ -116,8 +119,10 @@ impl World {
     pub(crate) fn last_toss(&self) -> Option<u64> {
         let info = self.scenario.protocol;
         let tosses = info.problem == Problem::Consensus && info.model().randomised;
-        (tosses && self.frontier == 0 && (1..UNLUCKY << self.nodes.len()).contains(&self.highest_epoch))
-            .then_some(self.epoch_at)
+        (tosses
+            && self.progress.frontier == 0
+            && (1..UNLUCKY << self.nodes.len()).contains(&self.progress.highest_epoch))
+        .then_some(self.progress.epoch_at)
     }
 
     /// Returns a node that leads or can lead, and that `client` does not reach. No node passes a request on, so the protocol

@@ -1,0 +1,85 @@
+//! The disks: how long a write takes, and which effects wait for it. The cluster keeps what is written.
+
+use super::random::Random;
+use super::types::Stream;
+use crate::protocol::{Effect, NodeId, NodeSet};
+use crate::scenario::Scenario;
+
+/// What the disks of all nodes share.
+#[derive(Clone)]
+pub(super) struct Disks {
+    min_us: u64,
+    max_us: u64,
+    random: Random,
+    wiped: NodeSet,
+}
+
+impl Disks {
+    pub fn new(scenario: &Scenario) -> Self {
+        let (min_us, max_us) = (scenario.disk.min_us, scenario.disk.max_us);
+        Disks { min_us, max_us, random: Stream::Disks.of(scenario.seed), wiped: NodeSet::default() }
+    }
+
+    /// Returns whether writes take no time.
+    pub fn are_instant(&self) -> bool {
+        self.max_us == 0
+    }
+
+    /// Draws the duration of a write, µs.
+    pub fn draw_duration(&mut self) -> u64 {
+        self.random.within(self.min_us, self.max_us)
+    }
+
+    /// Returns the nodes that have lost a disk.
+    pub fn wiped(&self) -> NodeSet {
+        self.wiped
+    }
+
+    pub fn note_wiped(&mut self, node: NodeId) {
+        self.wiped.insert(node);
+    }
+}
+
+/// The disk of one node.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Disk {
+    /// The effects that wait for the disk, each with the event that caused it.
+    pub outbox: Vec<(Effect, u32)>,
+    /// The number of the present write in the queue.
+    write: Option<u64>,
+    /// The number of outbox entries that this write covers.
+    covered: usize,
+}
+
+impl Disk {
+    pub fn is_writing(&self) -> bool {
+        self.write.is_some()
+    }
+
+    /// Returns whether the queue entry `seq` ends the present write.
+    pub fn expects(&self, seq: u64) -> bool {
+        self.write == Some(seq)
+    }
+
+    /// Returns the first event whose effects wait for the disk.
+    pub fn oldest_waiting(&self) -> Option<u32> {
+        self.outbox.first().map(|(_, event)| *event)
+    }
+
+    /// Starts a write that covers the whole outbox, and ends with the queue entry `seq`.
+    pub fn start_write(&mut self, seq: u64) {
+        (self.write, self.covered) = (Some(seq), self.outbox.len());
+    }
+
+    /// Ends the present write, and returns the number of outbox entries that it covers.
+    pub fn finish_write(&mut self) -> usize {
+        self.write.take().expect("a write under way");
+        self.covered
+    }
+
+    /// Cancels the present write, and returns the effects that waited for it.
+    pub fn cancel_write(&mut self) -> impl Iterator<Item = Effect> {
+        self.write = None;
+        self.outbox.drain(..).map(|(effect, _)| effect)
+    }
+}

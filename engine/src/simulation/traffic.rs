@@ -1,0 +1,167 @@
+//! The messages of a run: those in flight, and the counts of all.
+
+use super::network::InFlight;
+use super::types::MessageCounts;
+use crate::persistent_map::PersistentMap;
+use crate::protocol::NodeId;
+use crate::scenario::{Count, Pattern};
+use std::ops::{Index, IndexMut};
+
+/// The messages in flight, indexed by the slot in which the cluster keeps their contents.
+#[derive(Clone)]
+pub(super) struct Traffic {
+    slots: Vec<InFlight>,
+    /// Messages that wait for a manual delivery, by id and slot. Some may have been delivered since.
+    held: PersistentMap<(u32, u32)>,
+    next_id: u32,
+    counts: Vec<MessageCounts>,
+}
+
+impl Traffic {
+    /// Creates the traffic of a protocol with `kinds` kinds of message.
+    pub fn new(kinds: usize) -> Self {
+        let counts = vec![MessageCounts::default(); kinds];
+        Traffic { slots: Vec::new(), held: PersistentMap::default(), next_id: 0, counts }
+    }
+
+    /// Returns the number of slots, including the free ones.
+    pub fn slots(&self) -> usize {
+        self.slots.len()
+    }
+
+    /// Returns the id that the next message will get.
+    pub fn next_id(&self) -> u32 {
+        self.next_id
+    }
+
+    /// Assigns an id to a message.
+    pub fn assign_id(&mut self) -> u32 {
+        self.next_id += 1;
+        self.next_id - 1
+    }
+
+    /// Returns the counts, by kind.
+    pub fn counts(&self) -> &[MessageCounts] {
+        &self.counts
+    }
+
+    pub fn counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
+        &mut self.counts[usize::from(kind)]
+    }
+
+    /// Puts a message in flight.
+    #[inline]
+    pub fn insert(&mut self, slot: u32, flight: InFlight) {
+        // Messages that wait for a disk have slots as well, and later messages can be sent before them.
+        while self.slots.len() <= slot as usize {
+            self.slots.push(InFlight { live: false, ..flight });
+        }
+        self[slot] = flight;
+        if flight.held {
+            self.held.insert((flight.id, slot), ());
+        }
+    }
+
+    /// Makes the message in `slot` wait for a manual delivery.
+    pub fn hold(&mut self, slot: u32) {
+        let flight = &mut self.slots[slot as usize];
+        (flight.held, flight.seq) = (true, 0);
+        self.held.insert((flight.id, slot), ());
+    }
+
+    /// Holds all messages between two nodes. They can be delivered from `now` on.
+    pub fn hold_all(&mut self, now: u64) {
+        for slot in 0..self.slots.len() as u32 {
+            let flight = &mut self[slot];
+            if flight.live && flight.from != flight.to {
+                flight.arrives_at = now;
+                self.hold(slot);
+            }
+        }
+    }
+
+    /// Returns the messages in flight with their slots, in no particular order.
+    pub fn in_flight(&self) -> impl Iterator<Item = (u32, &InFlight)> {
+        (0..).zip(&self.slots).filter(|(_, flight)| flight.live)
+    }
+
+    /// Returns the messages in flight that are `wanted`, with their slots, in the order in which they were sent.
+    pub fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
+        let wanted = self.in_flight().filter(|(_, flight)| wanted(flight));
+        let mut messages: Vec<(u32, u32)> = wanted.map(|(slot, flight)| (flight.id, slot)).collect();
+        messages.sort_unstable();
+        messages.into_iter().map(|(_, slot)| (slot, &self[slot]))
+    }
+
+    /// Returns whether `slot` still holds message `id`.
+    pub fn contains(&self, id: u32, slot: u32) -> bool {
+        let flight = &self[slot];
+        flight.live && flight.id == id
+    }
+
+    /// Returns the slot of message `id`, if it is in flight between two nodes.
+    pub fn find(&self, id: u32) -> Option<u32> {
+        let found = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
+        self.in_flight().find(found).map(|(slot, _)| slot)
+    }
+
+    /// Returns the slot of the oldest message that waits for a manual delivery.
+    pub fn oldest_held(&mut self) -> Option<u32> {
+        loop {
+            let (id, slot) = *self.held.iter().next()?.0;
+            if self.contains(id, slot) && self[slot].held {
+                return Some(slot);
+            }
+            self.held.remove(&(id, slot));
+        }
+    }
+
+    /// Returns the messages in flight that match, by id and slot.
+    pub fn fitting(&self, pattern: Pattern) -> impl Iterator<Item = (u32, u32)> {
+        let fitting = self.in_flight().filter(move |(_, flight)| flight.from != flight.to && fits(pattern, flight));
+        fitting.map(|(slot, flight)| (flight.id, slot))
+    }
+
+    /// Returns the oldest messages that match, after the skipped ones.
+    pub fn matching(&self, pattern: Pattern, count: Count) -> Vec<(u32, u32)> {
+        let mut messages: Vec<(u32, u32)> = self.fitting(pattern).collect();
+        let skip = messages.len().min(pattern.skip as usize);
+        let most = match count {
+            Count::Number(number) => skip + number as usize,
+            Count::All => messages.len(),
+        };
+        messages.sort_unstable();
+        messages.truncate(most);
+        messages.drain(..skip);
+        messages
+    }
+
+    /// Returns the messages in flight from one node to another, by id and slot, in the order in which they were sent.
+    pub fn on_link(&self, from: NodeId, to: NodeId) -> Vec<(u32, u32)> {
+        let here = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
+        here.map(|(slot, flight)| (flight.id, slot)).collect()
+    }
+}
+
+impl Index<u32> for Traffic {
+    type Output = InFlight;
+
+    #[inline]
+    fn index(&self, slot: u32) -> &InFlight {
+        &self.slots[slot as usize]
+    }
+}
+
+impl IndexMut<u32> for Traffic {
+    #[inline]
+    fn index_mut(&mut self, slot: u32) -> &mut InFlight {
+        &mut self.slots[slot as usize]
+    }
+}
+
+/// Returns whether a message has the ends and the kind that `pattern` names.
+pub(super) fn fits(pattern: Pattern, flight: &InFlight) -> bool {
+    pattern.from.is_none_or(|from| from == flight.from)
+        && pattern.to.is_none_or(|to| to == flight.to)
+        && pattern.kind.is_none_or(|kind| kind == flight.kind)
+}

@@ -1,0 +1,91 @@
+//! The adversary scheduler. The world asks an adversary for the next events; the adversary itself is part of the
+//! checker, which can look ahead.
+
+use super::World;
+use crate::protocol::NodeId;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The number of plans that the world asks for before it gives up on the adversary.
+const PLANS: usize = 3;
+
+/// An event that an adversary picks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pick {
+    /// The message with this id arrives.
+    Deliver(u32),
+    /// The timer of the node fires.
+    Fire(NodeId, u8),
+}
+
+/// Picks what happens next in a run.
+pub trait Adversary {
+    /// Returns the next events, in this order; an empty plan if nothing is left to happen. The world asks for another
+    /// plan when this one is done, or when an intervention has changed the run.
+    ///
+    /// The plan depends on `world` and on nothing else, so that a replay takes the same course.
+    fn plan(&self, world: &World) -> Vec<Pick>;
+}
+
+/// The adversary of a run, and its next picks.
+#[derive(Clone, Default)]
+pub(super) struct AdversaryScheduler {
+    /// All checkpoints of a run share it.
+    adversary: Option<Rc<dyn Adversary>>,
+    plan: VecDeque<Pick>,
+}
+
+impl AdversaryScheduler {
+    pub fn has_adversary(&self) -> bool {
+        self.adversary.is_some()
+    }
+
+    /// Drops the picks that are left, so that the adversary plans again.
+    pub fn discard_plan(&mut self) {
+        self.plan.clear();
+    }
+}
+
+impl World {
+    /// Lets `adversary` pick the events of this run. It has no effect unless the scenario's scheduler is `adversary`.
+    pub fn consult(&mut self, adversary: Rc<dyn Adversary>) {
+        self.scheduler.adversary = Some(adversary);
+    }
+
+    /// The adversary that was set for this run.
+    pub fn adversary(&self) -> Option<Rc<dyn Adversary>> {
+        self.scheduler.adversary.clone()
+    }
+
+    /// Executes the next pick of the adversary. Returns false if it picks nothing.
+    pub(super) fn follow_adversary(&mut self) -> bool {
+        let Some(adversary) = self.scheduler.adversary.clone() else { return false };
+        // A new plan may begin with picks that are impossible by now.
+        for _ in 0..PLANS {
+            while let Some(pick) = self.scheduler.plan.pop_front() {
+                if self.do_pick(pick) {
+                    return true;
+                }
+            }
+            self.scheduler.plan = adversary.plan(self).into();
+        }
+        false
+    }
+
+    fn do_pick(&mut self, pick: Pick) -> bool {
+        match pick {
+            Pick::Deliver(id) => self.traffic.find(id).is_some_and(|slot| {
+                self.deliver_now(slot);
+                true
+            }),
+            Pick::Fire(node, timer) => {
+                let state = &self.nodes[node];
+                let fires = state.is_running() && state.timers[usize::from(timer)].on;
+                if fires {
+                    self.fire_now(node, timer);
+                }
+                fires
+            }
+        }
+    }
+}
