@@ -4,6 +4,7 @@
 //! BFT Systems Made Robust*, 2021). So it can say two things and vote twice, but it forges no message. A protocol allows liars
 //! by declaring the four settings here.
 
+use super::known_settings::INITIAL_MEMBERS;
 use super::{
     Command, FaultModel, MAX_NODES, NodeId, NodeSet, ProtocolInfo, ProtocolModel, Setting, SettingValue, Setup,
 };
@@ -71,7 +72,7 @@ impl Liars {
         // The engine keeps one application for each node and one list of members, which two faces would fight over.
         let conflicts = |name: &&str| match *name {
             "snapshot_every" => setup.integer(name) > 0,
-            "initial_members" => (setup.integer(name) as usize) < n,
+            INITIAL_MEMBERS => (setup.integer(name) as usize) < n,
             _ => false,
         };
         if let Some(name) = setup.given.iter().map(|(name, _)| *name).find(conflicts) {

@@ -15,6 +15,7 @@ mod datum;
 mod fields;
 mod info;
 mod inspect;
+pub(crate) mod known_settings;
 pub mod liars;
 mod model;
 pub mod pseudocode;

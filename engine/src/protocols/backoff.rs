@@ -1,6 +1,7 @@
 //! Exponential back-off for proposers that preempt each other.
 
 use crate::protocol::Setup;
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 
 /// The range from which a wait is drawn. It doubles after each attempt, up to a bound.
 #[derive(Clone, Copy, Debug)]
@@ -14,7 +15,7 @@ pub struct Backoff {
 impl Backoff {
     /// Reads the declared range `first`, and the bound in `backoff_max_ms`.
     pub fn read(setup: &Setup<'_>, first: &str) -> Result<Backoff, String> {
-        let backoff = Backoff { first: setup.timeout_us(first), longest: setup.us("backoff_max_ms") };
+        let backoff = Backoff { first: setup.timeout_us(first), longest: setup.us(BACKOFF_MAX_MS) };
         if backoff.longest < backoff.first.1 {
             let ms = backoff.first.1 / 1000;
             return Err(format!("backoff_max_ms must be at least the upper end of {first}, which is {ms}"));

@@ -20,6 +20,7 @@
 
 pub mod pseudocode;
 
+use crate::protocol::known_settings;
 use crate::protocol::{
     Context, MAX_NODES, NodeId, NodePermutation, NodeSet, Permute, Protocol, Setting, Setup, Timer, joined,
 };
@@ -34,7 +35,7 @@ pub const LONGEST_SILENCE_US: u64 = 2_000_000;
 pub const WINDOW: u32 = 64;
 
 /// The setting `retransmit`.
-pub const RETRANSMIT: Setting = Setting::flag("retransmit", true)
+pub const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
     .about("Repeat every message until it is acknowledged. Without this, links must be reliable, as in the textbook.");
 
 /// The setting `retransmit_ms`.

@@ -4,6 +4,7 @@ use super::faults::{self, MS, one_of};
 use super::{cuts, membership};
 use crate::checker::cluster::manual_run::timed;
 use crate::erased::AnyProtocol;
+use crate::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
 use crate::protocol::liars::is_about_liars;
 use crate::protocol::{
     LivenessCondition, NodeId, NodeSet, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel,
@@ -144,23 +145,21 @@ fn leases(
     random: &mut Random,
 ) {
     let skewed = script.iter().any(|step| matches!(step.verb, Verb::Skew { .. }));
-    let alone = given.iter().any(|(name, _)| *name == "check_quorum");
-    let has = info.settings.iter().any(|setting| setting.name == LEASES);
+    let alone = given.iter().any(|(name, _)| *name == CHECK_QUORUM);
+    let has = info.settings.iter().any(|setting| setting.name == LEASE_READS);
     if has && !skewed && !alone && network.model != Model::Asynchronous && random.below(4) == 0 {
-        given.push((LEASES, SettingValue::Flag(true)));
+        given.push((LEASE_READS, SettingValue::Flag(true)));
     }
 }
-
-/// The setting for lease reads.
-const LEASES: &str = "lease_reads";
 
 /// Draws flags and counts of replicated protocols. Settings that progress depends on keep their defaults: timeouts,
 /// and the no-op without which the leader of an idle cluster does not learn what is committed (Raft §8).
 fn settings(info: &ProtocolInfo, random: &mut Random) -> Vec<(&'static str, SettingValue)> {
     let mut given = Vec::new();
     for setting in info.settings.iter().filter(|setting| !is_about_liars(setting.name)) {
-        let drawn =
-            random.below(4) == 0 && info.problem == Problem::Replication && !matches!(setting.name, "no_op" | LEASES);
+        let drawn = random.below(4) == 0
+            && info.problem == Problem::Replication
+            && !matches!(setting.name, "no_op" | LEASE_READS);
         match setting.kind {
             SettingKind::Flag { default } if drawn => given.push((setting.name, SettingValue::Flag(!default))),
             SettingKind::Integer { default: 0, max, .. } if drawn && setting.name != "f" => {

@@ -2,19 +2,17 @@
 
 use super::faults::{self, MS};
 use crate::checker::cluster::manual_run::timed;
+use crate::protocol::known_settings::INITIAL_MEMBERS;
 use crate::protocol::{NodeId, SettingValue};
 use crate::scenario::{Scenario, Verb};
 use crate::simulation::Random;
-
-/// The setting of a protocol whose membership can change.
-const INITIAL_MEMBERS: &str = "initial_members";
 
 /// Adds changes of the membership to one scenario in four. All other faults have ended at `healed_at` µs.
 pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     // A stream of its own, so that all other draws stay the same. The seeds of the golden recordings draw no changes.
     let mut random = Random::stream(seed, 0x6d65_6d62_6572_7302);
-    let can_change = scenario.protocol.settings.iter().any(|setting| setting.name == INITIAL_MEMBERS);
-    if !can_change || scenario.nodes < 2 || random.below(4) > 0 {
+
+    if !scenario.protocol.can_change_members() || scenario.nodes < 2 || random.below(4) > 0 {
         return;
     }
     let nodes = scenario.nodes;

@@ -1,6 +1,7 @@
 //! The settings and the description.
 
 use super::variant::{Broken, VARIANTS};
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority};
 use crate::protocols::backoff::Backoff;
@@ -52,7 +53,7 @@ const SETTINGS: &[Setting] = &[
         "Time without a message from a leader after which a node tries to lead. It doubles each time another node \
          preempts its ballot.",
     ),
-    Setting::integer("backoff_max_ms", 2000, 1..=600_000).about("Longest time that this doubling can reach."),
+    Setting::integer(BACKOFF_MAX_MS, 2000, 1..=600_000).about("Longest time that this doubling can reach."),
     Setting::integer("heartbeat_ms", 50, 1..=60_000).about(
         "Interval at which a leader sends heartbeats and repeats unanswered messages. It must be shorter than every \
          election timeout.",

@@ -89,6 +89,7 @@ pub use message::{Entry, MultiPaxosMessage};
 pub use stable::{Change, Disk, Write};
 pub use variant::{Broken, VARIANTS};
 
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
 use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use leader::Leadership;
@@ -191,7 +192,7 @@ impl Protocol for MultiPaxos {
         .with_deadlines(&[
             Deadline::round_trip("election_timeout_ms"),
             Deadline::heartbeat("election_timeout_ms", "heartbeat_ms"),
-            Deadline::new("backoff_max_ms", "the ballots of two rivals", 8, 8),
+            Deadline::new(BACKOFF_MAX_MS, "the ballots of two rivals", 8, 8),
         ])
         .with_phases(&[
             ("phase 1", &["Prepare", "Promise"]),

@@ -2,6 +2,7 @@
 
 use super::ballot::Ballot;
 use super::variant::{Broken, VARIANTS};
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{
     LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority,
 };
@@ -62,7 +63,7 @@ const SETTINGS: &[Setting] = &[
         "Time that a proposer waits for answers before it repeats a message or tries a higher ballot. It doubles when \
          ballots fail.",
     ),
-    Setting::integer("backoff_max_ms", 4000, 1..=600_000).about("Longest time that this doubling can reach."),
+    Setting::integer(BACKOFF_MAX_MS, 4000, 1..=600_000).about("Longest time that this doubling can reach."),
     Setting::flag("distinguished_learner", false).about(
         "Acceptors send Accepted only to the proposer, which informs the others. This takes n messages instead of n², \
          but one more message delay.",

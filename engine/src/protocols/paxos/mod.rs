@@ -73,6 +73,7 @@ mod reduce;
 pub mod stable;
 pub mod variant;
 
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::pseudocode::Operand;
 use crate::protocol::{
     Command, Context, Datum, Fact, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Protocol,
@@ -170,7 +171,7 @@ impl Protocol for Paxos {
     const MODEL: ProtocolModel = ProtocolModel::new(FaultModel::CrashRecovery, LeaderModel::Elected)
         .with_deadlines(&[
             Deadline::round_trip("retry_ms"),
-            Deadline::new("backoff_max_ms", "the ballots of two rivals", 8, 8),
+            Deadline::new(BACKOFF_MAX_MS, "the ballots of two rivals", 8, 8),
         ])
         .with_phases(&[
             ("phase 1", &["Prepare", "Promise"]),

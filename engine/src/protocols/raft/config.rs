@@ -1,6 +1,7 @@
 //! The settings and the description.
 
 use super::variant::{Broken, VARIANTS};
+use crate::protocol::known_settings::{CHECK_QUORUM, CLOCK_DRIFT_PPM, INITIAL_MEMBERS, LEASE_READS, PRE_VOTE};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{LivenessCondition, NodeSet, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
 use crate::protocol::{Preset, SettingValue};
@@ -43,11 +44,11 @@ const SETTINGS: &[Setting] = &[
         "Interval at which a leader sends heartbeats and repeats lost entries. It must be shorter than every election \
          timeout.",
     ),
-    Setting::flag("pre_vote", true).about(
+    Setting::flag(PRE_VOTE, true).about(
         "Before an election, a node asks the others whether it could win. It starts the election only if a majority \
          agrees.",
     ),
-    Setting::flag("check_quorum", true).for_partial_cuts().about(
+    Setting::flag(CHECK_QUORUM, true).for_partial_cuts().about(
         "A leader steps down if it does not hear from a majority during the longest election timeout. Nodes that hear \
          from a leader ignore candidates.",
     ),
@@ -59,13 +60,13 @@ const SETTINGS: &[Setting] = &[
     ),
     Setting::integer("snapshot_every", 0, 0..=1_000_000)
         .about("Number of committed entries after which a node replaces its log by a snapshot. 0 means never."),
-    Setting::integer("initial_members", 25, 1..=25).about(
+    Setting::integer(INITIAL_MEMBERS, 25, 1..=25).about(
         "Number of nodes, starting with n0, that are members of the cluster at first: by default all of them. The commands \
          `add n3` and `remove n3` change the members, one node at a time.",
     ),
-    Setting::flag("lease_reads", false)
+    Setting::flag(LEASE_READS, false)
         .about("A leader answers reads without a log entry while a majority has recently acknowledged its heartbeats."),
-    Setting::integer("clock_drift_ppm", 1000, 0..=500_000)
+    Setting::integer(CLOCK_DRIFT_PPM, 1000, 0..=500_000)
         .about("Largest clock drift that leases tolerate, in parts per million."),
     LIARS,
     FIRST_LIAR,
@@ -100,8 +101,8 @@ impl Config {
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
         let disturbs = broken == Some(Broken::NoPreVote);
-        let check_quorum = setup.flag("check_quorum") && !disturbs;
-        let lease = setup.flag("lease_reads").then(|| lease(setup, broken));
+        let check_quorum = setup.flag(CHECK_QUORUM) && !disturbs;
+        let lease = setup.flag(LEASE_READS).then(|| lease(setup, broken));
         if lease.is_some() && !check_quorum {
             return Err(
                 "lease_reads needs check_quorum: without it nodes that hear a leader vote for another".to_string()
@@ -113,13 +114,13 @@ impl Config {
             broken,
             election: setup.timeout_us("election_timeout_ms"),
             heartbeat: setup.shorter_us("heartbeat_ms", "election_timeout_ms", harm)?,
-            pre_vote: setup.flag("pre_vote") && !disturbs,
+            pre_vote: setup.flag(PRE_VOTE) && !disturbs,
             check_quorum,
             no_op: setup.flag("no_op"),
             max_batch: setup.integer("max_batch") as u32,
             max_in_flight: setup.integer("max_in_flight") as u32,
             snapshot_every: setup.integer("snapshot_every") as u32,
-            initial: NodeSet::all(setup.nodes.min(setup.integer("initial_members") as usize)),
+            initial: NodeSet::all(setup.nodes.min(setup.integer(INITIAL_MEMBERS) as usize)),
             lease,
         })
     }
@@ -132,7 +133,7 @@ fn lease(setup: &Setup<'_>, broken: Option<Broken>) -> u64 {
     if broken == Some(Broken::LeaseIgnoresDrift) {
         return shortest;
     }
-    let drift = setup.integer("clock_drift_ppm");
+    let drift = setup.integer(CLOCK_DRIFT_PPM);
     shortest * (1_000_000 - drift) / (1_000_000 + drift)
 }
 
@@ -143,5 +144,5 @@ pub(super) const FIGURE_2: Preset = Preset {
     id: "figure-2",
     title: "as in Figure 2 of the paper",
     about: "Figure 2 has no pre-vote, no quorum check and no empty entry after an election. A node adopts every newer term.",
-    settings: &[("pre_vote", OFF), ("check_quorum", OFF), ("no_op", OFF), ("lease_reads", OFF)],
+    settings: &[(PRE_VOTE, OFF), (CHECK_QUORUM, OFF), ("no_op", OFF), (LEASE_READS, OFF)],
 };

@@ -43,7 +43,10 @@ impl World {
             nodes: Nodes::new(&scenario),
             disks: Disks::new(&scenario),
             applications: Applications::new(clients.machine(), n),
-            configuration: Configuration { members: NodeSet::all(n), position: 0 },
+            configuration: Configuration {
+                members: NodeSet::all(info.initial_members(n, &scenario.settings)),
+                position: 0,
+            },
             timer_random: Stream::Timers.of(seed),
             choose_random: World::choices(seed),
             can_fail: info.source().is_some(),
@@ -69,10 +72,7 @@ impl World {
             judge: None,
             scenario,
         };
-        if let Some(members) = world.integer("initial_members") {
-            // All nodes are members, unless the protocol has a setting for it.
-            world.configuration.members = NodeSet::all(n.min(members as usize));
-        }
+
         world.assume_losses();
         world.start_clients();
         Ok(world)

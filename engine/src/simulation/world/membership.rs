@@ -9,7 +9,7 @@
 
 use super::World;
 use crate::properties::Newcomers;
-use crate::protocol::{Membership, NodeId, NodeSet, SettingValue};
+use crate::protocol::{Membership, NodeId, NodeSet};
 
 /// The members by the last committed change of the membership.
 #[derive(Clone, Copy)]
@@ -26,9 +26,9 @@ impl World {
         let outside = NodeSet::all(self.nodes.len()).difference(self.members());
         let reaches_leaders =
             |node: NodeId| running.contains(node) && self.can_lead().is_subset(self.network().neighbors(node, running));
-        let without_pre_vote = self.given("pre_vote") == Some(SettingValue::Flag(false));
+        let outsiders_disrupt = self.scenario.protocol.has_disruptive_outsiders(&self.scenario.settings);
         let unreachable: NodeSet = outside.iter().filter(|node| !reaches_leaders(*node)).collect();
-        let disruptive = if without_pre_vote { outside } else { NodeSet::default() };
+        let disruptive = if outsiders_disrupt { outside } else { NodeSet::default() };
         let requested = self.clients.retried_proposals().filter_map(|command| match command.value.membership() {
             Some(Membership::Add(node)) if unreachable.contains(node) || disruptive.contains(node) => Some(node),
             _ => None,

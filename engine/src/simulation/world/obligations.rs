@@ -153,11 +153,11 @@ impl World {
     /// Whether an assumption is broken on which progress depends. Lost messages do not count if the protocol sends
     /// them again.
     fn liveness_lost(&self) -> bool {
-        let bare = self.scenario.settings.contains(&("retransmit", SettingValue::Flag(false)));
+        let needs_links = self.scenario.protocol.needs_reliable_links(&self.scenario.settings);
         let broken = |assumption| self.ledger.is_broken(assumption);
         broken(Assumption::StableStorage)
             || broken(Assumption::CrashStop)
             || self.scenario.protocol.timing == TimingModel::Synchronous && !self.ledger.is_clean()
-            || bare && (broken(Assumption::ReliableLinks) || self.network.config().loss_ppm > 0)
+            || needs_links && (broken(Assumption::ReliableLinks) || self.network.config().loss_ppm > 0)
     }
 }

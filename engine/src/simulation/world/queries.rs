@@ -107,19 +107,9 @@ impl World {
         self.scenario.settings.iter().find(|(given, _)| *given == name).map(|(_, value)| *value)
     }
 
-    pub(super) fn integer(&self, name: &str) -> Option<u64> {
-        match self.given(name)? {
-            SettingValue::Integer(number) => Some(number),
-            _ => None,
-        }
-    }
-
     /// The clock drift that leases tolerate, in parts per million. `None` if the protocol does not use leases.
     pub(super) fn lease_drift(&self) -> Option<u32> {
-        let leases = self.given("lease_reads") == Some(SettingValue::Flag(true));
-        let declared = self.scenario.protocol.settings.iter().find(|setting| setting.name == "clock_drift_ppm")?;
-        let SettingKind::Integer { default, .. } = declared.kind else { return None };
-        leases.then(|| self.integer(declared.name).unwrap_or(default) as u32)
+        self.scenario.protocol.lease_drift(&self.scenario.settings)
     }
 
     /// The scenario.

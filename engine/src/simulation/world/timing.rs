@@ -2,6 +2,7 @@
 //! follow from the scenario alone, so a run that breaks one does so from its start.
 
 use super::World;
+use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{Deadline, SettingKind, SettingValue};
 use crate::scenario::Model;
 
@@ -132,7 +133,7 @@ impl World {
             SettingKind::Integer { max, .. } if ms <= max => SettingValue::Integer(ms),
             _ => return None,
         };
-        let is_capped = self.milliseconds("backoff_max_ms").is_some_and(|(cap, _)| cap < 2 * ms);
+        let is_capped = self.milliseconds(BACKOFF_MAX_MS).is_some_and(|(cap, _)| cap < 2 * ms);
         (!is_capped || matches!(value, SettingValue::Integer(_))).then_some((name, value))
     }
 
