@@ -94,6 +94,13 @@ mod trace;
 /// What the playground's other crates need. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::simulation::step_failure::{StepError, StepFailure};
+
+    /// Returns the step of the script that has ended a run, if there is one.
+    pub fn failed_step(world: &crate::simulation::World) -> Option<&StepFailure> {
+        world.failed_step()
+    }
+
     /// Returns whether an action can still change a run.
     pub fn accepts_actions(world: &crate::simulation::World) -> bool {
         world.accepts_actions()

@@ -5,6 +5,7 @@ use crate::goal::unmet_goal;
 use crate::progress::missing_progress;
 use consensus_engine::checker::internal::Rule;
 use consensus_engine::erased::program::NO_FAILURE;
+use consensus_engine::internal::failed_step;
 use consensus_engine::properties::Status;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
@@ -128,12 +129,14 @@ impl Attempt {
             );
             return Some(self.found(EFFORT, sentence));
         }
-        // The number of the step means nothing to a student.
-        let reason = |sentence: &str| sentence.split_once(": ").map_or(sentence, |(_, reason)| reason).to_owned();
+
         let late = |(property, sentence)| Finding { kind: Kind::Progress, ..self.found(property, sentence) };
         missing_progress(world).map(late).or_else(|| match world.ended()? {
             EndReason::Unmet(_) => Some(self.found(GOAL, unmet_goal(world)?)),
-            EndReason::Refused(why) => Some(self.found(SCRIPT, format!("The run cannot go on: {}", reason(why)))),
+            // The number of the step means nothing to a student.
+            EndReason::Refused(_) => {
+                Some(self.found(SCRIPT, format!("The run cannot go on: {}", failed_step(world)?.reason)))
+            }
             _ => None,
         })
     }

@@ -2,6 +2,7 @@
 
 use crate::steps::count_steps;
 use consensus_engine::evaluation::{Evaluation, actual};
+use consensus_engine::internal::{StepError, StepFailure, failed_step};
 use consensus_engine::scenario::condition::Time;
 use consensus_engine::scenario::{Condition, Verb};
 use consensus_engine::simulation::{EndReason, World};
@@ -25,10 +26,9 @@ pub fn unmet_goal(world: &World) -> Option<String> {
             actual(&condition, &past)
         ));
     }
-    let expected = reason.strip_prefix("expected ").and_then(|rest| rest.split_once(": "));
-    Some(match (condition, expected) {
-        (Some(condition), Some((time, required))) => {
-            format!("A goal is not met {time}. It requires that {required}, but {}", actual(condition, world))
+    Some(match reason {
+        StepError::Unmet { at_ms, required } => {
+            format!("A goal is not met at {at_ms} ms. It requires that {required}, but {}", actual(condition, world))
         }
         _ => format!("A goal is not met: {reason}"),
     })
@@ -40,18 +40,16 @@ pub fn event_that_lost_goal(world: &World) -> Option<u32> {
 }
 
 /// Returns the condition of the `expect` step that has ended the run, and the engine's reason.
-fn unmet(world: &World) -> Option<(Option<&Condition>, &str)> {
-    let EndReason::Unmet(why) = world.ended()? else { return None };
-    // The engine's sentence begins with the number of the step, which means nothing to a student.
-    let (step, reason) = why.split_once(": ")?;
-    let mut script = world.scenario().script.iter().enumerate();
-    let verb = script.find(|(number, _)| step == format!("script[{number}]")).map(|(_, step)| &step.verb);
-    Some((if let Some(Verb::Expect { condition }) = verb { Some(condition) } else { None }, reason))
+fn unmet(world: &World) -> Option<(&Condition, &StepError)> {
+    let EndReason::Unmet(_) = world.ended()? else { return None };
+    let StepFailure { step, reason } = failed_step(world)?;
+    let Verb::Expect { condition } = &world.scenario().script.get(*step)?.verb else { return None };
+    Some((condition, reason))
 }
 
 /// Returns the unmet `never` or `always` of a run, and the run at the first moment that contradicts it.
 pub fn lost_at(world: &World) -> Option<(Condition, World)> {
-    let parts = match unmet(world)?.0? {
+    let parts = match unmet(world)?.0 {
         Condition::All(parts) => &parts[..],
         condition => std::slice::from_ref(condition),
     };

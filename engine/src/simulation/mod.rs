@@ -17,6 +17,7 @@ mod progress;
 mod queue;
 mod random;
 mod script;
+pub(crate) mod step_failure;
 mod step_notes;
 mod timeline;
 mod trace;

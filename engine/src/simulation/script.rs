@@ -1,7 +1,9 @@
 //! The state of the script: the next step, its rules for messages, and the interventions of a person.
 
 use super::network::InFlight;
+use super::step_failure::{StepError, StepFailure};
 use super::traffic::fits;
+use super::types::EndReason;
 use crate::protocol::*;
 use crate::scenario::{Intervention, Pattern, Scenario};
 use std::collections::VecDeque;
@@ -62,6 +64,8 @@ pub(super) struct Script {
     pub(super) settling: bool,
     /// The rest of actions that take several events, since each step executes one event.
     pub follow_ups: VecDeque<FollowUp>,
+    /// The step that has ended the run.
+    pub failure: Option<StepFailure>,
 }
 
 impl Script {
@@ -89,6 +93,17 @@ impl Script {
         if rule.left == 0 {
             self.rules.remove(index);
         }
+    }
+
+    /// Records that a step has failed, and returns the end of the run.
+    pub fn fail(&mut self, step: usize, reason: StepError) -> EndReason {
+        let sentence = format!("script[{step}]: {reason}");
+        let ended = match reason {
+            StepError::Impossible(_) => EndReason::Refused(sentence),
+            StepError::Unmet { .. } | StepError::NotReached { .. } => EndReason::Unmet(sentence),
+        };
+        self.failure = Some(StepFailure { step, reason });
+        ended
     }
 
     /// Skips the rest of the script.

@@ -173,10 +173,6 @@ impl World {
         self.ended = Some(self.end_with_expectations(ended));
     }
 
-    fn refuse(&mut self, sentence: String) {
-        self.ended = Some(EndReason::Refused(sentence));
-    }
-
     /// Moves on to what is due next, in the script or in the queue, and executes it. That need not be an event.
     fn advance(&mut self) {
         let due = self.next_due();
@@ -390,7 +386,7 @@ impl World {
         if self.can_fail
             && let Some(failure) = self.failure()
         {
-            self.refuse(failure.sentence);
+            self.ended = Some(EndReason::Refused(failure.sentence));
         }
         if self.withholding.is_active() {
             self.release_outdated(node);

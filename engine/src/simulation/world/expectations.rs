@@ -3,6 +3,7 @@
 use super::{Judge, World};
 use crate::protocol::NodeId;
 use crate::scenario::{Condition, Verb};
+use crate::simulation::step_failure::{StepError, StepFailure};
 use crate::simulation::types::EndReason;
 
 impl World {
@@ -41,6 +42,11 @@ impl World {
         if next.step() { next.now > at } else { is_there(&next) }
     }
 
+    /// Returns the step of the script that has ended the run, if there is one.
+    pub(crate) fn failed_step(&self) -> Option<&StepFailure> {
+        self.script.failure.as_ref()
+    }
+
     /// Executes an `expect` step: the run ends if the condition does not hold.
     pub(super) fn expect(&mut self, step: usize, condition: &Condition) {
         let fails = |condition: &Condition| self.judge.is_some_and(|judge| !judge(condition, self));
@@ -51,13 +57,13 @@ impl World {
                 _ => vec![condition],
             };
             let parts: Vec<String> = parts.into_iter().map(|part| part.in_words()).collect();
-            let sentence = format!("script[{step}]: expected at {} ms: {}", self.now / 1000, parts.join("; "));
-            self.ended = Some(EndReason::Unmet(sentence));
+            let reason = StepError::Unmet { at_ms: self.now / 1000, required: parts.join("; ") };
+            self.ended = Some(self.script.fail(step, reason));
         }
     }
 
     /// Returns the end of a run that would end for the reason `ended`. If an `expect` step is left, it is not met.
-    pub(super) fn end_with_expectations(&self, ended: EndReason) -> EndReason {
+    pub(super) fn end_with_expectations(&mut self, ended: EndReason) -> EndReason {
         let steps = self.scenario.script.iter().enumerate().skip(self.script.next);
         let left = steps.filter(|(_, step)| matches!(step.verb, Verb::Expect { .. })).map(|(number, _)| number).next();
         match left {
@@ -67,10 +73,7 @@ impl World {
                     EndReason::Quiescent | EndReason::Idle => " because nothing more could happen",
                     _ => "",
                 };
-                EndReason::Unmet(format!(
-                    "script[{step}]: the run ended{why} at {} ms, before this step",
-                    self.now / 1000
-                ))
+                self.script.fail(step, StepError::NotReached { at_ms: self.now / 1000, why })
             }
             _ => ended,
         }

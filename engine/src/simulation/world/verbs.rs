@@ -8,6 +8,7 @@ use crate::scenario::{Action, Count, Model, Pattern, Verb};
 use crate::simulation::network::InFlight;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
+use crate::simulation::step_failure::StepError;
 use crate::simulation::trace::{EventKind, MilestoneKind};
 
 impl World {
@@ -67,7 +68,7 @@ impl World {
         if let Err(sentence) = self.perform(&step.verb)
             && !step.optional
         {
-            self.refuse(format!("script[{number}]: {sentence}"));
+            self.ended = Some(self.script.fail(number, StepError::Impossible(sentence)));
         }
     }
 
