@@ -7,6 +7,7 @@ use crate::input::Source;
 use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
+use consensus_engine::checker::answer::internal::AskError;
 use consensus_engine::checker::cluster::bounds::UNCOUNTED;
 use consensus_engine::checker::cluster::{self, Counterexample, EnabledReductions, Goal, Origin, Question, start};
 use consensus_engine::checker::{self, Bounds, Order, answer, request};
@@ -186,14 +187,15 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let can_walk = scenario.network.model != Model::Synchronous;
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
     let watch = |search: checker::Progress| progress.describe(|| describe(search, bounds) + hint);
-    let answer = answer::ask_watched(origin, &question, order, bounds, threads, &watch);
+    let answer = answer::internal::ask(origin, &question, order, bounds, threads, &watch);
     drop(progress);
     let answer = match answer {
-        Err(sentence) if arguments.require_complete && sentence.starts_with(answer::INCONCLUSIVE) => {
+        Err(AskError::Inconclusive(sentence)) if arguments.require_complete => {
             notice(sentence);
             return Ok(Exit::Inconclusive);
         }
-        answer => answer?,
+        Err(AskError::Inconclusive(sentence) | AskError::Refused(sentence)) => return Err(sentence.into()),
+        Ok(answer) => answer,
     };
     print(if arguments.json { answer.json() } else { answer.text() })?;
     if can_walk && answer.inconclusive() && !arguments.json {

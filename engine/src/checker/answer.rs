@@ -4,6 +4,7 @@ use super::cluster::stages::AfterGoals;
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
 use crate::scenario::Scenario;
+use internal::AskError;
 
 /// Receives the progress of a search.
 pub type Watch<'a> = &'a (dyn Fn(Progress) + Sync);
@@ -72,13 +73,42 @@ pub fn ask_watched(
     threads: usize,
     watch: Watch<'_>,
 ) -> Result<Answer, String> {
-    let model = ClusterModel::of(origin, question)?;
-    if !question.bounds.goals.is_empty() {
-        return by_way_of_goals(origin, question, &model, order, bounds, threads, watch);
+    internal::ask(origin, question, order, bounds, threads, watch).map_err(|error| match error {
+        AskError::Refused(sentence) | AskError::Inconclusive(sentence) => sentence,
+    })
+}
+
+/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    use super::*;
+
+    /// Why a question has no answer, with one sentence.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum AskError {
+        /// The question does not fit the scenario, or no state meets one of its goals.
+        Refused(String),
+        /// The search has reached a bound before one of its goals.
+        Inconclusive(String),
     }
-    let mut search = Search::new(model, order, bounds);
-    run(&mut search, origin, threads, watch);
-    Ok(answer(origin, question, &search))
+
+    /// Does the same as [`ask_watched`], and tells its errors apart.
+    pub fn ask(
+        origin: Origin<'_>,
+        question: &Question,
+        order: Order,
+        bounds: Bounds,
+        threads: usize,
+        watch: Watch<'_>,
+    ) -> Result<Answer, AskError> {
+        let model = ClusterModel::of(origin, question).map_err(AskError::Refused)?;
+        if !question.bounds.goals.is_empty() {
+            return by_way_of_goals(origin, question, &model, order, bounds, threads, watch);
+        }
+        let mut search = Search::new(model, order, bounds);
+        run(&mut search, origin, threads, watch);
+        Ok(answer(origin, question, &search))
+    }
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -107,15 +137,16 @@ fn by_way_of_goals(
     bounds: Bounds,
     threads: usize,
     watch: Watch<'_>,
-) -> Result<Answer, String> {
+) -> Result<Answer, AskError> {
     let judged = model.cache().checked.judged.len();
     let stages = model.stages(&question.bounds.goals, judged, bounds);
     if stages.broken.is_none() && stages.reached.is_empty() {
         return Err(match stages.ended.map(StopReason::bound) {
-            Some(bound) => {
-                format!("{INCONCLUSIVE}: {bound} was reached before a state was found in which {}", stages.missed)
-            }
-            None => format!("within the bounds no state was found in which {}", stages.missed),
+            Some(bound) => AskError::Inconclusive(format!(
+                "{INCONCLUSIVE}: {bound} was reached before a state was found in which {}",
+                stages.missed
+            )),
+            None => AskError::Refused(format!("within the bounds no state was found in which {}", stages.missed)),
         });
     }
     let steps = stages.reached.first().map_or(0, |reached| reached.steps.len() as u32);
