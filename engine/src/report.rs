@@ -223,7 +223,7 @@ impl Report {
 
     /// Whether a promised property is violated.
     pub fn violated(&self) -> bool {
-        self.properties.iter().any(|property| property.status == "violated")
+        self.properties.iter().any(|property| property.status == VIOLATED)
     }
 
     /// Whether a search has given up on a promised property.
@@ -317,6 +317,9 @@ impl NodeReport {
 /// The status of a safety property on which a search has given up.
 pub const INCONCLUSIVE: &str = "inconclusive";
 
+/// The status of a property that is violated.
+pub(crate) const VIOLATED: &str = "violated";
+
 /// Returns the status of a property by its name in the report, with its event and reason.
 pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>) {
     let is_inconclusive = property.is_inconclusive();
@@ -328,7 +331,7 @@ pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>
 pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
     match status {
         Status::Holds => ("holds", None, None),
-        Status::Violated { event, why } => ("violated", Some(event), Some(why)),
+        Status::Violated { event, why } => (VIOLATED, Some(event), Some(why)),
         Status::Pending { why } => ("pending", None, Some(why)),
         Status::Stalled { why } => ("stalled", None, Some(why)),
         Status::NotPromised { counterexample: None } => ("not promised", None, None),

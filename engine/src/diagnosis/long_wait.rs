@@ -1,5 +1,6 @@
 //! A run that has owed progress for long and made none. Every such run gets a reason here, if no other module has one.
 
+use super::missing_answers::MissingAnswer;
 use super::{Cause, Diagnosis, be, capitalized, idle, leader, lost_disks, names, patience};
 use crate::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use crate::scenario::{Model, Verb};
@@ -108,8 +109,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
 }
 
 /// Adds to the news of a missing answer why it has been missing for long, unless its sentence names the nodes at fault.
-pub fn explain(world: &World, missing: Diagnosis) -> Diagnosis {
-    let names_fault = missing.why.contains("; ");
+pub fn explain(world: &World, MissingAnswer { diagnosis: missing, names_fault }: MissingAnswer) -> Diagnosis {
     if names_fault || overdue(world, false).is_none() {
         return missing;
     }

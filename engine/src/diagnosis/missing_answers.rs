@@ -1,9 +1,16 @@
 //! Answers that nodes wait for, as the protocol reports them: votes, a quorum, or one node.
 
 use super::{Cause, Diagnosis, names, revive, waits};
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, Wait, joined};
+use crate::protocol::{LivenessCondition, NodeId, NodeSet, VOTES, Wait, joined};
 use crate::scenario::Verb;
 use crate::simulation::World;
+
+/// An answer that a node waits for.
+pub struct MissingAnswer {
+    pub diagnosis: Diagnosis,
+    /// Whether the diagnosis names a fault of the nodes that owe the answer.
+    pub names_fault: bool,
+}
 
 struct Candidate {
     node: NodeId,
@@ -15,7 +22,7 @@ struct Candidate {
 pub fn split_votes(world: &World) -> Option<Diagnosis> {
     let (n, need) = (world.members().len(), world.quorum());
     let candidate = |(node, wait)| match wait {
-        Wait::Quorum { what: "votes", epoch, have, .. } => Some(Candidate { node, epoch, votes: have }),
+        Wait::Quorum { what: VOTES, epoch, have, .. } => Some(Candidate { node, epoch, votes: have }),
         _ => None,
     };
     let mut candidates: Vec<Candidate> = waits(world, participants(world)).filter_map(candidate).collect();
@@ -38,7 +45,7 @@ pub fn split_votes(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds an answer that a node has waited for, and the nodes that have not sent it.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub fn find(world: &World) -> Option<MissingAnswer> {
     for (node, wait) in waits(world, participants(world)) {
         match wait {
             Wait::Quorum { what, epoch, have, need }
@@ -50,13 +57,16 @@ pub fn find(world: &World) -> Option<Diagnosis> {
                     (world.scenario().protocol.epoch_word(), have.len(), reasons(world, node, missing));
                 let why = format!("{node} waits for {what} of {word} {epoch}: it has {count} of {need}{reasons}.");
                 let change = help(world, node, missing, need - count);
-                return Some(Diagnosis { change, ..Diagnosis::pending(Cause::SilentQuorum, why, missing) });
+                let diagnosis = Diagnosis { change, ..Diagnosis::pending(Cause::SilentQuorum, why, missing) };
+                return Some(MissingAnswer { diagnosis, names_fault: !reasons.is_empty() });
             }
             Wait::Node { what, node: other } => {
                 let missing = NodeSet::of(other);
-                let why = format!("{node} waits for {what} from {other}{}.", reasons(world, node, missing));
+                let reasons = reasons(world, node, missing);
+                let why = format!("{node} waits for {what} from {other}{reasons}.");
                 let change = help(world, node, missing, 1);
-                return Some(Diagnosis { change, ..Diagnosis::pending(Cause::SilentNode, why, missing) });
+                let diagnosis = Diagnosis { change, ..Diagnosis::pending(Cause::SilentNode, why, missing) };
+                return Some(MissingAnswer { diagnosis, names_fault: !reasons.is_empty() });
             }
             _ => {}
         }

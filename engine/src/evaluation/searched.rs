@@ -11,7 +11,7 @@ use crate::simulation::World;
 /// Returns the status of a property as the report names it, or `None` if the protocol has no such property.
 pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
     if world.monitor().violated().is_some_and(|violation| violation.name == name) {
-        return Some("violated");
+        return Some(report::VIOLATED);
     }
     let diagnosis = diagnose(world);
     let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
@@ -21,7 +21,7 @@ pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
 /// Returns whether a property has the status `wanted`.
 pub(super) fn has_status(world: &World, name: &str, wanted: &str) -> Option<bool> {
     match status(world, name) {
-        Some(report::INCONCLUSIVE) if matches!(wanted, "holds" | "violated") => None,
+        Some(report::INCONCLUSIVE) if matches!(wanted, "holds" | report::VIOLATED) => None,
         status => Some(status == Some(wanted)),
     }
 }

@@ -140,6 +140,9 @@ pub struct Quorum {
     pub suffices: bool,
 }
 
+/// What a [`Wait::Quorum`] waits for if each node gives it to one candidate of an epoch. Such votes can be split.
+pub(crate) const VOTES: &str = "votes";
+
 /// What a node waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {

@@ -23,7 +23,7 @@ impl Report {
         put("in_flight", json!(self.totals.in_flight));
         let statuses = self.properties.iter().map(|property| (property.name.to_owned(), json!(property.status)));
         put("properties", Value::Object(statuses.collect()));
-        let violated = self.properties.iter().find(|property| property.status == "violated");
+        let violated = self.properties.iter().find(|property| property.status == super::VIOLATED);
         put("violated", json!(violated.and_then(|property| property.why.as_deref())));
         put("broken", json!(self.assumptions.first().map(|assumption| assumption.broken)));
         put("stalled", json!(self.stalled.as_ref().map(|stalled| &stalled.why)));

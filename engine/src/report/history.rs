@@ -72,7 +72,7 @@ fn tell(
     let answer = reply.map(|reply| match reply {
         Reply::Read(value) => line("ok", Some(("value", json!(value.map(text))))),
         Reply::Swapped(swapped) => line("ok", Some(("result", json!(swapped)))),
-        _ if f == "cas" && took => line("ok", Some(("result", json!(true)))),
+        _ if took && matches!(action, Action::Cas(..) | Action::Append(_)) => line("ok", Some(("result", json!(true)))),
         _ if took && action != Action::Read => line("ok", None),
         // The answer acknowledges the operation and says nothing of the state.
         _ => line("info", None),

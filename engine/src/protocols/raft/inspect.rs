@@ -2,6 +2,7 @@
 
 use super::variant::Broken;
 use super::{Config, Index, Leadership, Raft, RaftTimer, Role};
+use crate::protocol::VOTES;
 use crate::protocol::{
     Datum, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value,
     Variable, Wait, joined,
@@ -114,7 +115,7 @@ impl Inspect for Raft {
         match &self.role {
             Role::Follower => Vec::new(),
             Role::PreCandidate { votes } => quorum("pre-votes", self.current_term + 1, *votes),
-            Role::Candidate { votes } => quorum("votes", self.current_term, *votes),
+            Role::Candidate { votes } => quorum(VOTES, self.current_term, *votes),
             Role::Leader(_) if self.commit_index >= self.log.last_index() => Vec::new(),
             Role::Leader(leadership) => {
                 // The first uncommitted entry of the leader's own term commits next.
