@@ -27,68 +27,48 @@
 //! # Ok::<(), String>(())
 //! ```
 //!
-//! To write a protocol, implement [`Protocol`]. To search all runs of a small cluster, call [`checker::answer::ask`]. To
-//! check a history from another system, call [`properties::linearizable::check`].
+//! # Where to start
 //!
-//! # Modules
+//! | to | use |
+//! |---|---|
+//! | run a scenario, step through it, and act in it | [`Session`], and the [`simulation`] inside it |
+//! | write a protocol | [`Protocol`]; its author needs only the module [`protocol`] |
+//! | list the built-in protocols | [`registry`], or [`catalogue`] for JSON |
+//! | search all runs of a small cluster | [`checker::answer::ask`] |
+//! | try random scenarios, and minimise those that fail | [`swarm`] |
+//! | check a history from another system | [`properties::linearizable::check`] |
+//! | read lessons, and grade challenges | [`learning`] |
 //!
 //! The reference leaves out the modules that only the playground needs; `cargo doc --features internals` shows them too.
-//! Each module uses only those above it in this list:
-//!
-//! - `persistent_vec`, `persistent_map`: containers that grow and are cheap to clone.
-//! - `fingerprint`: hashes that are the same on every machine.
-//! - `input`: the text of a file, in any common encoding.
-//! - [`protocol`]: what a protocol is. The author of a protocol needs this module only.
-//! - [`erased`]: protocols without their types, so that everything below is compiled once for all of them.
-//! - `protocols`: one folder for each protocol, and the [`registry`].
-//! - [`properties`]: the rules that a run must keep, checked while it happens.
-//! - [`scenario`]: what defines a run: the scenario file, the recording and the link.
-//! - [`simulation`]: the simulated cluster: nodes, disks, clocks, network, clients, time travel.
-//! - `trace`: the annotated trace, for beats, diagrams and `headless trace`.
-//! - `diagnosis`: the reason why a run makes no progress.
-//! - [`report`]: the report of a run.
-//! - [`checker`]: exhaustive search through all runs up to a bound.
-//! - `evaluation`: whether a condition holds in a run.
-//! - [`swarm`]: random scenarios, each judged and, if it fails, minimised.
-//! - [`session`]: one running simulation with its past; the page and the command line both use it.
-//! - `comparison`: one scenario on several protocols.
-//! - [`learning`]: lessons, challenges, and the grader.
-//! - [`catalogue`]: all protocols with their variants, settings and properties, as JSON.
 
 // One recording must give one trace on every machine, so the engine uses no floating-point arithmetic and none of the
 // types that `clippy.toml` lists.
 #![deny(clippy::disallowed_types, clippy::float_arithmetic)]
 
-mod audit;
+#[doc(inline)]
+pub use input::InputError;
+pub use protocol::{NodeId, Protocol};
+#[doc(inline)]
+pub use protocols::registry;
+pub use report::Report;
+pub use scenario::{Recording, Scenario, Verb};
+pub use session::Session;
+
 pub mod catalogue;
 pub mod checker;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod comparison;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod diagnosis;
 pub mod erased;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod evaluation;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod fingerprint;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod input;
 pub mod learning;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod persistent_map;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod persistent_vec;
 pub mod properties;
 pub mod protocol;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod protocols;
-mod released;
 pub mod report;
 #[allow(clippy::float_arithmetic, reason = "JSON has fractions; they become integers when they are read")]
 pub mod scenario;
 pub mod session;
 pub mod simulation;
 pub mod swarm;
+
+mod audit;
+mod released;
 mod trace;
 
 /// What the playground's other crates need. It is not offered to programs, and can change in any release.
@@ -120,14 +100,25 @@ pub mod internal {
     }
 }
 
-#[doc(inline)]
-pub use input::InputError;
-pub use protocol::{NodeId, Protocol};
-#[doc(inline)]
-pub use protocols::registry;
-pub use report::Report;
-pub use scenario::{Recording, Scenario, Verb};
-pub use session::Session;
+// The modules below are released, but only the playground needs them. The feature `internals` shows them to
+// `cargo-semver-checks`, which skips hidden items.
+
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod comparison;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod diagnosis;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod evaluation;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod fingerprint;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod input;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod persistent_map;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod persistent_vec;
+#[cfg_attr(not(feature = "internals"), doc(hidden))]
+pub mod protocols;
 
 /// The released name of `comparison`.
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

@@ -1,4 +1,4 @@
-//! The layers of the engine: a module imports only from lower ones (see `src/lib.rs`).
+//! The layers of the engine: a module imports only from lower ones (see `docs/architecture.md`).
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
