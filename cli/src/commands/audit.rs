@@ -59,10 +59,10 @@ fn as_text(log: &Log, audit: &Audit) -> String {
     let extent = format!("{} events of {} nodes", log.len(), log.nodes().len());
     match &audit.finding {
         Some(finding) => {
-            lines.push(format!("{}: the rule “{}” is broken.", log.place(finding.event), finding.rule));
+            lines.push(format!("{}: the rule “{}” is broken.", log.location(finding.event), finding.rule));
             lines.push(format!("{}\n", finding.sentence));
             let events = finding.evidence.iter().chain([&finding.event]);
-            lines.extend(events.map(|&event| format!("  {}: {}", log.place(event), describe(log, event))));
+            lines.extend(events.map(|&event| format!("  {}: {}", log.location(event), describe(log, event))));
             lines.push(format!("\nThe scenario {} shows why the rule matters.", finding.scenario));
         }
         None if audit.is_raft => {

@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 /// The members of a JSON object.
 pub(super) type Object = serde_json::Map<String, Json>;
 
-/// No index or term is further from 0, so sums of two cannot overflow.
+/// The bound on the magnitude of indices and terms. The sum of two such numbers cannot overflow.
 pub(super) const UNBOUNDED: i64 = 1 << 60;
 
 /// Separates the type, the names and the values in [`Message::text`].
@@ -25,12 +25,12 @@ pub(super) enum Class {
     AppendReply,
     Snapshot,
     SnapshotReply,
-    /// A leader's message that names no place in the log.
+    /// A leader's message that names no index of the log.
     Heartbeat,
     HeartbeatReply,
-    /// It has a term and an unknown type, so it may tell its receiver anything.
+    /// A message with a term and an unknown type, which may tell its receiver anything.
     Unknown,
-    /// It is no part of Raft's rules.
+    /// A message that Raft's rules do not cover.
     Other,
 }
 
@@ -68,11 +68,11 @@ pub(super) struct Message {
     pub class: Class,
     /// Whether a reply grants or accepts.
     pub agrees: Option<bool>,
-    /// Whether it has no field that only a request has, so that it may be a reply under the name of its request.
+    /// Whether it lacks all fields that are specific to requests. It may then be a reply under the name of its request.
     pub is_bare: bool,
     /// Whether one of its entries seems to change the members.
     pub changes_members: bool,
-    /// It is 0 if the message has none.
+    /// The term, or 0 if the message has none.
     pub term: i64,
     /// The candidate's last index, the index before the entries, a snapshot's last index, or the index that a reply confirms.
     pub index: Option<i64>,
@@ -81,7 +81,7 @@ pub(super) struct Message {
     pub commit: Option<i64>,
     /// The number of entries.
     pub entries: Option<u32>,
-    /// Each term of the entries, after the number of entries up to its last one. It is empty if the terms are unknown.
+    /// For each term among the entries: the number of entries up to its last one, and the term. Empty if the terms are unknown.
     pub entry_terms: Box<[(u32, i64)]>,
 }
 

@@ -1,17 +1,17 @@
 //! Reads the message log of another program, and finds the first event in it that breaks a rule of Raft.
 //! `docs/histories.md` describes the format and what a log can prove.
 //!
-//! - `reader` finds the JSON in the lines of files, and `record` finds the events in that;
+//! - `reader` finds the JSON in the lines of files, and `record` finds the events in that JSON;
 //! - `message` reads the fields of a message, and what they mean in Raft;
 //! - `order` matches receipts with sendings, and puts all events into a causal order;
 //! - `raft` finds the acts that the [local rules](crate::properties::local_rules::raft) judge.
 //!
-//! Where a log has several readings, the audit takes the innocent one:
+//! If a log has several interpretations, the audit chooses one that breaks no rule:
 //!
 //! | the log … | the audit … |
 //! |---|---|
 //! | has replies that do not name their requests | tries every pending request. A `matchIndex` in the reply makes it exact. |
-//! | has a request long after it was made, from another thread | does not take that for a term that goes back |
+//! | has a request long after it was made, from another thread | does not count that as a decreasing term |
 //! | has a sending that no node receives, just before a restart or at any time after it | ignores it, because a stopped process can still print. Without lines of the kinds `start` or `restart`, that can be anywhere. |
 //! | has a sending in a later run that no node receives | ignores it, because a thread of the earlier run can still print |
 //! | begins in the middle, or has a damaged line | judges replies, and what a node has *not* received, only from the next election on |
@@ -167,7 +167,7 @@ impl Log {
         }
     }
 
-    /// Says what happens in an event, without its fields: "node 1 sends RequestVote to node 2".
+    /// Describes an event, without its fields: "node 1 sends RequestVote to node 2".
     pub fn describe(&self, index: usize) -> String {
         let (event, message) = (self.event(index), self.message_type(index));
         let peer = event.peer.map(|peer| self.name(peer)).unwrap_or_default();
@@ -182,14 +182,14 @@ impl Log {
         format!("{} {predicate}", self.name(event.node))
     }
 
-    /// Returns the file of an event, and its line from 1.
+    /// Returns the file of an event, and its line number, counted from 1.
     pub fn file_and_line(&self, index: usize) -> (&str, u32) {
         let line = &self.lines[index];
         (&self.files[line.file as usize], line.number)
     }
 
     /// Returns where an event is written: "n1.log, line 17".
-    pub fn place(&self, index: usize) -> String {
+    pub fn location(&self, index: usize) -> String {
         let (file, line) = self.file_and_line(index);
         format!("{file}, line {line}")
     }

@@ -8,7 +8,7 @@ use super::{Kind, Line, Log, count};
 /// The sendings and the receipts of equal messages.
 #[derive(Clone, Copy, Default)]
 struct Copies {
-    /// The sendings and the receipts that are not in the order yet.
+    /// The sendings and the receipts that are still to be ordered.
     sendings: u32,
     receipts: u32,
     /// The number of sendings in flight, the oldest of them, and the latest sending.
@@ -47,32 +47,34 @@ pub(super) fn arrange(log: &mut Log) {
     loop {
         let heads = queues.iter_mut().filter_map(|queue| Some((rank(&lines[*queue.last()? as usize], &copies), queue)));
         let Some(index) = heads.min_by_key(|(rank, _)| *rank).and_then(|(_, queue)| queue.pop()) else { break };
-        let (mut line, place) = (lines[index as usize], log.lines.len() as u32);
+        let (mut line, position) = (lines[index as usize], log.lines.len() as u32);
         if let Some(message) = line.message {
             let copies = &mut copies[message as usize];
             if line.kind == Kind::Send {
-                copies.send(place, &mut next_copy);
+                copies.send(position, &mut next_copy);
             } else if let Some(sending) = copies.receive(&next_copy) {
                 line.partner = Some(sending);
-                log.lines[sending as usize].partner.get_or_insert(place);
+                log.lines[sending as usize].partner.get_or_insert(position);
             } else {
-                unmatched.push(place as usize);
+                unmatched.push(position as usize);
             }
         }
         log.lines.push(line);
     }
     if let Some(&first) = unmatched.first() {
         let receipts = count(unmatched.len(), "receipt has", "receipts have");
-        log.notices
-            .push(format!("{receipts} no matching send with the same type and fields, first at {}.", log.place(first)));
+        log.notices.push(format!(
+            "{receipts} no matching send with the same type and fields, first at {}.",
+            log.location(first)
+        ));
     }
 }
 
 impl Copies {
-    fn send(&mut self, place: u32, next_copy: &mut [u32]) {
-        match self.latest.replace(place) {
-            Some(latest) if self.in_flight > 0 => next_copy[latest as usize] = place,
-            _ => self.oldest = place,
+    fn send(&mut self, position: u32, next_copy: &mut [u32]) {
+        match self.latest.replace(position) {
+            Some(latest) if self.in_flight > 0 => next_copy[latest as usize] = position,
+            _ => self.oldest = position,
         }
         self.sendings -= 1;
         self.in_flight += 1;

@@ -8,11 +8,11 @@ use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read};
 
-/// The most bytes of all files together, once they are unpacked.
+/// The maximum size in bytes of all files together, once they are unpacked.
 pub const MOST_BYTES: u64 = 1 << 30;
-/// The most events of all files together.
+/// The maximum number of events in all files together.
 pub const MOST_EVENTS: usize = 5_000_000;
-/// The most nodes, including clients.
+/// The maximum number of nodes, including clients.
 pub const MOST_NODES: usize = 1000;
 
 /// The lines with which `go test` and the usual course's tester begin a test, which has a cluster of its own.
@@ -300,7 +300,7 @@ impl Reader {
     }
 }
 
-/// Returns whether `text`, which is no JSON, may be what is left of an event.
+/// Returns whether `text`, which is not JSON, may be the remains of an event.
 fn may_be_event(text: &str) -> bool {
     const KEYS: [&str; 5] = ["\"kind\"", "\"fields\"", "\"event\"", "\"from\"", "\"index\""];
     !text.contains(',') || KEYS.iter().any(|key| text.contains(key))

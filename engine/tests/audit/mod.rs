@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 type Message = (&'static str, Value);
 
 /// The term and the index of an entry.
-type Place = (i64, i64);
+type EntryId = (i64, i64);
 
 fn read(files: &[&str]) -> Result<Log, String> {
     let mut reader = Reader::default();
@@ -27,7 +27,7 @@ fn broken(files: &[&str]) -> Option<&'static str> {
     read(files).unwrap().audit().finding.map(|finding| finding.rule)
 }
 
-fn ask(term: i64, (last_term, last): Place) -> Message {
+fn ask(term: i64, (last_term, last): EntryId) -> Message {
     ("RequestVoteArgs", json!({"Term": term, "LastLogIndex": last, "LastLogTerm": last_term}))
 }
 
@@ -36,7 +36,7 @@ fn vote(term: i64, granted: bool) -> Message {
 }
 
 /// `entries` are the terms of the entries.
-fn append(term: i64, (previous_term, previous): Place, entries: &[i64], commit: i64) -> Message {
+fn append(term: i64, (previous_term, previous): EntryId, entries: &[i64], commit: i64) -> Message {
     let entries: Vec<Value> = entries.iter().map(|term| json!({"Term": term})).collect();
     let fields = json!({"Term": term, "PrevLogIndex": previous, "PrevLogTerm": previous_term, "Entries": entries, "LeaderCommit": commit});
     ("AppendEntriesArgs", fields)
@@ -91,7 +91,7 @@ impl Script {
     }
 
     /// Lets `candidate` ask all nodes, of which `voters` grant their votes.
-    fn elect(self, candidate: u8, term: i64, last: Place, voters: &[u8]) -> Script {
+    fn elect(self, candidate: u8, term: i64, last: EntryId, voters: &[u8]) -> Script {
         let others = (0..self.nodes).filter(|node| *node != candidate);
         let asked = others.fold(self, |script, node| script.send(candidate, node, ask(term, last)));
         voters.iter().fold(asked, |script, &voter| {
@@ -127,7 +127,7 @@ impl Script {
         let finding = log.audit().finding.expect("a finding");
         // A hint may follow the first sentence.
         assert_eq!((finding.rule, finding.sentence.split_inclusive('.').next()), (rule, Some(sentence)));
-        assert_eq!(log.place(finding.event), format!("0.log, line {}", self.lines.len()));
+        assert_eq!(log.location(finding.event), format!("0.log, line {}", self.lines.len()));
         assert!(!finding.evidence.is_empty() && finding.evidence.iter().all(|event| *event < finding.event));
         assert!(consensus_engine::scenario::library::find(finding.scenario).is_some(), "{}", finding.scenario);
         assert_eq!(broken(&Vec::from_iter(self.files().iter().map(String::as_str))), Some(finding.rule));

@@ -32,7 +32,7 @@ fn no_alarm(seeds: impl IntoIterator<Item = u64>) {
             // A single node sends no message.
             let Ok(log) = read(&[text]) else { continue };
             let audit = log.audit();
-            let finding = audit.finding.map(|finding| (log.place(finding.event), finding.sentence));
+            let finding = audit.finding.map(|finding| (log.location(finding.event), finding.sentence));
             assert_eq!(finding, None, "seed {seed}, form {form}");
             complete += u64::from(form == 0 && audit.is_raft && audit.unchecked.is_empty());
         }

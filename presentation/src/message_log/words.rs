@@ -72,6 +72,6 @@ pub fn position(page: &std::ops::Range<usize>, all: usize) -> String {
 pub fn place(opened: &Opened, event: usize) -> String {
     match opened.files.len() {
         1 => format!("line {}", opened.log.file_and_line(event).1),
-        _ => opened.log.place(event),
+        _ => opened.log.location(event),
     }
 }

@@ -1,4 +1,4 @@
-//! Says which rules a log allows to check, and what would allow the others.
+//! Reports which rules can be checked in a log, and what the log lacks for the others.
 
 use crate::audit::message::{Class, Message};
 use crate::audit::{Kind, Log};
@@ -17,7 +17,7 @@ const RULES: [RaftRule; 10] = [
     CommitsAreConfirmed,
 ];
 
-/// The rules that count nodes, and those that rest on all that a node has received.
+/// The rules that count nodes, and those that need every receipt of a node.
 const COUNTING: &[RaftRule] =
     &[LeadersHaveAMajority, CommitsHaveAMajority, CommitsAreOfTheLeadersTerm, CommitsAreConfirmed];
 const COMPLETE: &[RaftRule] =
@@ -65,7 +65,7 @@ impl Coverage {
             ),
             (has(Kind::Receive, Class::Vote, any), &[VotesGoToUpToDateLogs], "receipt of a RequestVote"),
             (
-                either(Class::Vote, |request| request.place().is_some()),
+                either(Class::Vote, |request| request.entry_id().is_some()),
                 &[VotesGoToUpToDateLogs, AcknowledgedEntriesStay, CommitsHaveAMajority, CommitsAreOfTheLeadersTerm],
                 "RequestVote with lastLogIndex and lastLogTerm",
             ),
@@ -75,7 +75,7 @@ impl Coverage {
                 "receipt of an AppendEntries",
             ),
             (
-                either(Class::Append, |request| request.place().is_some()),
+                either(Class::Append, |request| request.entry_id().is_some()),
                 BY_LOGS,
                 "AppendEntries with prevLogIndex and prevLogTerm",
             ),
@@ -136,7 +136,7 @@ impl Coverage {
         let possible = checked.clone();
         for (event, rules, reason) in obstacles {
             if let Some((event, names)) = event.zip(names(rules, &possible)) {
-                sentences.push(format!("Not fully checked from {} on: {names}. {reason}", log.place(event)));
+                sentences.push(format!("Not fully checked from {} on: {names}. {reason}", log.location(event)));
                 checked.retain(|rule| !rules.contains(rule));
             }
         }

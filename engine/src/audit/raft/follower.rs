@@ -1,11 +1,11 @@
 //! Judges a node's replies.
 //!
-//! A reply of Figure 2 does not name its request, and handlers run at once. So a reply may answer any pending request of its
-//! receiver: it breaks a rule only if it does for each of them, and proves only what it proves for each of them.
+//! A reply of Figure 2 does not name its request, and handlers run concurrently. A reply may therefore answer any pending
+//! request from its receiver. A violation or a proof counts only if it holds for each of these requests.
 
-use super::{Auditor, Judged, Reached};
+use super::{Auditor, Judgement, TermProof};
 use crate::audit::message::{Class, Message, UNBOUNDED};
-use crate::properties::local_rules::raft::{Place, RaftAct};
+use crate::properties::local_rules::raft::{EntryId, RaftAct};
 
 /// With more pending requests, a node's replies are not matched until the next term.
 const MOST_PENDING: usize = 256;
@@ -15,7 +15,7 @@ const MOST_PENDING: usize = 256;
 pub(super) struct Request {
     pub event: usize,
     /// The term that the node had reached before.
-    reached: Reached,
+    reached: TermProof,
     /// The term of its own entry at the request's previous index, and the event that shows it.
     own: Option<(i64, usize)>,
     /// Whether a reply is counted for it. That reply may have answered another one.
@@ -33,11 +33,11 @@ impl<'a> Auditor<'a> {
         }
         if self.node().pending.len() == MOST_PENDING {
             self.release_all(self.me);
-            self.node().blind_until = self.node().reached.term.max(self.node().leader_term);
+            self.node().overflowed_until = self.node().reached.term.max(self.node().leader_term);
             self.coverage.overflow.get_or_insert(event);
         }
         let node = self.node();
-        node.has_company = true;
+        node.has_peers = true;
         node.pending.push(Request { event, reached: node.reached, own, is_counted: false });
     }
 
@@ -45,14 +45,14 @@ impl<'a> Auditor<'a> {
         let is_snapshot = message.class == Class::Snapshot;
         let commit = if is_snapshot { message.end() } else { message.commit.unwrap_or(UNBOUNDED) };
         if message.term > self.node().leader_term {
-            self.earn(self.confirmed());
+            self.raise_commit_bound(self.confirmed());
             (self.node().leader_term, self.node().matched) = (message.term, 0);
         }
         if is_snapshot || message.term < self.node().leader_term {
-            self.earn(commit);
+            self.raise_commit_bound(commit);
         }
         let (event, node) = (self.event, self.node());
-        node.told = node.told.max(commit);
+        node.leader_commit = node.leader_commit.max(commit);
         node.led_by = Some(event);
         // Some programs remove a conflicting entry when they refuse.
         node.held = node.held.filter(|held| message.term <= held.term && !is_snapshot);
@@ -68,15 +68,15 @@ impl<'a> Auditor<'a> {
         let node = &self.nodes[self.me];
         let pending = node.pending.iter().map(|request| self.request(request));
         let appends = pending.filter(|request| request.class == Class::Append && request.term == node.leader_term);
-        appends.map(Message::end).fold(node.matched, i64::max).min(node.told)
+        appends.map(Message::end).fold(node.matched, i64::max).min(node.leader_commit)
     }
 
-    pub(super) fn send_reply(&mut self, reply: &Message) -> Judged {
+    pub(super) fn send_reply(&mut self, reply: &Message) -> Judgement {
         if matches!(reply.class, Class::Unknown | Class::Other) {
             return Ok(());
         }
         let (requests, are_alike) = self.candidates(reply);
-        let is_orphan = requests.is_empty();
+        let lacks_request = requests.is_empty();
         // A stopped process can still handle a request and log a reply, which then reaches no node.
         let logs_replies = self.survey.receives(reply.class) || self.survey.receives(Class::VoteReply);
         let is_void = logs_replies && (self.survey.is_withdrawn(self.event) || self.may_be_left_over());
@@ -97,8 +97,8 @@ impl<'a> Auditor<'a> {
         };
         let may_be_pre_vote = reply.class == Class::PreVoteReply
             || reply.class == Class::VoteReply && self.nodes[self.me].pending.iter().any(is_pre_vote)
-            || is_orphan && self.survey.has(Class::PreVote) && !self.survey.has(Class::PreVoteReply);
-        if is_orphan && reply.class == Class::AppendReply && reply.index.is_none() {
+            || lacks_request && self.survey.has(Class::PreVote) && !self.survey.has(Class::PreVoteReply);
+        if lacks_request && reply.class == Class::AppendReply && reply.index.is_none() {
             // Its request precedes the log, so earlier replies may have been matched with the wrong ones.
             self.node().held = None;
             self.node().entries_from = None;
@@ -112,16 +112,16 @@ impl<'a> Auditor<'a> {
         Ok(())
     }
 
-    /// Returns the pending requests that `reply` may answer, and whether it does not matter which one it answers.
+    /// Returns the pending requests that `reply` may answer, and whether they are all equivalent.
     fn candidates(&self, reply: &Message) -> (Vec<Request>, bool) {
         let node = &self.nodes[self.me];
         let only = |requests: &[Request], test: &dyn Fn(&Message) -> bool| -> Vec<Request> {
             requests.iter().filter(|request| test(self.request(request))).copied().collect()
         };
-        let is_blind = reply.term <= node.blind_until && node.blind_until > 0;
+        let has_overflowed = reply.term <= node.overflowed_until && node.overflowed_until > 0;
         let all = only(&node.pending, &|request| request.from == reply.to && reply.class.answers(request.class));
         if reply.agrees != Some(true) {
-            return (if is_blind { Vec::new() } else { all }, false);
+            return (if has_overflowed { Vec::new() } else { all }, false);
         }
         let may_be_stale = self.survey.has_stale_replies;
         let same_term = only(&all, &|request| request.term == reply.term || may_be_stale && request.term > reply.term);
@@ -130,21 +130,21 @@ impl<'a> Auditor<'a> {
         });
         match () {
             _ if !exact.is_empty() => (exact, !same_term.is_empty() && !may_be_stale),
-            _ if is_blind => (Vec::new(), false),
+            _ if has_overflowed => (Vec::new(), false),
             _ if !same_term.is_empty() || reply.index.is_some() => (same_term, false),
             _ => (all, false),
         }
     }
 
-    fn judge_reply(&mut self, reply: &Message, requests: &[Request]) -> Judged {
+    fn judge_reply(&mut self, reply: &Message, requests: &[Request]) -> Judgement {
         let agrees = reply.agrees == Some(true);
         // Many programs fill in a reply's term too early, or only when they refuse. The request's term is the true one.
         let terms = requests.iter().filter(|_| agrees).map(|request| self.request(request).term);
         let (term, highest) = (terms.clone().min().unwrap_or(reply.term), terms.max().unwrap_or(reply.term));
         let oldest = requests.first();
-        let Reached { term: earlier, event } = oldest.map_or(self.node().settled, |request| request.reached);
+        let TermProof { term: earlier, event } = oldest.map_or(self.node().settled, |request| request.reached);
         let receipt = oldest.map_or(event, |request| request.event);
-        if term <= 0 || oldest.is_none() && self.node().blind_until >= term {
+        if term <= 0 || oldest.is_none() && self.node().overflowed_until >= term {
             return Ok(());
         }
         let obeys = agrees && oldest.is_some();
@@ -157,8 +157,8 @@ impl<'a> Auditor<'a> {
         }
     }
 
-    fn grant(&mut self, term: i64, candidate: usize, requests: &[Request]) -> Judged {
-        let last = requests.iter().map(|request| self.request(request).place()).max().flatten();
+    fn grant(&mut self, term: i64, candidate: usize, requests: &[Request]) -> Judgement {
+        let last = requests.iter().map(|request| self.request(request).entry_id()).max().flatten();
         let is_repeated = self.survey.terms.of(self.me, term).vote.is_some();
         self.elect(term, candidate, last.map(|last| last.index))?;
         let held = self.node().held.filter(|held| held.term < term && !is_repeated);
@@ -168,7 +168,7 @@ impl<'a> Auditor<'a> {
     }
 
     /// Judges the acceptance of one of `requests`, and records what it proves if all are of one `term`.
-    fn accept(&mut self, reply: &Message, requests: &[Request], term: Option<i64>) -> Judged {
+    fn accept(&mut self, reply: &Message, requests: &[Request], term: Option<i64>) -> Judgement {
         let mut mismatch = Ok(());
         for request in requests {
             mismatch = self.check_previous(reply, request);
@@ -191,10 +191,10 @@ impl<'a> Auditor<'a> {
     }
 
     /// Judges the acceptance of `request` by the entry that precedes its entries.
-    fn check_previous(&mut self, reply: &Message, request: &Request) -> Judged {
+    fn check_previous(&mut self, reply: &Message, request: &Request) -> Judgement {
         let message = self.request(request);
-        let previous = message.place().filter(|place| message.class == Class::Append && place.term > 0);
-        let Some(previous) = previous.filter(|place| reply.index.is_none_or(|index| index >= place.index)) else {
+        let previous = message.entry_id().filter(|entry| message.class == Class::Append && entry.term > 0);
+        let Some(previous) = previous.filter(|entry| reply.index.is_none_or(|index| index >= entry.index)) else {
             return Ok(());
         };
         let has_leader = self.survey.leaders.contains_key(&(previous.term as u64));
@@ -271,18 +271,18 @@ impl<'a> Auditor<'a> {
 
 impl Message {
     /// Returns a candidate's last entry, or the entry before a leader's entries.
-    pub(super) fn place(&self) -> Option<Place> {
-        Some(Place { term: self.log_term?, index: self.index? })
+    pub(super) fn entry_id(&self) -> Option<EntryId> {
+        Some(EntryId { term: self.log_term?, index: self.index? })
     }
 
     /// Returns a lower bound of the last entry that an AppendEntries covers.
-    pub(super) fn last(&self) -> Option<Place> {
-        let previous = self.place().filter(|_| self.class == Class::Append)?;
+    pub(super) fn last(&self) -> Option<EntryId> {
+        let previous = self.entry_id().filter(|_| self.class == Class::Append)?;
         let index = previous.index + i64::from(self.entries.unwrap_or(0));
-        Some(Place { term: self.term_at(index).unwrap_or(previous.term), index })
+        Some(EntryId { term: self.term_at(index).unwrap_or(previous.term), index })
     }
 
-    fn may_bring(&self, entry: Place) -> bool {
+    fn may_bring(&self, entry: EntryId) -> bool {
         let has_index =
             self.index < Some(entry.index) && self.term_at(entry.index).is_none_or(|term| term == entry.term);
         entry.index <= self.end() && (self.class == Class::Snapshot || self.class == Class::Append && has_index)

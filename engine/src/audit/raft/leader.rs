@@ -1,28 +1,32 @@
 //! Judges a node's requests and its commits, by the replies that it has received.
 
 use super::survey::{Peer, Term};
-use super::{Auditor, Judged, Reached};
+use super::{Auditor, Judgement, TermProof};
 use crate::audit::message::{Class, Message, UNBOUNDED};
 use crate::properties::local_rules::raft::RaftAct;
 
-/// A leader that ends its term with more sendings for each node than this, but none to a voter, may have removed that voter.
+/// If a leader leaves a voter out of more than this many rounds at the end of its term, it may have removed that voter.
 const SILENT_ROUNDS: usize = 8;
 
 impl Auditor<'_> {
-    pub(super) fn send_request(&mut self, request: &Message) -> Judged {
+    pub(super) fn send_request(&mut self, request: &Message) -> Judgement {
         let term = request.term;
         if request.class == Class::PreVote || term <= 0 {
             return Ok(());
         }
-        let binds = !self.may_be_left_over() && !self.survey.is_withdrawn(self.event);
-        if binds {
+        let is_binding = !self.may_be_left_over() && !self.survey.is_withdrawn(self.event);
+        if is_binding {
             // A request may be logged long after it was made, but not after a restart.
-            let Reached { term: earlier, event } = self.node().settled;
+            let TermProof { term: earlier, event } = self.node().settled;
             self.judge(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
             self.reach(term);
         }
         self.node().own_term = self.node().own_term.max(term);
-        if request.class == Class::Vote { self.ask_for_vote(request, binds) } else { self.lead(request, binds) }
+        if request.class == Class::Vote {
+            self.ask_for_vote(request, is_binding)
+        } else {
+            self.lead(request, is_binding)
+        }
     }
 
     /// Returns whether a thread of a stopped process, or of an earlier run, may have logged the present sending.
@@ -31,23 +35,23 @@ impl Auditor<'_> {
         line.partner.is_none() && (self.nodes[self.me].interrupted.is_some() || line.follows_run)
     }
 
-    fn ask_for_vote(&mut self, request: &Message, binds: bool) -> Judged {
+    fn ask_for_vote(&mut self, request: &Message, is_binding: bool) -> Judgement {
         let (term, event) = (request.term, self.event);
-        self.node().has_company = true;
+        self.node().has_peers = true;
         let record = self.survey.terms.of(self.me, term);
         if !record.leads {
             record.candidacy.get_or_insert(event);
-            if binds || record.first_own.is_none() {
+            if is_binding || record.first_own.is_none() {
                 record.first_own = request.index.map(|last| last + 1);
             }
         }
         record.peer(request.to).into_iter().for_each(|peer| peer.is_watched = true);
         if !self.survey.receives(Class::Append) {
-            self.earn(request.index.unwrap_or(UNBOUNDED));
+            self.raise_commit_bound(request.index.unwrap_or(UNBOUNDED));
         }
-        if binds {
+        if is_binding {
             self.elect(term, self.me, request.index)?;
-            if let Some(last) = request.place() {
+            if let Some(last) = request.entry_id() {
                 self.show_log(last.index, Some(last.term), term)?;
                 self.hold(term - 1, last, None);
             }
@@ -55,7 +59,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    fn lead(&mut self, request: &Message, binds: bool) -> Judged {
+    fn lead(&mut self, request: &Message, is_binding: bool) -> Judgement {
         let term = request.term;
         let record = self.survey.terms.of(self.me, term);
         if let Some(peer) = record.peer(request.to).filter(|_| request.class != Class::Heartbeat) {
@@ -83,19 +87,19 @@ impl Auditor<'_> {
             record.first_own = Some(own - 1);
         }
         if record.candidacy.is_none() || !self.survey.receives(Class::AppendReply) {
-            self.node().inherited = None;
+            self.node().initial_commit = None;
         }
         // A leader may send entries before it writes them. Without its starts, the log does not show when it loses them.
         let is_safe = self.node().started.is_some() || request.commit >= Some(request.end());
-        if let Some(last) = request.last().filter(|_| binds && is_safe) {
+        if let Some(last) = request.last().filter(|_| is_binding && is_safe) {
             self.hold(term, last, None);
         }
         request.commit.map_or(Ok(()), |index| self.commit(index, Some(term)))
     }
 
-    fn check_election(&mut self, term: i64) -> Judged {
+    fn check_election(&mut self, term: i64) -> Judgement {
         let node = &self.nodes[self.me];
-        if !self.has_fixed_members || !node.has_company || !self.survey.receives(Class::VoteReply) {
+        if !self.has_fixed_members || !node.has_peers || !self.survey.receives(Class::VoteReply) {
             return Ok(());
         }
         let is_complete = node.events_from.is_some_and(|from| from <= term);
@@ -137,7 +141,7 @@ impl Auditor<'_> {
         }
     }
 
-    /// Counts a reply that is no refusal in the node's `term`.
+    /// Counts a reply towards the node's `term`. The caller has excluded refusals.
     fn credit(&mut self, reply: &Message, term: i64) {
         let (event, has_left) = (self.event, self.node().reached.term > term);
         let Some(peer) = self.survey.terms.of(self.me, term).peer(reply.from).filter(|_| !has_left) else { return };
@@ -158,43 +162,45 @@ impl Auditor<'_> {
 
     /// Records the highest index that the leader of `term` may commit now.
     fn count_copies(&mut self, term: i64) {
-        let (me, mut earned) = (self.me, self.node().earned);
+        let (me, mut commit_bound) = (self.me, self.node().commit_bound);
         let record = &*self.survey.terms.of(me, term);
         if record.peers.iter().any(|peer| peer.is_voter && record.neglects(peer)) {
             self.coverage.silent_voter.get_or_insert(self.event);
         }
         for index in record.peers.iter().map(|peer| peer.acknowledged).chain([UNBOUNDED]) {
-            if index > earned && record.commit(me, term, index).iter().all(|act| act.broken_rule(me).is_none()) {
-                earned = index;
+            if index > commit_bound && record.commit(me, term, index).iter().all(|act| act.broken_rule(me).is_none()) {
+                commit_bound = index;
             }
         }
-        self.earn(earned);
+        self.raise_commit_bound(commit_bound);
     }
 
     /// Judges a commit that has a line of its own. The node may have learned of it as a leader or as a follower.
-    pub(super) fn commit_line(&mut self, index: i64) -> Judged {
+    pub(super) fn commit_line(&mut self, index: i64) -> Judgement {
         let node = &self.nodes[self.me];
         let leads = node.own_term >= node.reached.term && node.own_term > node.leader_term;
         let term = Some(node.own_term).filter(|_| leads);
-        if !node.has_company || !self.survey.receives(Class::Append) {
+        if !node.has_peers || !self.survey.receives(Class::Append) {
             return Ok(());
         }
         if let Some(term) = term {
             if self.survey.terms.of(self.me, term).candidacy.is_none() || !self.survey.receives(Class::AppendReply) {
-                self.node().inherited = None;
+                self.node().initial_commit = None;
             }
             self.count_copies(term);
         }
         self.commit(index, term)
     }
 
-    /// Judges that the node holds `index` as committed, as the leader of a term or as a follower.
-    fn commit(&mut self, index: i64, leader_of: Option<i64>) -> Judged {
+    /// Judges that the node regards `index` as committed, as the leader of a term or as a follower.
+    fn commit(&mut self, index: i64, leader_of: Option<i64>) -> Judgement {
         let node = &self.nodes[self.me];
-        if !self.has_fixed_members || index <= node.earned {
+        if !self.has_fixed_members || index <= node.commit_bound {
             return Ok(());
         }
-        let Some(confirmed) = node.inherited.map(|inherited| inherited.max(node.earned).max(self.confirmed())) else {
+        let Some(confirmed) =
+            node.initial_commit.map(|initial_commit| initial_commit.max(node.commit_bound).max(self.confirmed()))
+        else {
             if self.survey.receives(Class::AppendReply) {
                 self.coverage.begins_late.get_or_insert(self.event);
             }

@@ -1,8 +1,8 @@
-//! Finds the acts of Raft's nodes in a log, and has the local rules judge them.
+//! Finds the acts of Raft's nodes in a log, and passes them to the local rules.
 //!
 //! A finding must be certain, so the audit assumes little:
-//! - A receipt is logged before the message is handled, and a sending after it was decided. Both may be far off, as when
-//!   a thread logs a request after its node has moved on to another term.
+//! - A receipt is logged before the message is handled, and a sending after it was decided. Either delay can be long, as when
+//! a thread logs a request after its node has moved on to another term.
 //! - A node is judged by its own events, so neither clocks nor the order of files matter.
 //! - What a node has *not* received counts only from a point that shows that the log is complete.
 //!
@@ -15,18 +15,18 @@ mod survey;
 
 use super::message::{Class, Message, UNBOUNDED};
 use super::{Audit, Detail, Finding, Kind, Log};
-use crate::properties::local_rules::raft::{Place, RaftAct, RaftRule};
+use crate::properties::local_rules::raft::{EntryId, RaftAct, RaftRule};
 use coverage::Coverage;
 use follower::Request;
 use survey::Survey;
 
-/// A lower bound of a node's log, until a leader of a later term may have changed the log.
+/// A lower bound of a node's log. It holds until a leader of a later term may have changed the log.
 #[derive(Clone, Copy)]
-struct Held {
+struct LogBound {
     /// The latest term whose leader cannot remove `last`.
     term: i64,
-    last: Place,
-    /// The receipt of the entries, unless they are the node's own, which need not be on its disk yet.
+    last: EntryId,
+    /// The receipt of the entries. `None` for the node's own entries, which may still be waiting for its disk.
     request: Option<usize>,
     event: usize,
     /// The latest receipt since then of an AppendEntries that ends before `last`.
@@ -35,7 +35,7 @@ struct Held {
 
 /// A term that a node has reached, and the event that shows it.
 #[derive(Clone, Copy, Default)]
-struct Reached {
+struct TermProof {
     term: i64,
     event: usize,
 }
@@ -43,35 +43,35 @@ struct Reached {
 /// What the events so far prove about a node.
 #[derive(Clone, Default)]
 struct Node {
-    reached: Reached,
+    reached: TermProof,
     /// A term that it had reached before it made any request that is still to be logged.
-    settled: Reached,
+    settled: TermProof,
     /// The latest term in which it has sent a request.
     own_term: i64,
     /// The latest term in which it has received entries or a snapshot.
     leader_term: i64,
-    held: Option<Held>,
+    held: Option<LogBound>,
     /// The requests that it may not have answered yet.
     pending: Vec<Request>,
     /// Up to this term, `pending` has overflowed.
-    blind_until: i64,
-    /// The log has all entries that it has received of this term and later ones.
+    overflowed_until: i64,
+    /// From this term on, the log has all entries that the node has received.
     entries_from: Option<i64>,
-    /// The log has all its events of this term and later ones.
+    /// From this term on, the log has all events of the node.
     events_from: Option<i64>,
     /// The last index that it may have received in a snapshot, or in entries of unknown terms.
     offered: Option<i64>,
     /// The highest index that it may have committed before the log became complete.
-    inherited: Option<i64>,
-    /// The highest index that its events allow it to commit, apart from `told` and `matched`.
-    earned: i64,
+    initial_commit: Option<i64>,
+    /// The highest index that its events allow it to commit, apart from `leader_commit` and `matched`.
+    commit_bound: i64,
     /// The highest commit index that a leader has sent it, and how far its log may match that of `leader_term`.
-    told: i64,
+    leader_commit: i64,
     matched: i64,
     /// The latest receipt from a leader.
     led_by: Option<usize>,
     /// Whether it has received a request, or asked for a vote. Otherwise it may be the only voter.
-    has_company: bool,
+    has_peers: bool,
     /// Its latest start, and its latest crash or restart.
     started: Option<usize>,
     interrupted: Option<usize>,
@@ -80,7 +80,7 @@ struct Node {
 /// An act that breaks a rule, and the earlier events that prove it.
 struct Breach(RaftRule, RaftAct, Vec<usize>);
 
-type Judged = Result<(), Breach>;
+type Judgement = Result<(), Breach>;
 
 /// Audits one run of a cluster.
 struct Auditor<'a> {
@@ -89,7 +89,7 @@ struct Auditor<'a> {
     coverage: &'a mut Coverage,
     nodes: Vec<Node>,
     has_fixed_members: bool,
-    /// The present event, and its node.
+    /// The current event, and its node.
     event: usize,
     me: usize,
 }
@@ -122,7 +122,7 @@ pub(super) fn audit(log: &Log) -> Audit {
 }
 
 impl Auditor<'_> {
-    fn step(&mut self, event: usize) -> Judged {
+    fn step(&mut self, event: usize) -> Judgement {
         let (line, message) = (self.log.lines[event], self.log.message(event));
         (self.event, self.me) = (event, line.node.into());
         // A leader counts by the new members as soon as it has the entry, which it may send much later.
@@ -157,7 +157,7 @@ impl Auditor<'_> {
             _ => self.receive_reply(message),
         }
         if message.class != Class::Append {
-            self.earn(message.commit.unwrap_or(0));
+            self.raise_commit_bound(message.commit.unwrap_or(0));
         }
     }
 
@@ -172,59 +172,59 @@ impl Auditor<'_> {
             node.settled = node.reached;
             node.held = node.held.filter(|held| held.request.is_some());
         }
-        if let Some(Place { term, index }) = start {
-            (node.entries_from, node.events_from, node.inherited) = (Some(term), Some(term), Some(index));
+        if let Some(EntryId { term, index }) = start {
+            (node.entries_from, node.events_from, node.initial_commit) = (Some(term), Some(term), Some(index));
         }
     }
 
-    /// Forgets what rests on a complete log, because the log may lack an event of `node`.
+    /// Forgets the facts that depend on a complete log, because the log may lack an event of `node`.
     fn lose_track(&mut self, node: usize) {
         self.release_all(node);
         self.survey.terms.lose_track(node, self.nodes[node].own_term);
         let node = &mut self.nodes[node];
-        (node.entries_from, node.events_from, node.inherited, node.held) = (None, None, None, None);
+        (node.entries_from, node.events_from, node.initial_commit, node.held) = (None, None, None, None);
     }
 
     /// Records that the node takes part in the election of `term`, for a log that ends at `last`.
-    fn elect(&mut self, term: i64, candidate: usize, last: Option<i64>) -> Judged {
+    fn elect(&mut self, term: i64, candidate: usize, last: Option<i64>) -> Judgement {
         let (event, record) = (self.event, self.survey.terms.of(self.me, term));
         let (earlier, first) = *record.vote.get_or_insert((candidate, event));
         self.judge(RaftAct::Votes { term, candidate, earlier }, &[first])?;
         let node = self.node();
         node.entries_from.get_or_insert(term);
         node.events_from.get_or_insert(term + 1);
-        node.inherited = node.inherited.or(last);
+        node.initial_commit = node.initial_commit.or(last);
         Ok(())
     }
 
     fn reach(&mut self, term: i64) {
         if term > self.node().reached.term {
-            self.node().reached = Reached { term, event: self.event };
+            self.node().reached = TermProof { term, event: self.event };
         }
     }
 
-    fn earn(&mut self, index: i64) {
-        self.node().earned = self.node().earned.max(index);
+    fn raise_commit_bound(&mut self, index: i64) {
+        self.node().commit_bound = self.node().commit_bound.max(index);
     }
 
     /// Records that the node's log reaches `last`, which the leader of `term` will not remove.
-    fn hold(&mut self, term: i64, last: Place, request: Option<usize>) {
-        let (new, node) = (Held { term, last, request, event: self.event, shorter: None }, self.node());
+    fn hold(&mut self, term: i64, last: EntryId, request: Option<usize>) {
+        let (new, node) = (LogBound { term, last, request, event: self.event, shorter: None }, self.node());
         // Programs write the end of an empty log in several ways.
         if term >= node.leader_term && (last.term > 0 || last.index > 0) {
             let held = node.held.get_or_insert(new);
             let shorter = held.shorter.filter(|_| last < held.last);
-            *held = Held { term: term.max(held.term), shorter, ..if last > held.last { new } else { *held } };
+            *held = LogBound { term: term.max(held.term), shorter, ..if last > held.last { new } else { *held } };
         }
     }
 
-    /// Judges the end of the node's log, as it was when the node had accepted no entries of `before` or a later term.
-    fn show_log(&mut self, index: i64, term: Option<i64>, before: i64) -> Judged {
+    /// Judges the end of the node's log, as it was before the node accepted entries of the term `before` or a later one.
+    fn show_log(&mut self, index: i64, term: Option<i64>, before: i64) -> Judgement {
         let Some(held) = self.node().held.filter(|held| held.term < before) else { return Ok(()) };
         self.judge(RaftAct::ShowsLog { index, term, held: held.last }, &held.evidence())
     }
 
-    fn judge(&self, act: RaftAct, evidence: &[usize]) -> Judged {
+    fn judge(&self, act: RaftAct, evidence: &[usize]) -> Judgement {
         act.broken_rule(self.me).map_or(Ok(()), |rule| Err(Breach(rule, act, evidence.to_vec())))
     }
 
@@ -244,7 +244,7 @@ impl Auditor<'_> {
         }
         // The log shows that entries are gone, but not where they went.
         let suspects = [(shorter, "by truncating its log at the shorter AppendEntries"), (restart, "at its restart")];
-        let named = |(event, how): (Option<usize>, _)| Some(format!("{how} ({})", self.log.place(event?)));
+        let named = |(event, how): (Option<usize>, _)| Some(format!("{how} ({})", self.log.location(event?)));
         let suspects = Vec::from_iter(suspects.into_iter().filter_map(named));
         if rests_on_log && !suspects.is_empty() {
             sentence += &format!(" It may have lost entries {}.", suspects.join(", or "));
@@ -273,7 +273,7 @@ impl Auditor<'_> {
     }
 }
 
-impl Held {
+impl LogBound {
     fn evidence(&self) -> [usize; 2] {
         [self.request.unwrap_or(self.event), self.event]
     }

@@ -2,7 +2,7 @@
 
 use crate::audit::message::{Class, Message};
 use crate::audit::{Detail, Kind, Line, Log, MOST_NODES};
-use crate::properties::local_rules::raft::Place;
+use crate::properties::local_rules::raft::EntryId;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -10,15 +10,17 @@ use std::ops::Range;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Peer {
     pub node: usize,
-    /// Whether it is asked for its vote anywhere in the run, and whether the log is complete since then.
+    /// Whether it is asked for its vote anywhere in the run.
     pub is_voter: bool,
+    /// Whether the log is complete since that request.
     pub is_watched: bool,
     /// The number of the leader's sendings in the term, up to the last one to this node.
     pub last_sending: usize,
     /// The receipt of its vote.
     pub vote: Option<usize>,
-    /// The last index that was sent to it, the last that it may have acknowledged, and the receipt of that reply.
+    /// The last index that was sent to it.
     pub sent: i64,
+    /// The last index that it may have acknowledged, and the receipt of that reply.
     pub acknowledged: i64,
     pub acknowledgement: Option<usize>,
     /// Its latest AppendEntries that ends at `sent`, and the one that `acknowledgement` may answer.
@@ -35,8 +37,9 @@ pub(super) struct Term {
     pub vote: Option<(usize, usize)>,
     /// The last index of the entries of this term that it may have stored as a follower.
     pub offered: Option<i64>,
-    /// The nodes to which it sends requests anywhere in the run, and the number of those that it sends as the leader.
+    /// The nodes to which it sends requests anywhere in the run.
     pub peers: Vec<Peer>,
+    /// The number of requests that it sends as the leader.
     pub sendings: usize,
     /// Its request for votes, if the log is complete since then.
     pub candidacy: Option<usize>,
@@ -57,7 +60,7 @@ pub(super) struct Survey {
     /// For each term, the first event in which a node acts as its leader.
     pub leaders: BTreeMap<u64, u32>,
     /// If the log has the run's first election: its term, and the last index of entries that the nodes had from the start.
-    pub start: Option<Place>,
+    pub start: Option<EntryId>,
     /// The term of the first election that the log has from its beginning. Earlier terms may have begun before the log.
     pub first_election: i64,
     /// The first term whose leader sends an entry that seems to change the members.
@@ -123,7 +126,7 @@ impl Survey {
             |first: &&Message| first.class == Class::Vote && (survey.first_election == 1 || !lines[0].follows_run);
         survey.start = first.filter(is_fresh).map(|&Message { term, .. }| {
             let older = requests.filter(|message| message.log_term < Some(term) && message.class != Class::Snapshot);
-            Place { term, index: older.filter_map(|message| message.index).max().unwrap_or(0) }
+            EntryId { term, index: older.filter_map(|message| message.index).max().unwrap_or(0) }
         });
         survey
     }

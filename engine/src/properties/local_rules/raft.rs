@@ -36,14 +36,14 @@ impl RaftRule {
     }
 }
 
-/// An entry of a log. Of two logs, the one with the greater last entry is more up to date (§5.4.1).
+/// The term and the index of an entry. Of two logs, the one with the greater last entry is more up to date (§5.4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct EntryId {
     pub term: i64,
     pub index: i64,
 }
 
-impl std::fmt::Display for Place {
+impl std::fmt::Display for EntryId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "index {} of term {}", self.index, self.term)
     }
@@ -57,15 +57,15 @@ pub enum RaftAct {
     /// It votes for `candidate`, after it has voted for `earlier` in that term.
     Votes { term: i64, candidate: usize, earlier: usize },
     /// It votes for a candidate whose log ends at `theirs`, while its own log reaches `own`.
-    Supports { candidate: usize, theirs: Place, own: Place },
+    Supports { candidate: usize, theirs: EntryId, own: EntryId },
     /// It acts as the leader with the votes of `voters`, which include its own, in a cluster of `nodes` nodes.
     Leads { term: i64, voters: Vec<usize>, nodes: usize },
     /// It acts as the leader of a term in which `first` has done that first.
     SharesTerm { term: i64, first: usize },
     /// It accepts entries after `previous`. Its own entry at that index has the term `own`, or no such entry has reached it.
-    Accepts { previous: Place, own: Option<i64> },
+    Accepts { previous: EntryId, own: Option<i64> },
     /// Its log ends at `index`, with the term `term` if that is known, and no leader has replaced its entry `held`.
-    ShowsLog { index: i64, term: Option<i64>, held: Place },
+    ShowsLog { index: i64, term: Option<i64>, held: EntryId },
     /// As a leader, it commits an index that `holders` have acknowledged; they include itself.
     Commits { index: i64, term: i64, holders: Vec<usize>, nodes: usize },
     /// As a leader, it commits an index by counting. `own` is the first index of its own term.
@@ -87,7 +87,7 @@ impl RaftAct {
             RaftAct::SharesTerm { first, .. } => (RaftRule::OneLeaderPerTerm, first != node),
             RaftAct::Accepts { previous, own } => (RaftRule::AppendsMatchTheLog, own != Some(previous.term)),
             RaftAct::ShowsLog { index, term, held } => {
-                (RaftRule::AcknowledgedEntriesStay, Place { term: term.unwrap_or(held.term), index } < held)
+                (RaftRule::AcknowledgedEntriesStay, EntryId { term: term.unwrap_or(held.term), index } < held)
             }
             RaftAct::Commits { ref holders, nodes, .. } => {
                 (RaftRule::CommitsHaveAMajority, holders.len() < majority(nodes))
