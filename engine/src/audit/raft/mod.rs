@@ -2,7 +2,7 @@
 //!
 //! A finding must be certain, so the audit assumes little:
 //! - A receipt is logged before the message is handled, and a sending after it was decided. Either delay can be long, as when
-//! a thread logs a request after its node has moved on to another term.
+//!   a thread logs a request after its node has moved on to another term.
 //! - A node is judged by its own events, so neither clocks nor the order of files matter.
 //! - What a node has *not* received counts only from a point that shows that the log is complete.
 //!
