@@ -50,21 +50,21 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         }
         let chunk = from + self.chunks[from..until].partition_point(|chunk| chunk[0].0 <= *key).saturating_sub(1);
         match self.chunks[chunk].binary_search_by(|(other, _)| other.cmp(key)) {
-            Ok(place) => (chunk, place, true),
-            Err(place) => (chunk, place, false),
+            Ok(index) => (chunk, index, true),
+            Err(index) => (chunk, index, false),
         }
     }
 
     /// Returns the value of `key`.
     pub fn get(&self, key: &K) -> Option<&V> {
-        let (chunk, place, found) = self.find(key);
-        found.then(|| &self.chunks[chunk][place].1)
+        let (chunk, index, found) = self.find(key);
+        found.then(|| &self.chunks[chunk][index].1)
     }
 
     /// Returns the value of `key` for a change.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let (chunk, place, found) = self.find(key);
-        found.then(|| &mut Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[chunk])[place].1)
+        let (chunk, index, found) = self.find(key);
+        found.then(|| &mut Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[chunk])[index].1)
     }
 
     /// Returns whether the map has `key`.
@@ -74,43 +74,43 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Returns the value of `key` for a change, after inserting `value` if there was none; and whether there was one.
     pub fn entry(&mut self, key: K, value: V) -> (&mut V, bool) {
-        let (mut chunk, mut place, found) = self.find(&key);
+        let (mut chunk, mut index, found) = self.find(&key);
         let chunks = Arc::make_mut(&mut self.chunks);
         if chunks.is_empty() {
             chunks.push(Arc::default());
         }
         if !found && chunks[chunk].len() == SIZE {
             // Keys that come in ascending order leave full chunks behind.
-            let is_last = chunk + 1 == chunks.len() && place == SIZE;
+            let is_last = chunk + 1 == chunks.len() && index == SIZE;
             let middle = if is_last { SIZE } else { SIZE / 2 };
             let upper = Arc::make_mut(&mut chunks[chunk]).split_off(middle);
             chunks.insert(chunk + 1, Arc::new(upper));
-            if place >= middle {
-                (chunk, place) = (chunk + 1, place - middle);
+            if index >= middle {
+                (chunk, index) = (chunk + 1, index - middle);
             }
         }
         let entries = Arc::make_mut(&mut chunks[chunk]);
         if !found {
-            entries.insert(place, (key, value));
+            entries.insert(index, (key, value));
         }
-        (&mut entries[place].1, found)
+        (&mut entries[index].1, found)
     }
 
     /// Sets the value of `key` and returns the former one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let (place, found) = self.entry(key, value.clone());
-        found.then(|| std::mem::replace(place, value))
+        let (slot, found) = self.entry(key, value.clone());
+        found.then(|| std::mem::replace(slot, value))
     }
 
     /// Removes `key` and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let (chunk, place, found) = self.find(key);
+        let (chunk, index, found) = self.find(key);
         if !found {
             return None;
         }
         let chunks = Arc::make_mut(&mut self.chunks);
         let entries = Arc::make_mut(&mut chunks[chunk]);
-        let (_, value) = entries.remove(place);
+        let (_, value) = entries.remove(index);
         if entries.is_empty() {
             chunks.remove(chunk);
         }
@@ -119,16 +119,16 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Returns all entries from `key` on, in order.
     pub fn from(&self, key: K) -> impl Iterator<Item = (&K, &V)> {
-        let (chunk, place, _) = self.find(&key);
+        let (chunk, index, _) = self.find(&key);
         let rest = self.chunks.iter().skip(chunk).flat_map(|entries| entries.iter());
-        rest.skip(place).map(|(key, value)| (key, value))
+        rest.skip(index).map(|(key, value)| (key, value))
     }
 
     /// Returns the last entry before `key`.
     pub fn before(&self, key: &K) -> Option<(&K, &V)> {
-        let (chunk, place, _) = self.find(key);
-        let (key, value) = match place.checked_sub(1) {
-            Some(place) => &self.chunks[chunk][place],
+        let (chunk, index, _) = self.find(key);
+        let (key, value) = match index.checked_sub(1) {
+            Some(index) => &self.chunks[chunk][index],
             None => self.chunks[chunk.checked_sub(1)?].last()?,
         };
         Some((key, value))

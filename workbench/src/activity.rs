@@ -62,7 +62,7 @@ fn changes(call: &LastCall, world: &World) -> Vec<String> {
             changes.push(format!("falls back from {word} {} to {word} {}", before.epoch, after.epoch));
         }
     }
-    // A crash can still cancel what waits behind a slow write.
+    // A crash can still cancel what waits after a slow write.
     let first_write = actions.iter().position(|action| matches!(action, Action::Persist(_)));
     let is_slow = world.scenario().disk.max_us > 0;
     let waits = |at: usize| is_slow && first_write.is_some_and(|write| write < at);

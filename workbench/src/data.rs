@@ -115,7 +115,7 @@ impl Disk {
 #[derive(Debug, Hash)]
 pub struct Message {
     pub json: Json,
-    /// Its place among the declared kinds.
+    /// Its index among the declared kinds.
     pub kind: u8,
     /// Its field `term`, `ballot`, `epoch` or `view`; 0 if it has none.
     pub epoch: u64,

@@ -76,8 +76,8 @@ pub fn failure(sentence: impl Into<String>) -> ProgramFailure {
     ProgramFailure { sentence: sentence.into(), line: None }
 }
 
-/// Returns the failure with its place before the sentence: "n1 fails in onTimer, line 7: …".
-pub fn located(place: &str, ProgramFailure { sentence, line }: ProgramFailure) -> ProgramFailure {
+/// Returns the failure with its location before the sentence: "n1 fails in onTimer, line 7: …".
+pub fn located(location: &str, ProgramFailure { sentence, line }: ProgramFailure) -> ProgramFailure {
     let at = line.map(|line| format!(", line {line}")).unwrap_or_default();
-    ProgramFailure { sentence: format!("{place}{at}: {sentence}"), line }
+    ProgramFailure { sentence: format!("{location}{at}: {sentence}"), line }
 }

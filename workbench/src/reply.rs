@@ -89,7 +89,7 @@ impl Reader<'_> {
     fn action(&self, effect: &Value) -> Result<Action, String> {
         let (name, first, second) = (effect[0].as_str().unwrap_or_default(), &effect[1], &effect[2]);
         let node = |json| number(name, "a node", json, 0, self.nodes as u64 - 1).map(|node| NodeId(node as u8));
-        let timer = || place(name, "timers", &self.description.timers, first);
+        let timer = || index_of(name, "timers", &self.description.timers, first);
         Ok(Action::Other(match name {
             "send" => return Ok(Action::Send(node(first)?, Arc::new(self.message(second)?))),
             "persist" => {
@@ -123,7 +123,7 @@ impl Reader<'_> {
 
     fn message(&self, json: &Value) -> Result<Message, String> {
         let name = json.get("type").ok_or_else(|| wrong("send", "a message with a type", json))?;
-        let kind = place("send", "messages", &self.description.messages(), name)?;
+        let kind = index_of("send", "messages", &self.description.messages(), name)?;
         let refuses = self.description.purposes[usize::from(kind)] == Purpose::Refuse;
         Ok(Message {
             json: Json::new(json, "the message", limits::MESSAGE_BYTES)?,
@@ -150,11 +150,11 @@ fn read_command(method: &str, json: &Value) -> Result<Command, String> {
     json.as_str().and_then(command::read).ok_or_else(|| wrong(method, A_COMMAND, json))
 }
 
-/// Returns the place of a name among those that the protocol declares in `field`.
-fn place(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u8, String> {
-    let place = names.iter().position(|name| json.as_str() == Some(name));
-    place
-        .map(|place| place as u8)
+/// Returns the index of a name among those that the protocol declares in `field`.
+fn index_of(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u8, String> {
+    let index = names.iter().position(|name| json.as_str() == Some(name));
+    index
+        .map(|index| index as u8)
         .ok_or_else(|| wrong(method, format!("a name that is declared in {field} ({})", list(names)), json))
 }
 

@@ -218,10 +218,10 @@ impl Player {
     fn find(&self, to: NodeId, name: MessageName) -> Option<(Pattern, MessageName)> {
         let messages = on_link(self.world(), name.from, to, name.kind);
         let last = messages.len().checked_sub(1)?;
-        let place = messages.iter().position(|(_, print)| *print == name.print);
-        let place = place.unwrap_or(last.saturating_sub(name.newer));
-        let pattern = Pattern { from: Some(name.from), to: Some(to), kind: Some(name.kind), skip: place as u32 };
-        Some((pattern, MessageName { print: messages[place].1, newer: last - place, ..name }))
+        let index = messages.iter().position(|(_, print)| *print == name.print);
+        let index = index.unwrap_or(last.saturating_sub(name.newer));
+        let pattern = Pattern { from: Some(name.from), to: Some(to), kind: Some(name.kind), skip: index as u32 };
+        Some((pattern, MessageName { print: messages[index].1, newer: last - index, ..name }))
     }
 
     /// Returns `value`, with primes if an earlier request has it: two commands with one name would confuse a verdict.

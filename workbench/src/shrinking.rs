@@ -13,7 +13,7 @@ use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Ver
 use consensus_engine::simulation::World;
 use consensus_engine::swarm::Minimizer;
 
-/// Up to this many moves are removed at every place. Longer ranges do not overlap.
+/// Up to this many moves are removed at every index. Longer ranges do not overlap.
 const FINE: usize = 4;
 
 /// The bound on the fuel for shrinking a failure: about 150,000 small handlers.
@@ -34,7 +34,7 @@ enum Method {
     Done,
 }
 
-/// Returns the passes that remove a few moves at every place.
+/// Returns the passes that remove a few moves at every index.
 fn fine_passes() -> impl Iterator<Item = Pass<()>> {
     (1..=FINE).rev().map(|width| Pass { stride: 1, ..Pass::forward((), width) })
 }

@@ -52,7 +52,7 @@ pub struct Batch<S, A> {
     recent: Recent,
 }
 
-/// Fingerprints of recent candidates, the last one in each place. Most steps to a known state lead back to their own
+/// Fingerprints of recent candidates, the last one in each slot. Most steps to a known state lead back to their own
 /// state or to the state of a recent step. They need no lookup in the large tables.
 #[derive(Debug)]
 struct Recent(Box<[u64; Recent::PLACES]>);
@@ -160,7 +160,7 @@ impl<S: Clone, A> Batch<S, A> {
     }
 }
 
-/// Returns the fingerprint as the tables hold it: 0 marks an empty place there.
+/// Returns the fingerprint as the tables hold it: 0 marks an empty slot there.
 #[inline]
 fn occupied(fingerprint: u64) -> u64 {
     fingerprint.max(1)

@@ -36,8 +36,8 @@ pub struct Lookahead {
     restarts_at_once: bool,
     values: Values,
     model: Rc<ClusterModel>,
-    /// The place whose decision is open.
-    place: usize,
+    /// The index whose decision is open.
+    index: usize,
     reach: Option<ReachByMajorities>,
     search: Option<ValenceSearch<Rc<ClusterModel>>>,
     now: Option<ReachableDecisions>,
@@ -86,7 +86,7 @@ impl Lookahead {
         Ok(Lookahead {
             proposals: origin.proposals().map(str::to_owned).collect(),
             restarts_at_once,
-            place: valence::place(&model, &start),
+            index: valence::place(&model, &start),
             reach: if majorities_run { ReachByMajorities::of(&scenario, world) } else { None },
             adversary: (scenario.network.scheduler == Scheduler::Adversary).then(|| AdversaryStatus::of(world)),
             search: None,
@@ -144,7 +144,7 @@ impl Lookahead {
         // No step reaches another decision than can be reached now. But it may use up the bounds that a decision needs.
         let only = self.now.as_ref().filter(|now| now.settled && now.reached.len() == 1);
         known.retain(|value| only.is_none_or(|now| now.reached.contains(value)));
-        let search = ValenceSearch::new(self.model.clone(), start, self.place, known, states);
+        let search = ValenceSearch::new(self.model.clone(), start, self.index, known, states);
         if only.is_some() { search.for_one() } else { search }
     }
 
@@ -341,10 +341,10 @@ impl Lookahead {
         sentence::list(reached.iter().map(|value| self.name(*value)).collect())
     }
 
-    /// Returns the decision at the open place in `state`, if there is one.
+    /// Returns the decision at the open index in `state`, if there is one.
     fn decision(&self, state: &State) -> Option<String> {
         let cache = self.model.cache();
-        let command = cache.history(state.history).decision(self.place)?;
+        let command = cache.history(state.history).decision(self.index)?;
         Some(if command.is_noop() { "a no-op".to_owned() } else { self.values.show(command.value) })
     }
 
@@ -361,8 +361,8 @@ impl Lookahead {
             Valence::NotSettled => format!("{open} can be decided, the rest is open"),
         };
         if self.scenario.protocol.problem == Problem::Replication {
-            let place = format!("{} {}", self.scenario.protocol.position_word, self.place + 1);
-            return (word, if sentence.is_empty() { place } else { format!("{place}: {sentence}") });
+            let position = format!("{} {}", self.scenario.protocol.position_word, self.index + 1);
+            return (word, if sentence.is_empty() { position } else { format!("{position}: {sentence}") });
         }
         match self.decision(&self.start) {
             Some(value) => (word, format!("{value} is decided")),

@@ -202,9 +202,9 @@ impl SearchResults {
     fn record(&mut self, marks: u64, trail: impl Fn() -> Vec<u32>) {
         let news = marks & self.wanted();
         self.found |= news;
-        for (property, place) in self.trails.iter_mut().enumerate() {
+        for (property, slot) in self.trails.iter_mut().enumerate() {
             if news >> property & 1 == 1 {
-                *place = Some(trail());
+                *slot = Some(trail());
             }
         }
         if self.stop_when.is_met(self.found) {

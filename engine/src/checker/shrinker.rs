@@ -6,13 +6,13 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// Tries one kind of edit on `width` places at a time, from every `stride`-th place.
+/// Tries one kind of edit on `width` indices at a time, from every `stride`-th index.
 #[derive(Clone, Copy, Debug)]
 pub struct Pass<E> {
     pub edit: E,
     pub width: usize,
     pub stride: usize,
-    /// A backward pass tries each place once. A forward pass tries a place again after a success.
+    /// A backward pass tries each index once. A forward pass tries an index again after a success.
     pub backward: bool,
 }
 
@@ -38,7 +38,7 @@ pub fn halvings(width: usize) -> impl Iterator<Item = usize> {
 pub struct Shrinker<E> {
     /// The rest of the round, beginning with the present pass.
     passes: VecDeque<Pass<E>>,
-    /// The border between the places that the pass has tried and the others; `None` before its first edit.
+    /// The border between the indices that the pass has tried and the others; `None` before its first edit.
     border: Option<usize>,
     improved: bool,
 }
@@ -49,11 +49,11 @@ impl<E: Copy> Shrinker<E> {
         Shrinker { passes: passes.into_iter().collect(), border: None, improved: false }
     }
 
-    /// Returns the next edit and its places, or `None` if the case is as small as it gets. `places` counts the places that the
+    /// Returns the next edit and its indices, or `None` if the case is as small as it gets. `count_of` counts the indices that the
     /// smallest case so far has for an edit, and `next_round` lists the passes of another round.
     pub fn next<R: IntoIterator<Item = Pass<E>>>(
         &mut self,
-        places: impl Fn(E) -> usize,
+        count_of: impl Fn(E) -> usize,
         next_round: impl Fn() -> R,
     ) -> Option<(E, Range<usize>)> {
         loop {
@@ -61,7 +61,7 @@ impl<E: Copy> Shrinker<E> {
                 *self = Shrinker::new(next_round());
             }
             let Pass { edit, width, stride, backward } = *self.passes.front()?;
-            let count = places(edit);
+            let count = count_of(edit);
             let start = if backward {
                 self.border.unwrap_or(count).min(count).checked_sub(1).map(|last| last - last % stride)
             } else {

@@ -47,9 +47,9 @@ impl SortedPrints {
         // Now `ends` has the starts. Each moves to its end while the fingerprints of its table are filled in.
         self.sorted.resize(batch.candidates.len(), (0, 0));
         for (at, print) in prints().enumerate() {
-            let place = &mut self.ends[shard(print)];
-            self.sorted[*place as usize] = (print, at as u32);
-            *place += 1;
+            let index = &mut self.ends[shard(print)];
+            self.sorted[*index as usize] = (print, at as u32);
+            *index += 1;
         }
         self.fresh.clear();
         self.fresh.resize_with(batch.candidates.len(), AtomicBool::default);

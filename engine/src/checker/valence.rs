@@ -69,7 +69,7 @@ impl ReachableDecisions {
     }
 }
 
-/// Returns the place whose decision is open: the only one, or the first free one in a log.
+/// Returns the index whose decision is open: the only one, or the first free one in a log.
 pub fn place(model: &ClusterModel, start: &State) -> usize {
     let cache = model.cache();
     if cache.checked.problem == Problem::Replication { cache.history(start.history).places() } else { 0 }
@@ -79,14 +79,14 @@ pub fn place(model: &ClusterModel, start: &State) -> usize {
 struct UntilDecision<S> {
     model: S,
     start: State,
-    place: usize,
+    index: usize,
     /// The decisions, in the order in which they were found.
     values: RefCell<Vec<Value>>,
 }
 
 impl<S: Deref<Target = ClusterModel>> UntilDecision<S> {
     fn decided(&self, state: &State) -> Option<Value> {
-        Some(self.model.cache().history(state.history).decision(self.place)?.value)
+        Some(self.model.cache().history(state.history).decision(self.index)?.value)
     }
 }
 
@@ -139,10 +139,10 @@ pub struct ValenceSearch<S: Deref<Target = ClusterModel>> {
 }
 
 impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
-    /// Creates the search for the decisions at `place` that can be reached from `start`, through at most `states`
+    /// Creates the search for the decisions at `index` that can be reached from `start`, through at most `states`
     /// distinct states. Some decisions may be `known` to be reachable.
-    pub fn new(model: S, start: &State, place: usize, known: Vec<Value>, states: u64) -> Self {
-        let model = UntilDecision { model, start: start.clone(), place, values: RefCell::default() };
+    pub fn new(model: S, start: &State, index: usize, known: Vec<Value>, states: u64) -> Self {
+        let model = UntilDecision { model, start: start.clone(), index, values: RefCell::default() };
         let bounds = Bounds { states, ..Bounds::NONE };
         let search = Search::until(model, Order::Breadth, bounds, StopWhen { any: 0, all: 0 });
         ValenceSearch { search, known, enough: 2 }

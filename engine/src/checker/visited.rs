@@ -48,7 +48,7 @@ impl Visited {
     }
 }
 
-/// As many fingerprints as one cache line holds. Empty places hold 0 and come last.
+/// As many fingerprints as one cache line holds. Empty slots hold 0 and come last.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(64))]
 struct Bucket([u64; Bucket::PLACES]);
@@ -57,11 +57,11 @@ impl Bucket {
     const PLACES: usize = 8;
     const EMPTY: Bucket = Bucket([0; Bucket::PLACES]);
 
-    /// Returns the number of places that hold `word`. Looking at all of them is faster than branching after each. In the
+    /// Returns the number of slots that hold `word`. Looking at all of them is faster than branching after each. In the
     /// browser, the compiler would not unroll a loop.
     #[inline]
     fn count(&self, word: u64) -> usize {
-        let at = |place: usize| usize::from(self.0[place] == word);
+        let at = |index: usize| usize::from(self.0[index] == word);
         at(0) + at(1) + at(2) + at(3) + at(4) + at(5) + at(6) + at(7)
     }
 
@@ -92,7 +92,7 @@ impl VisitedTable {
         VisitedTable::with_homes(Self::FIRST)
     }
 
-    /// Full at seven of eight places. Then four of five fingerprints are in their home.
+    /// Full at seven of eight slots. Then four of five fingerprints are in their home.
     fn with_homes(homes: u64) -> Self {
         let buckets = vec![Bucket::EMPTY; (homes + Self::SPARE) as usize];
         VisitedTable { buckets, homes, len: 0, most: homes * (Bucket::PLACES as u64 - 1) }

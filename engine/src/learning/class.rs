@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_claim_stands_alone_or_behind_the_link() {
+    fn a_claim_stands_alone_or_after_the_link() {
         assert!(claims("impossible") && claims("https://a.org/#v2.x&as=n0&impossible"));
         assert!(!claims("") && !claims("https://a.org/#v2.x&as=n0") && !claims("https://impossible.org/#v2.x"));
     }

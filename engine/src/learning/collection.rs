@@ -92,7 +92,7 @@ impl Supplements {
     }
 }
 
-/// Reads a language tag of BCP 47: two or three letters, and perhaps further parts behind hyphens.
+/// Reads a language tag of BCP 47: two or three letters, and perhaps further parts after hyphens.
 fn language(json: &Value) -> Option<&str> {
     let tag = json.as_str()?;
     let mut parts = tag.split('-');

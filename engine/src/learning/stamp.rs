@@ -1,4 +1,4 @@
-//! The title and the version of a challenge, as a parameter behind a link that is handed in: `&task=TITLE.VERSION`.
+//! The title and the version of a challenge, as a parameter after a link that is handed in: `&task=TITLE.VERSION`.
 //!
 //! A run does not hold its goal. With the stamp, marking can ask for a challenge by its title, and can tell a wrong answer
 //! from one to an earlier version. A student can edit the stamp, so it never makes an answer count.

@@ -230,10 +230,10 @@ pub struct NameSet(u64);
 impl NameSet {
     /// Creates the set of `names`.
     pub const fn of(names: &[Name]) -> NameSet {
-        let (mut bits, mut place) = (0, 0);
-        while place < names.len() {
-            bits |= names[place].bit();
-            place += 1;
+        let (mut bits, mut index) = (0, 0);
+        while index < names.len() {
+            bits |= names[index].bit();
+            index += 1;
         }
         NameSet(bits)
     }

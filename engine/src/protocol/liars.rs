@@ -115,11 +115,11 @@ pub fn quorum(nodes: usize) -> usize {
 impl ProtocolInfo {
     /// Returns whether the protocol declares the setting [`LIARS`].
     pub const fn allows_liars(&self) -> bool {
-        let mut place = 0;
-        while place < self.settings.len() && !matches!(self.settings[place].name.as_bytes(), b"liars") {
-            place += 1;
+        let mut index = 0;
+        while index < self.settings.len() && !matches!(self.settings[index].name.as_bytes(), b"liars") {
+            index += 1;
         }
-        place < self.settings.len()
+        index < self.settings.len()
     }
 
     /// Returns how many liars the protocol tolerates among `nodes` nodes.

@@ -90,7 +90,7 @@ impl Fact {
 pub enum Effect {
     /// See [`Context::persist`]. It stands for the next one of the node's [`Writes`].
     Persist,
-    /// See [`Context::send`]. `slot` is the place of the message in [`Messages`].
+    /// See [`Context::send`]. `slot` is the index of the message in [`Messages`].
     Send { to: NodeId, slot: u32, kind: u8 },
     /// See [`Context::set_timer`]. `timer` is a [`Timer::index`].
     SetTimer { timer: u8, min: u64, max: u64 },
@@ -279,7 +279,7 @@ pub trait Stable: Clone + Default + Eq + Hash + Debug + Send + Sync + 'static {
 pub trait Message: Clone + Ord + Hash + Debug + Send + Sync + 'static {
     /// The kinds of messages, indexed by [`Message::kind`].
     const KINDS: &'static [MessageKind];
-    /// Returns the place of the message's kind in [`Message::KINDS`].
+    /// Returns the index of the message's kind in [`Message::KINDS`].
     fn kind(&self) -> u8;
     /// Returns all fields under the paper's names. Without them, a trace has the texts of [`Message::fields`].
     fn data(&self) -> Fields {
@@ -353,7 +353,7 @@ impl MessageKind {
 pub trait Timer: Copy + Ord + Hash + Debug + Send + Sync + 'static {
     /// All kinds with their names, which the `fire` step of a scenario uses.
     const ALL: &'static [(Self, &'static str)];
-    /// Returns the place in [`Timer::ALL`].
+    /// Returns the index in [`Timer::ALL`].
     fn index(self) -> u8 {
         Self::ALL.iter().position(|(timer, _)| *timer == self).expect("a timer of ALL") as u8
     }

@@ -76,7 +76,7 @@ pub enum DeliveryEffect {
 
 /// Gives nodes other names. Implemented for the state, the disk and the messages of a protocol with a [`Symmetry`].
 pub trait Permute {
-    /// Replaces every node id in the value by its new name, and moves what is kept by node to its new place.
+    /// Replaces every node id in the value by its new name, and moves what is kept by node to its new index.
     fn permute(&mut self, names: &NodePermutation);
 }
 
@@ -137,7 +137,7 @@ impl NodePermutation {
         nodes.iter().map(|node| self.node(node)).collect()
     }
 
-    /// Moves each item of a list that is indexed by node to its new place.
+    /// Moves each item of a list that is indexed by node to its new index.
     pub fn list<T: Clone>(&self, by_node: &mut [T]) {
         let old = by_node.to_vec();
         for (item, to) in old.into_iter().zip(&self.0) {

@@ -200,8 +200,8 @@ impl<M: Clone> Links<M> {
         ctx: &mut Context<'_, P>,
     ) {
         self.heard(config, from, ctx);
-        let place = number.checked_sub(self.first).and_then(|place| usize::try_from(place).ok());
-        let parcel = place.and_then(|place| self.outbox.get_mut(place));
+        let index = number.checked_sub(self.first).and_then(|index| usize::try_from(index).ok());
+        let parcel = index.and_then(|index| self.outbox.get_mut(index));
         let Some(parcel) = parcel.filter(|parcel| parcel.missing.contains(from)) else {
             if config.retransmit {
                 ctx.report(rule::ACKNOWLEDGED_BEFORE, (from, number));

@@ -1,6 +1,6 @@
 //! The two rules of a round of Ben-Or's binary consensus, which that protocol and its log share.
 //!
-//! Both take the counts for the values 0 and 1, and return a value as its place among these.
+//! Both take the counts for the values 0 and 1, and return a value as its index among these.
 
 /// Returns the value that a node proposes: the one that more than half of `nodes` nodes have reported.
 pub(super) fn proposal(reports: [usize; 2], nodes: usize) -> Option<usize> {

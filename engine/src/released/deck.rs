@@ -8,7 +8,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use serde_json::{Value, json};
 
-/// The parameter behind a link that holds the JSON of a narration, in base64url.
+/// The parameter after a link that holds the JSON of a narration, in base64url.
 const PARAMETER: &str = "&narration=";
 
 impl Deck {

@@ -20,8 +20,8 @@ pub fn history(world: &World) -> String {
     let mut lines: Vec<(u32, bool, Json)> = Vec::new();
     // Operations that begin and end in the same event overlap.
     let mut add = |event: u32, answer: bool, line: Json| {
-        let place = lines.partition_point(|(other, answered, _)| (*other, *answered) <= (event, answer));
-        lines.insert(place, (event, answer, line));
+        let index = lines.partition_point(|(other, answered, _)| (*other, *answered) <= (event, answer));
+        lines.insert(index, (event, answer, line));
     };
     let mut untold = untold_lengths(world);
     for operation in world.clients().history().iter() {

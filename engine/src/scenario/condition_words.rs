@@ -8,7 +8,7 @@ impl Condition {
         self.clause(true)
     }
 
-    /// Names the state in which the condition holds, or else the one in which it does not. The words fit behind "the longest
+    /// Names the state in which the condition holds, or else the one in which it does not. The words fit after "the longest
     /// time": "without a leader".
     pub fn as_a_state(&self, holds: bool) -> String {
         let with = |holds: bool, what: &str| format!("{} {what}", if holds { "with" } else { "without" });
@@ -66,7 +66,7 @@ impl Condition {
                     _ if condition.is_compound() => {
                         format!("for at least {length}{window}, {}", condition.clause(*held))
                     }
-                    // Behind such a clause, the duration would be a part of what it denies.
+                    // After such a clause, the duration would be a part of what it denies.
                     true => format!("for at least {length}{window}, {clause}"),
                     false => format!("{clause} for at least {length}{window}"),
                 }
@@ -173,7 +173,7 @@ fn over(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> 
     format!("{clause} {when}{}", window(from_us, to_us))
 }
 
-/// Names a window of time, behind a space. The whole run needs no words.
+/// Names a window of time, after a space. The whole run needs no words.
 fn window(from_us: u64, to_us: Option<u64>) -> String {
     match (from_us, to_us) {
         (0, None) => String::new(),

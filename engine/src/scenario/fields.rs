@@ -95,7 +95,7 @@ impl<'a> Object<'a> {
         Path::Field(self.path, name)
     }
 
-    /// The sentence `sentence`, behind the path of the field `name`.
+    /// The sentence `sentence`, after the path of the field `name`.
     pub fn says(&self, name: &str, sentence: impl Display) -> String {
         format!("{}: {sentence}", Path::Field(self.path, name))
     }

@@ -1,7 +1,7 @@
 //! Finds links in text that people, mail programs and learning platforms have handled.
 //!
 //! A link begins at `#v2.`, however its `#` is escaped, and ends where base64url's alphabet ends. If its checksum does
-//! not agree there, it may go on behind a line break or another gap: the checksum shows whether the pieces fit.
+//! not agree there, it may go on after a line break or another gap: the checksum shows whether the pieces fit.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
@@ -27,7 +27,7 @@ const GAPS: &[&str] = &[
 /// A word of this length is a piece of a link rather than a name.
 const LONG_PIECE: usize = 30;
 
-/// The parameters behind a link are read up to this many characters.
+/// The parameters after a link are read up to this many characters.
 const PARAMETER_CHARS: usize = 512;
 
 /// A link in a text.
@@ -40,7 +40,7 @@ pub struct Found {
     pub address: String,
     /// The run, in one piece and without escapes: `#v2.…`.
     pub run: String,
-    /// The parameters behind the run, without escapes, as in `&as=n0`.
+    /// The parameters after the run, without escapes, as in `&as=n0`.
     pub parameters: String,
     /// Whether the checksum agrees.
     pub intact: bool,
@@ -100,7 +100,7 @@ fn link_at(text: &str, from: usize, at: usize) -> Option<Found> {
     })
 }
 
-/// Reads the payload at the start of `text`. Returns it, the text behind it, and whether its checksum agrees.
+/// Reads the payload at the start of `text`. Returns it, the text after it, and whether its checksum agrees.
 fn payload(text: &str, escape: char) -> (String, &str, bool) {
     let mut joined = Joined { text: String::new(), digest: CRC_32.digest(), digested: 0 };
     let mut rest = joined.append(text, escape);
@@ -141,7 +141,7 @@ struct Joined {
 }
 
 impl Joined {
-    /// Appends the piece at the start of `text`, and returns the text behind it.
+    /// Appends the piece at the start of `text`, and returns the text after it.
     fn append<'a>(&mut self, mut text: &'a str, escape: char) -> &'a str {
         loop {
             let (piece, rest) = text.split_at(prefix_len(text, |letter| in_alphabet(letter) && letter != escape));

@@ -8,8 +8,8 @@
 //! | version of the engine | four bytes | a varint |
 //! | times | milliseconds | microseconds |
 //! | model, scheduler, state machine | their names | their numbers |
-//! | message kinds, timers | places in a list at the end of the link | places in [`NAMES`] |
-//! | verb `slow-link` | the last | behind `slow` |
+//! | message kinds, timers | indices in a list at the end of the link | indices in [`NAMES`] |
+//! | verb `slow-link` | the last | after `slow` |
 //! | `skip` of a pattern | a kind of count | a field of the pattern |
 
 use serde::Deserialize;

@@ -130,8 +130,8 @@ impl Application {
     pub fn knows(&self, command: Command) -> bool {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {
-            let place = client - FIRST_ONE_SHOT;
-            return self.seen.get((place / 64) as usize).is_some_and(|word| word >> (place % 64) & 1 == 1);
+            let index = client - FIRST_ONE_SHOT;
+            return self.seen.get((index / 64) as usize).is_some_and(|word| word >> (index % 64) & 1 == 1);
         }
         self.sessions.get(client as usize).is_some_and(|(serial, _)| *serial >= command.serial)
     }
@@ -140,12 +140,12 @@ impl Application {
     fn remember(&mut self, command: Command, reply: Reply) {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {
-            let place = client - FIRST_ONE_SHOT;
-            let word = (place / 64) as usize;
+            let index = client - FIRST_ONE_SHOT;
+            let word = (index / 64) as usize;
             while self.seen.len() <= word {
                 self.seen.push(0);
             }
-            self.seen[word] |= 1 << (place % 64);
+            self.seen[word] |= 1 << (index % 64);
             return;
         }
         while self.sessions.len() <= client as usize {

@@ -128,21 +128,21 @@ impl Clients {
     /// The client that has waited longest for a reply, and keeps asking.
     pub(crate) fn longest_waiting(&self) -> Option<ClientId> {
         let clients = self.regular.iter().chain(self.one_shot.iter()).filter(|client| client.retries);
-        let place = clients.filter_map(|client| client.waiting).min()?;
-        Some(self.history[place as usize].command.client)
+        let index = clients.filter_map(|client| client.waiting).min()?;
+        Some(self.history[index as usize].command.client)
     }
 
     #[inline]
     pub(super) fn client(&self, id: u32) -> Option<&Client> {
         match id.checked_sub(FIRST_ONE_SHOT) {
-            Some(place) => self.one_shot.get(place as usize),
+            Some(index) => self.one_shot.get(index as usize),
             None => self.regular.get(id as usize),
         }
     }
 
     pub(super) fn client_mut(&mut self, id: u32) -> &mut Client {
         match id.checked_sub(FIRST_ONE_SHOT) {
-            Some(place) => &mut self.one_shot[place as usize],
+            Some(index) => &mut self.one_shot[index as usize],
             None => &mut self.regular[id as usize],
         }
     }
@@ -151,7 +151,7 @@ impl Clients {
     #[inline]
     pub(super) fn awaits(&self, node: NodeId, command: Command) -> Option<u32> {
         let client = self.client(command.client.0)?;
-        client.waiting.filter(|place| client.asked.contains(node) && self.history[*place as usize].command == command)
+        client.waiting.filter(|index| client.asked.contains(node) && self.history[*index as usize].command == command)
     }
 
     /// Draws a pause between two operations, µs: the think time of the workload, varied by up to one half.

@@ -1,7 +1,7 @@
 //! Links in order: what a TCP connection between two nodes does with their messages.
 //!
 //! - The messages of one direction arrive in the order in which they were sent, each of them once.
-//! - A packet that is lost or late is sent again after twice the usual delay. The messages behind it wait.
+//! - A packet that is lost or late is sent again after twice the usual delay. The messages after it wait.
 //! - A partition or a cut stops a connection in both directions, because acknowledgements do not arrive either. If it
 //!   ends within [`TIMEOUT_US`], the messages arrive after it.
 //! - Otherwise the connection breaks. It also breaks if the packets of one message are lost for so long, and if one of

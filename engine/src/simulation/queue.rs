@@ -99,8 +99,8 @@ impl Queue {
         if self.near.back().is_none_or(|last| last.is_before(&entry)) {
             self.near.push_back(entry);
         } else {
-            let place = self.near.partition_point(|other| other.is_before(&entry));
-            self.near.insert(place, entry);
+            let index = self.near.partition_point(|other| other.is_before(&entry));
+            self.near.insert(index, entry);
         }
     }
 

@@ -50,8 +50,8 @@ impl Minimizer {
         while candidate == self.smallest {
             // Runs are long, so there is only one round.
             match self.shrinker.next(count, || [])? {
-                (Edit::RemoveSteps, places) => _ = candidate.script.drain(places),
-                (Edit::Simplify, places) => SIMPLIFICATIONS[places.start](&mut candidate),
+                (Edit::RemoveSteps, indices) => _ = candidate.script.drain(indices),
+                (Edit::Simplify, indices) => SIMPLIFICATIONS[indices.start](&mut candidate),
             }
         }
         Some(candidate)

@@ -29,7 +29,7 @@ pub struct TraceEvent {
     pub timer: Option<TimerPurpose>,
     /// The rules that the handler applies.
     pub rules: Vec<AppliedRule>,
-    /// The effects that the handler asks for. Those behind a write take place only once that is durable.
+    /// The effects that the handler asks for. Those after a write take place only once that is durable.
     pub effects: Vec<Effect>,
     /// For each write that becomes durable, the event whose handler has asked for it.
     pub durable: Vec<u32>,

@@ -56,7 +56,7 @@ impl Tracer {
     /// Returns an earlier event of `node` whose effects have waited for the disk until the last event, or still do.
     pub fn handler(&self, node: NodeId, number: u32) -> Option<&Rc<TraceEvent>> {
         let waiting = &self.waiting[node.index()];
-        waiting.binary_search_by_key(&number, |event| event.number).ok().map(|place| &waiting[place])
+        waiting.binary_search_by_key(&number, |event| event.number).ok().map(|index| &waiting[index])
     }
 
     fn state(&self, node: NodeId) -> Option<Rc<NodeState>> {

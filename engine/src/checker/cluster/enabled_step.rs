@@ -16,7 +16,7 @@ pub struct EnabledStep<'a> {
     /// The number of its member before the step.
     member: u32,
     transition: &'a Transition,
-    /// The place of the delivered message if it is taken out.
+    /// The index of the delivered message if it is taken out.
     taken: Option<usize>,
     /// The history after the step.
     history: u32,
@@ -76,8 +76,8 @@ impl<'a> EnabledStep<'a> {
     fn adds(&self, envelope: u32) -> bool {
         let EnabledStep { cache, before, .. } = *self;
         if cache.channels == Channels::Set {
-            let place = before.in_flight.iter().position(|other| *other == envelope);
-            if place.is_some() && place != self.taken {
+            let index = before.in_flight.iter().position(|other| *other == envelope);
+            if index.is_some() && index != self.taken {
                 return false;
             }
         }
@@ -86,7 +86,7 @@ impl<'a> EnabledStep<'a> {
         !(cache.drops_obsolete() && cache.is_obsolete(receiver, envelope))
     }
 
-    /// Calls `act` with the place and the number of each message that is no longer in flight after the step, the last one first.
+    /// Calls `act` with the index and the number of each message that is no longer in flight after the step, the last one first.
     #[inline]
     fn for_each_removed(&self, mut act: impl FnMut(usize, u32)) {
         let EnabledStep { cache, before, node, taken, .. } = *self;
@@ -94,17 +94,17 @@ impl<'a> EnabledStep<'a> {
         let may_be_obsolete = cache.drops_obsolete() && member != self.member;
         let in_flight = before.in_flight.as_slice();
         if !may_be_obsolete {
-            return taken.into_iter().for_each(|place| act(place, in_flight[place]));
+            return taken.into_iter().for_each(|index| act(index, in_flight[index]));
         }
         // The search for the next message to the node calls no handler, which makes it a fast loop.
         let mut end = in_flight.len();
-        while let Some(place) =
+        while let Some(index) =
             in_flight[..end].iter().rposition(|envelope| cache.envelope(*envelope).to.index() == node)
         {
-            if Some(place) == taken || cache.is_obsolete(member, in_flight[place]) {
-                act(place, in_flight[place]);
+            if Some(index) == taken || cache.is_obsolete(member, in_flight[index]) {
+                act(index, in_flight[index]);
             }
-            end = place;
+            end = index;
         }
     }
 
@@ -112,7 +112,7 @@ impl<'a> EnabledStep<'a> {
     #[inline]
     fn in_flight(&self) -> InFlight {
         let mut in_flight = InFlight::from_slice(&self.before.in_flight);
-        self.for_each_removed(|place, _| _ = in_flight.remove(place));
+        self.for_each_removed(|index, _| _ = in_flight.remove(index));
         for &envelope in &self.transition.envelopes {
             if self.adds(envelope) {
                 state::send(self.cache, &mut in_flight, envelope);

@@ -114,12 +114,12 @@ impl HistoryVariables {
         self.order.contains(&command)
     }
 
-    /// Returns what was delivered first at a place, or decided. Places count from 0; in consensus there is no other.
-    pub fn decision(&self, place: usize) -> Option<Command> {
-        self.order.get(place).copied()
+    /// Returns what was delivered first at an index, or decided. Indices count from 0; in consensus there is no other.
+    pub fn decision(&self, index: usize) -> Option<Command> {
+        self.order.get(index).copied()
     }
 
-    /// Returns the number of places at which something was delivered.
+    /// Returns the number of indices at which something was delivered.
     pub fn places(&self) -> usize {
         self.order.len()
     }

@@ -7,7 +7,7 @@ use crate::simulation::World;
 pub struct PendingMessage {
     pub from: NodeId,
     pub to: NodeId,
-    /// Its place in the world's cluster.
+    /// Its slot in the world's cluster.
     pub slot: u32,
     /// Its number in the run; `None` while it waits for its sender's disk.
     pub id: Option<u32>,

@@ -100,17 +100,17 @@ pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
     if cache.channels == Channels::Queues {
         let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
         in_flight.retain(|earlier| !cache.supersedes(envelope, *earlier));
-        let place = in_flight.partition_point(|earlier| link(*earlier) <= link(envelope));
-        return in_flight.insert(place, envelope);
+        let index = in_flight.partition_point(|earlier| link(*earlier) <= link(envelope));
+        return in_flight.insert(index, envelope);
     }
     let print = cache.envelope_print(envelope, 0);
     // The list is short, so one step of insertion sort is faster than a binary search and a move.
     in_flight.push(envelope);
     let in_flight = in_flight.as_mut_slice();
-    let mut place = in_flight.len() - 1;
-    while place > 0 && cache.envelope_print(in_flight[place - 1], 0) > print {
-        in_flight[place] = in_flight[place - 1];
-        place -= 1;
+    let mut index = in_flight.len() - 1;
+    while index > 0 && cache.envelope_print(in_flight[index - 1], 0) > print {
+        in_flight[index] = in_flight[index - 1];
+        index -= 1;
     }
-    in_flight[place] = envelope;
+    in_flight[index] = envelope;
 }

@@ -454,9 +454,9 @@ impl TransitionCache {
                 continue;
             }
             let print = self.envelope_print(envelope, 0);
-            let place = envelopes.binary_search_by_key(&print, |other| self.envelope_print(*other, 0));
-            if let Err(place) = place {
-                envelopes.insert(place, envelope);
+            let index = envelopes.binary_search_by_key(&print, |other| self.envelope_print(*other, 0));
+            if let Err(index) = index {
+                envelopes.insert(index, envelope);
             }
         }
         let history_events =

@@ -10,7 +10,7 @@ use crate::protocol::{LogEntry, NodeId, NodeSummary};
 
 /// How far a node has followed the leader of a term.
 #[derive(Clone, Debug)]
-struct Progress {
+struct Replica {
     node: NodeId,
     term: u64,
     /// The highest index at which it has had an entry of that term.
@@ -22,7 +22,7 @@ struct Progress {
 /// The commits of one run.
 #[derive(Clone, Debug, Default)]
 pub struct RaftCommits {
-    progress: Vec<Progress>,
+    replicas: Vec<Replica>,
     /// The entries that leaders may have committed. One that was already in a snapshot is `None`.
     committed: Vec<Option<LogEntry>>,
 }
@@ -33,8 +33,8 @@ impl RaftCommits {
         let (node, after) = (step.node, &states.state(step.node));
         let NodeSummary { leads, last, .. } = states.summary(after);
         if let Some(entry) = states.entry(after, last) {
-            let progress = self.progress(node, entry.epoch);
-            progress.stored = progress.stored.max(last);
+            let replica = self.replica(node, entry.epoch);
+            replica.stored = replica.stored.max(last);
         }
         // A leader can commit, and tell its followers, in a handler that a crash cuts short.
         self.count(step, states, if step.started { &step.before } else { after });
@@ -68,8 +68,8 @@ impl RaftCommits {
     fn count<N: States>(&mut self, step: &Step<'_, N::State>, states: &N, state: &N::State) {
         let NodeSummary { leads: true, epoch, last, .. } = states.summary(state) else { return };
         if let Some((sender, _)) = step.message {
-            let progress = self.progress(sender, epoch);
-            progress.acknowledged = progress.stored;
+            let replica = self.replica(sender, epoch);
+            replica.acknowledged = replica.stored;
         }
         let first = self.committed.len() as u64 + 1;
         let is_earned =
@@ -89,17 +89,17 @@ impl RaftCommits {
         }
         let has_it = |node: &NodeId| match *node == leader {
             true => index <= last,
-            false => self.progress.iter().any(|it| (it.node, it.term) == (*node, term) && it.acknowledged >= index),
+            false => self.replicas.iter().any(|it| (it.node, it.term) == (*node, term) && it.acknowledged >= index),
         };
         let holders = NodeId::all(states.nodes()).filter(has_it).map(NodeId::index).collect();
         RaftAct::Commits { index: index as i64, term: term as i64, holders, nodes: states.nodes() }
     }
 
-    fn progress(&mut self, node: NodeId, term: u64) -> &mut Progress {
-        let at = self.progress.iter().rposition(|it| (it.node, it.term) == (node, term)).unwrap_or(self.progress.len());
-        if at == self.progress.len() {
-            self.progress.push(Progress { node, term, stored: 0, acknowledged: 0 });
+    fn replica(&mut self, node: NodeId, term: u64) -> &mut Replica {
+        let at = self.replicas.iter().rposition(|it| (it.node, it.term) == (node, term)).unwrap_or(self.replicas.len());
+        if at == self.replicas.len() {
+            self.replicas.push(Replica { node, term, stored: 0, acknowledged: 0 });
         }
-        &mut self.progress[at]
+        &mut self.replicas[at]
     }
 }

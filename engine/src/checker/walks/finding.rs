@@ -73,7 +73,7 @@ impl Finding {
 /// The script of a walk under the manual scheduler.
 struct Script {
     run: Scenario,
-    /// The messages in flight in the run, the oldest first, by their places in [`Walker::sent`].
+    /// The messages in flight in the run, the oldest first, by their indices in [`Walker::sent`].
     in_flight: Vec<usize>,
     /// The number of messages that it has seen.
     known: usize,
@@ -101,8 +101,8 @@ impl Script {
         let crash_us = described.cut.map(|writes| self.now() + u64::from(writes) * WRITE_US + WRITE_US / 2);
         match action {
             Action::Deliver(name) => {
-                let place = walker.find(node, name).expect("a message that has arrived");
-                let at = self.in_flight.iter().position(|other| *other == place).expect("a message in flight");
+                let index = walker.find(node, name).expect("a message that has arrived");
+                let at = self.in_flight.iter().position(|other| *other == index).expect("a message in flight");
                 let older = self.in_flight[..at].iter().map(|other| walker.sent()[*other]);
                 let alike = older
                     .filter(|sent| (sent.name.from, sent.envelope.to, sent.name.kind) == (name.from, node, name.kind));
@@ -111,7 +111,7 @@ impl Script {
                 self.in_flight.remove(at);
                 if steps[1..].iter().any(|later| (later.node, later.action) == (node, action)) {
                     self.push(Verb::Duplicate { pattern, count: Count::Number(1) });
-                    self.in_flight.push(place);
+                    self.in_flight.push(index);
                 }
                 self.push(Verb::Deliver { pattern, count: Count::Number(1) });
             }

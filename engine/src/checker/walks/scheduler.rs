@@ -23,7 +23,7 @@ struct Before {
     positions: usize,
 }
 
-/// The network and the clients of a walk. Messages are known by their places in [`Walker::sent`].
+/// The network and the clients of a walk. Messages are known by their indices in [`Walker::sent`].
 pub(super) struct Scheduler {
     random: Random,
     weights: Weights,
@@ -96,12 +96,12 @@ impl Scheduler {
 
     /// Takes over the messages of the last step.
     fn collect(&mut self, walker: &Walker) {
-        for place in self.known..walker.sent().len() {
-            let slow = walker.sent()[place].name.kind == self.slow_kind && self.happens(self.weights.hold_slow_kind);
+        for index in self.known..walker.sent().len() {
+            let slow = walker.sent()[index].name.kind == self.slow_kind && self.happens(self.weights.hold_slow_kind);
             if !self.in_order && (slow || self.happens(self.weights.hold)) {
-                self.held.push(place);
+                self.held.push(index);
             } else {
-                self.in_flight.push(place);
+                self.in_flight.push(index);
             }
         }
         self.known = walker.sent().len();
@@ -221,34 +221,34 @@ impl Scheduler {
     }
 
     fn deliver(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        let link = |place: usize| (walker.sent()[place].envelope.from, walker.sent()[place].envelope.to);
+        let link = |index: usize| (walker.sent()[index].envelope.from, walker.sent()[index].envelope.to);
         let blocked = &self.blocked;
-        let is_open = |place: usize| !blocked[link(place).0.index()].contains(link(place).1);
+        let is_open = |index: usize| !blocked[link(index).0.index()].contains(link(index).1);
         if !self.in_order {
-            self.held.extend(self.in_flight.extract_if(.., |place| !is_open(*place)));
+            self.held.extend(self.in_flight.extract_if(.., |index| !is_open(*index)));
         }
-        let open: Vec<usize> = self.in_flight.iter().copied().filter(|place| is_open(*place)).collect();
+        let open: Vec<usize> = self.in_flight.iter().copied().filter(|index| is_open(*index)).collect();
         let oldest = *open.first()?;
-        let mut place = if self.happens(self.weights.reorder) { open[self.below(open.len())] } else { oldest };
+        let mut index = if self.happens(self.weights.reorder) { open[self.below(open.len())] } else { oldest };
         if self.in_order {
-            place = open.into_iter().find(|earlier| link(*earlier) == link(place))?;
+            index = open.into_iter().find(|earlier| link(*earlier) == link(index))?;
         }
-        self.in_flight.retain(|other| *other != place);
-        Some(self.arrive(walker, place))
+        self.in_flight.retain(|other| *other != index);
+        Some(self.arrive(walker, index))
     }
 
     /// Returns the arrival of a held message, whatever the partition.
     fn release(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         let at = (!self.held.is_empty()).then(|| self.below(self.held.len()))?;
-        let place = self.held.swap_remove(at);
-        Some(self.arrive(walker, place))
+        let index = self.held.swap_remove(at);
+        Some(self.arrive(walker, index))
     }
 
-    fn arrive(&mut self, walker: &Walker, place: usize) -> (NodeId, Action) {
+    fn arrive(&mut self, walker: &Walker, index: usize) -> (NodeId, Action) {
         if !self.in_order && self.happens(self.weights.duplicate) {
-            if self.one_in(2) { &mut self.in_flight } else { &mut self.held }.push(place);
+            if self.one_in(2) { &mut self.in_flight } else { &mut self.held }.push(index);
         }
-        let sent = walker.sent()[place];
+        let sent = walker.sent()[index];
         (sent.envelope.to, Action::Deliver(sent.name))
     }
 

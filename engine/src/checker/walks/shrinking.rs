@@ -44,8 +44,8 @@ impl Shrinking {
     pub fn attempt(&mut self, setting: &Setting) -> Option<u64> {
         let path = &self.path;
         let count = |edit| if let Edit::DropNode = edit { path.nodes.into() } else { path.steps.len() };
-        let (edit, places) = self.shrinker.next(count, || round(path))?;
-        let Some(candidate) = self.edited(setting, edit, places) else { return Some(0) };
+        let (edit, indices) = self.shrinker.next(count, || round(path))?;
+        let Some(candidate) = self.edited(setting, edit, indices) else { return Some(0) };
         let replay = |substitutes| self.replay(setting, &candidate, substitutes);
         if let Some(path) = replay(false).or_else(|| replay(true)) {
             self.path = path;
@@ -55,14 +55,14 @@ impl Shrinking {
     }
 
     /// Returns the path after an edit, or `None` if the edit does not apply to it.
-    fn edited(&self, setting: &Setting, edit: Edit, places: Range<usize>) -> Option<Path> {
+    fn edited(&self, setting: &Setting, edit: Edit, indices: Range<usize>) -> Option<Path> {
         let mut path = self.path.clone();
         match edit {
-            Edit::RemoveSteps => _ = path.steps.drain(places),
-            Edit::Uncut => _ = path.steps[places.start].cut.take()?,
+            Edit::RemoveSteps => _ = path.steps.drain(indices),
+            Edit::Uncut => _ = path.steps[indices.start].cut.take()?,
             Edit::DropNode => {
                 path.nodes = setting.sizes.iter().copied().find(|nodes| nodes + 1 == path.nodes)?;
-                let dropped = NodeId(places.start as u8);
+                let dropped = NodeId(indices.start as u8);
                 let renamed = |node: NodeId| (node != dropped).then(|| NodeId(node.0 - u8::from(node > dropped)));
                 let without = |mut step: Step| {
                     if let Action::Deliver(name) = &mut step.action {

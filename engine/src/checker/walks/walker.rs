@@ -19,7 +19,7 @@ use crate::scenario::StateMachine;
 use crate::simulation::{FIRST_ONE_SHOT, Random, Values, World};
 use std::collections::BTreeMap;
 
-/// A run writes all that waits behind its first write together, so a crash can only come before the first or the second.
+/// A run writes all that waits after its first write together, so a crash can only come before the first or the second.
 const MOST_WRITES_BEFORE_A_CUT: u32 = 1;
 
 /// A message that was sent to another node.
@@ -143,7 +143,7 @@ impl Walker {
         &self.history
     }
 
-    /// Returns the place in [`Walker::sent`] of the message to `node` with this name.
+    /// Returns the index in [`Walker::sent`] of the message to `node` with this name.
     pub fn find(&self, node: NodeId, name: MessageName) -> Option<usize> {
         let first = self.sent.partition_point(|sent| sent.name.label < name.label);
         let mut of_step = self.sent[first..].iter().take_while(|sent| sent.name.label == name.label);
@@ -159,7 +159,7 @@ impl Walker {
         self.waiting(name.from, node).map(|(_, sent)| sent.name).rfind(|other| other.kind == name.kind)
     }
 
-    /// Returns the messages of a link that have not arrived, with their places.
+    /// Returns the messages of a link that have not arrived, with their indices.
     fn waiting(&self, from: NodeId, to: NodeId) -> impl DoubleEndedIterator<Item = (usize, &Sent)> {
         let waits = move |sent: &Sent| !sent.delivered && (sent.envelope.from, sent.envelope.to) == (from, to);
         self.sent.iter().enumerate().filter(move |(_, sent)| waits(sent))
@@ -170,12 +170,12 @@ impl Walker {
         let node = step.node;
         let event = match step.action {
             Action::Deliver(name) => {
-                let place = self.find(node, name)?;
-                if self.protocol.fifo_channels && self.waiting(name.from, node).next()?.0 != place {
+                let index = self.find(node, name)?;
+                if self.protocol.fifo_channels && self.waiting(name.from, node).next()?.0 != index {
                     return None;
                 }
-                self.sent[place].delivered = true;
-                Event::Receive(self.sent[place].envelope)
+                self.sent[index].delivered = true;
+                Event::Receive(self.sent[index].envelope)
             }
             Action::Fire(timer) => {
                 let timers = &mut self.members[node.index()].timers;
@@ -202,8 +202,8 @@ impl Walker {
     pub fn describe(&self, step: Step) -> TraceStep {
         let what = match step.action {
             Action::Deliver(name) => {
-                let place = self.find(step.node, name).expect("a message that has arrived");
-                let message = self.sent[place].envelope.message;
+                let index = self.find(step.node, name).expect("a message that has arrived");
+                let message = self.sent[index].envelope.message;
                 let (digest, gist) = self.handlers.digests(message);
                 let fields = self.handlers.message_fields(message, &|value| self.values.show(value));
                 TraceAction::Deliver { from: name.from, kind: name.kind, digest, gist, fields }

@@ -1,6 +1,6 @@
 //! Finds the column with the students' answers. Others can have links as well: the task, the teacher's solution, a remark.
 
-use super::column::{Column, Pick, places};
+use super::column::{Column, Pick, indices};
 use super::meaning::Meaning;
 use super::row::Row;
 
@@ -34,19 +34,19 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         // Perhaps no student has answered.
         let empty = columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0);
         if empty.clone().next().is_some() {
-            return Pick::of(places(empty));
+            return Pick::of(indices(empty));
         }
     }
     prefer(&mut candidates, |column| column.meaning != Meaning::Key);
     if candidates[0].meaning == Meaning::Key {
         let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::Key));
-        return Pick { doubt: places(others), ..Pick::default() };
+        return Pick { doubt: indices(others), ..Pick::default() };
     }
     // A comment can have the teacher's solution.
     if candidates.iter().all(|column| column.has_comments) {
         let may_answer =
             |column: &&Column| if column.has_comments { column.links > 0 } else { may_have_answers(column) };
-        let doubt = places(columns.iter().filter(may_answer));
+        let doubt = indices(columns.iter().filter(may_answer));
         if doubt.len() > candidates.len() {
             return Pick { doubt, ..Pick::default() };
         }
@@ -61,7 +61,7 @@ pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
         // This can be the teacher's link in any language, beside answers of which none is a link.
         let is_open =
             |column: &&Column| matches!(column.meaning, Meaning::Answer | Meaning::Unknown) && !column.has_ids;
-        let doubt = places(columns.iter().filter(is_open));
+        let doubt = indices(columns.iter().filter(is_open));
         if doubt.len() > 1 {
             return Pick { doubt, ..Pick::default() };
         }
@@ -110,7 +110,7 @@ fn has_remarks(column: &Column) -> bool {
 fn compete(candidates: &[&Column], rows: &[Row]) -> bool {
     let (mut overlap, mut differ) = (false, false);
     for row in rows {
-        let runs: Vec<Option<&str>> = candidates.iter().map(|column| row.source.get(column.place)?.run()).collect();
+        let runs: Vec<Option<&str>> = candidates.iter().map(|column| row.source.get(column.index)?.run()).collect();
         overlap |= runs.iter().flatten().count() > 1;
         differ |= runs.iter().any(|run| *run != runs[0]);
     }
@@ -118,6 +118,6 @@ fn compete(candidates: &[&Column], rows: &[Row]) -> bool {
 }
 
 fn pick(candidates: &[&Column], in_doubt: bool) -> Pick {
-    let taken = places(candidates.iter().copied());
+    let taken = indices(candidates.iter().copied());
     Pick { doubt: if in_doubt { taken.clone() } else { Vec::new() }, ..Pick::of(taken) }
 }

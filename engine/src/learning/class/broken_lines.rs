@@ -56,7 +56,7 @@ fn continues_address(address: &str, line: &str) -> bool {
     address.contains("://") && !word.contains("://") && !has_run(address) && has_run(&format!("{address}{word}"))
 }
 
-/// Returns whether `line` is the rest of the claim behind a run.
+/// Returns whether `line` is the rest of the claim after a run.
 fn continues_claim(link: &str, line: &str) -> bool {
     let Some((_, run)) = link.split_once("#v") else { return false };
     let parameters = format!("{}{line}", run.find('&').map_or("", |at| &run[at..]));

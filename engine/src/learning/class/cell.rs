@@ -43,7 +43,7 @@ impl Cell {
         let links = links(source);
         if let Some(first) = links.first() {
             let mut label = label(&source[..first.span.start]);
-            // Text behind a link is a remark, unless nothing stands before the link.
+            // Text after a link is a remark, unless nothing stands before the link.
             if label.is_empty() && column == 0 && links.len() == 1 {
                 label =
                     source[first.span.end..].split_once(char::is_whitespace).map_or(label, |(_, after)| name(after));
@@ -154,13 +154,13 @@ fn without_tags(source: &str) -> String {
     let mut parts = source.split('<');
     let mut text = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let tag = part.split_once('>').map(|(tag, behind)| {
+        let tag = part.split_once('>').map(|(tag, after)| {
             let name = tag.trim_start_matches('/').split([' ', '/', '\n']).next().unwrap_or_default();
-            (name.to_ascii_lowercase(), behind)
+            (name.to_ascii_lowercase(), after)
         });
         match tag {
-            Some((name, behind)) if INLINE_TAGS.contains(&name.as_str()) => text.push_str(behind),
-            Some((name, behind)) if BLOCK_TAGS.contains(&name.as_str()) => text.extend([" ", behind]),
+            Some((name, after)) if INLINE_TAGS.contains(&name.as_str()) => text.push_str(after),
+            Some((name, after)) if BLOCK_TAGS.contains(&name.as_str()) => text.extend([" ", after]),
             _ => text.extend(["<", part]),
         }
     }

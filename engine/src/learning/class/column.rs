@@ -38,7 +38,7 @@ impl Role {
     }
 }
 
-/// The columns for a role, by their places in the file.
+/// The columns for a role, by their indices in the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pick {
     pub taken: Vec<usize>,
@@ -57,8 +57,8 @@ impl Pick {
 /// A column. The numbers count its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// The place in the file, from 0.
-    pub place: usize,
+    /// The index in the file, from 0.
+    pub index: usize,
     /// Empty if there is none.
     pub heading: String,
     pub meaning: Meaning,
@@ -87,12 +87,12 @@ pub struct Column {
 }
 
 impl Column {
-    pub fn of(place: usize, heading: &str, rows: &[Row]) -> Column {
-        let cells: Vec<&Cell> = rows.iter().filter_map(|row| row.source.get(place)).collect();
+    pub fn of(index: usize, heading: &str, rows: &[Row]) -> Column {
+        let cells: Vec<&Cell> = rows.iter().filter_map(|row| row.source.get(index)).collect();
         let count = |test: &dyn Fn(&Cell) -> bool| cells.iter().filter(|cell| test(cell)).count();
         let words = Words::of(heading);
         let meaning = words.meaning();
-        let mut labels: Vec<&str> = rows.iter().map(|row| row.label(place)).collect();
+        let mut labels: Vec<&str> = rows.iter().map(|row| row.label(index)).collect();
         labels.retain(|label| !label.is_empty() && !is_time(label));
         let different = labels.iter().collect::<IndexSet<_>>().len();
         // In any language, the same word in place of every address says that the form was anonymous.
@@ -109,14 +109,14 @@ impl Column {
             label.parse::<usize>().is_ok_and(|number| is_small || number == row + 1)
         };
         // A form's counter comes first. Under a heading further to the right, small numbers are IDs.
-        let may_count = words.may_count() && (place == 0 || heading.is_empty());
+        let may_count = words.may_count() && (index == 0 || heading.is_empty());
         let links = count(&Cell::has_link);
         let first_run = cells.iter().find_map(|cell| cell.run());
         let has_first_run = |row: &Row| {
-            row.source.get(place).and_then(Cell::run) == first_run || !row.source.iter().any(Cell::has_link)
+            row.source.get(index).and_then(Cell::run) == first_run || !row.source.iter().any(Cell::has_link)
         };
         Column {
-            place,
+            index,
             heading: heading.to_owned(),
             meaning,
             identifies: !heading.contains('@') && words.identify(),
@@ -148,7 +148,7 @@ impl Column {
     /// Names the column in a sentence: by its heading if that is its own, and otherwise by its number.
     pub fn label(&self, all: &[Column]) -> String {
         let short = |column: &Column| shorten(column.heading.clone(), LABEL_CHARS);
-        let (heading, number) = (short(self), self.place + 1);
+        let (heading, number) = (short(self), self.index + 1);
         match all.iter().filter(|other| short(other) == heading).count() {
             _ if heading.is_empty() => format!("column {number}"),
             1 => format!("“{heading}”"),
@@ -157,7 +157,7 @@ impl Column {
     }
 }
 
-/// Returns the places of the columns.
-pub fn places<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {
-    columns.into_iter().map(|column| column.place).collect()
+/// Returns the indices of the columns.
+pub fn indices<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {
+    columns.into_iter().map(|column| column.index).collect()
 }

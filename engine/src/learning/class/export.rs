@@ -10,7 +10,7 @@ pub const MARK_COLUMNS: [&str; 3] = ["Solved", "Why not", "Notes"];
 /// The heading of the column that the marks of a practice set add before the others.
 const SCORE_COLUMN: &str = "Right answers";
 
-/// Excel reads CSV as UTF-8 only behind this mark.
+/// Excel reads CSV as UTF-8 only after this mark.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Returns the table without its answers, and with the mark of each row.
@@ -39,8 +39,8 @@ pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Ite
         writer.write_record(own.chain(added.map(as_text))).expect("rows of one length go to memory");
     };
     write(columns, &mut headings.iter().copied());
-    for (place, added) in rows.enumerate() {
-        write(students.get(place).map_or(&[], |row| &row.cells), &mut added.iter().map(String::as_str));
+    for (index, added) in rows.enumerate() {
+        write(students.get(index).map_or(&[], |row| &row.cells), &mut added.iter().map(String::as_str));
     }
     String::from_utf8(writer.into_inner().expect("memory takes all")).expect("the cells are UTF-8")
 }

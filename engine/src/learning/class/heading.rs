@@ -24,18 +24,18 @@ fn filled(cells: &[Cell]) -> usize {
     cells.iter().filter(|cell| !cell.text.is_empty()).count()
 }
 
-/// Returns the place of the heading among the rows.
+/// Returns the index of the heading among the rows.
 pub fn find(rows: &[(usize, Vec<Cell>)]) -> Option<usize> {
     let rows: Vec<&[Cell]> = rows.iter().map(|(_, cells)| cells.as_slice()).collect();
     let answer_column = |cells: &[Cell]| {
         let claim = || cells.iter().position(|cell| cell.answers == [Answer::Claim]);
         cells.iter().position(Cell::has_link).or_else(|| if common_headings(cells) == 0 { claim() } else { None })
     };
-    let first_answer = rows.iter().enumerate().find_map(|(place, cells)| Some((place, answer_column(cells)?)));
-    let above = rows[..first_answer.map_or(rows.len(), |(place, _)| place)].iter().enumerate();
-    let common = above.clone().map(|(place, cells)| (common_headings(cells), place)).filter(|(count, _)| *count > 0);
+    let first_answer = rows.iter().enumerate().find_map(|(index, cells)| Some((index, answer_column(cells)?)));
+    let above = rows[..first_answer.map_or(rows.len(), |(index, _)| index)].iter().enumerate();
+    let common = above.clone().map(|(index, cells)| (common_headings(cells), index)).filter(|(count, _)| *count > 0);
     let best = common.rev().max_by_key(|(count, _)| *count);
-    let Some((first, column)) = first_answer else { return best.map(|(_, place)| place) };
+    let Some((first, column)) = first_answer else { return best.map(|(_, index)| index) };
     if quotes_the_task(&rows[first..], column, best.map_or(0, |(count, _)| count)) {
         return Some(first);
     }
@@ -46,9 +46,9 @@ pub fn find(rows: &[(usize, Vec<Cell>)]) -> Option<usize> {
             && filled(cells) > 1
             && !cells.iter().any(of_a_student)
     };
-    best.map(|(_, place)| place)
+    best.map(|(_, index)| index)
         .or_else(|| below_titles(&rows))
-        .or_else(|| above.clone().find(|(_, cells)| has_words_over_links(cells)).map(|(place, _)| place))
+        .or_else(|| above.clone().find(|(_, cells)| has_words_over_links(cells)).map(|(index, _)| index))
 }
 
 /// Returns whether the first of the `rows`, which has a link in `column`, is a heading: platforms put the text of the
@@ -60,10 +60,10 @@ fn quotes_the_task(rows: &[&[Cell]], column: usize, above: usize) -> bool {
         return true;
     }
     // In any language: a question, or words where all students have a number, an address or a time.
-    let is_heading = |(place, cell): (usize, &Cell)| {
+    let is_heading = |(index, cell): (usize, &Cell)| {
         let is_data = |cell: &Cell| cell.looks_like_id() || is_time(&cell.text);
-        let heads_data = !below.is_empty() && below.iter().all(|cells| cells.get(place).is_some_and(is_data));
-        place < column && cell.text.ends_with('?')
+        let heads_data = !below.is_empty() && below.iter().all(|cells| cells.get(index).is_some_and(is_data));
+        index < column && cell.text.ends_with('?')
             || heads_data && cell.text.contains(char::is_alphabetic) && !is_data(cell)
     };
     above == 0
@@ -72,10 +72,10 @@ fn quotes_the_task(rows: &[&[Cell]], column: usize, above: usize) -> bool {
         && (common > 0 || cells.iter().enumerate().any(is_heading))
 }
 
-/// Returns the place of a heading that has only titles above it, which may have the link to the task.
+/// Returns the index of a heading that has only titles above it, which may have the link to the task.
 fn below_titles(rows: &[&[Cell]]) -> Option<usize> {
     let is_heading = |cells: &[Cell]| common_headings(cells) > 1 && !cells.iter().any(Cell::has_link);
-    let place = rows.iter().take(TITLE_ROWS).position(|cells| is_heading(cells))?;
+    let index = rows.iter().take(TITLE_ROWS).position(|cells| is_heading(cells))?;
     let is_title = |cells: &&[Cell]| filled(cells) == 1 || !cells.iter().any(Cell::has_link);
-    rows[..place].iter().all(is_title).then_some(place)
+    rows[..index].iter().all(is_title).then_some(index)
 }

@@ -3,13 +3,13 @@
 //! Headings rank the columns, and the IDs in personal links show which kind of ID the class has entered. Links never
 //! decide between two columns of the same kind, because a student can hand in another person's link.
 
-use super::column::{Column, Pick, places};
+use super::column::{Column, Pick, indices};
 use super::meaning::Meaning;
 use super::row::{Row, id_within};
 use indexmap::{IndexMap, IndexSet};
 use std::cmp::Reverse;
 
-/// Takes the place of a row and a text. If a link of that row was made for the ID in the text, returns a form of that
+/// Takes the index of a row and a text. If a link of that row was made for the ID in the text, returns a form of that
 /// ID which all its spellings share.
 pub type Fits<'a> = &'a dyn Fn(usize, &str) -> Option<String>;
 
@@ -73,11 +73,11 @@ pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Pick {
     let rivals = left.iter().filter(|other| best.is_disputed_by(other));
     // If a column fits many links and the better one none, the headings may mislead.
     let rivals = rivals.chain(outranked.iter().filter(|other| best.score.0 == 0 && other.score.0 > 1));
-    let mut doubt = places(rivals.map(|rival| rival.columns[0]));
+    let mut doubt = indices(rivals.map(|rival| rival.columns[0]));
     if doubt.is_empty() {
-        return Pick::of(places(best.columns.iter().copied()));
+        return Pick::of(indices(best.columns.iter().copied()));
     }
-    doubt.push(best.columns[0].place);
+    doubt.push(best.columns[0].index);
     doubt.sort();
     doubt.dedup();
     Pick { doubt, ..Pick::default() }
@@ -120,7 +120,7 @@ fn rank(column: &Column, students: usize) -> Option<Rank> {
 
 impl<'a> Candidate<'a> {
     fn new(columns: Vec<&'a Column>, rank: Rank, rows: &[Row], fits: Fits<'_>) -> Self {
-        let own = places(columns.iter().copied());
+        let own = indices(columns.iter().copied());
         let texts: Vec<String> = rows.iter().map(|row| row.joined(&own)).collect();
         let fits: IndexMap<usize, String> =
             texts.iter().enumerate().filter_map(|(row, text)| Some((row, fits(row, text)?))).collect();
@@ -173,7 +173,7 @@ impl<'a> Candidate<'a> {
     /// Returns whether `other` could be meant as well, and would give other marks.
     fn is_disputed_by(&self, other: &Candidate<'_>) -> bool {
         let passes_others = other.fits.keys().any(|row| !self.fits.contains_key(row));
-        let stands_before = other.columns[0].place < self.columns[0].place && self.rank < Rank::Plain;
+        let stands_before = other.columns[0].index < self.columns[0].index && self.rank < Rank::Plain;
         let differs = passes_others || stands_before && self.fits.keys().any(|row| !other.fits.contains_key(row));
         self.rank.ties_with(other.rank)
             && (differs && self.resembles(other) || passes_others && other.score == self.score)

@@ -217,13 +217,13 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
         let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &own)).collect();
         answered.sort();
         answered.dedup();
-        answered.into_iter().for_each(|place| votes[place] += 1);
+        answered.into_iter().for_each(|index| votes[index] += 1);
     }
     let most = votes.iter().copied().max().unwrap_or(0).max(1);
     challenges.into_iter().zip(votes).filter(|(_, votes)| *votes == most).map(|(challenge, _)| challenge).collect()
 }
 
-/// Returns the places of the challenges for which a link counts.
+/// Returns the indices of the challenges for which a link counts.
 fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
     let Ok((recording, _)) = link::decode(&link.run) else { return Vec::new() };
     // Comparing whole scenarios is slow, and most challenges differ in the protocol.
@@ -234,9 +234,9 @@ fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
                 None => belongs(challenge, &recording),
             }
     };
-    let fitting: Vec<usize> = (0..challenges.len()).filter(|place| fits(challenges[*place])).collect();
+    let fitting: Vec<usize> = (0..challenges.len()).filter(|index| fits(challenges[*index])).collect();
     let among_them = |keep: &dyn Fn(&Challenge) -> bool| {
-        let kept: Vec<usize> = fitting.iter().copied().filter(|place| keep(challenges[*place])).collect();
+        let kept: Vec<usize> = fitting.iter().copied().filter(|index| keep(challenges[*index])).collect();
         (!kept.is_empty()).then_some(kept)
     };
     let named = named_challenge(link);

@@ -110,7 +110,7 @@ impl Words {
     }
 
     fn without_aside(&self) -> Words {
-        let aside = (1..self.0.len()).find(|place| is_in(ASIDE_STARTS, &self.0[*place]));
+        let aside = (1..self.0.len()).find(|index| is_in(ASIDE_STARTS, &self.0[*index]));
         Words(self.0[..aside.unwrap_or(self.0.len())].to_vec())
     }
 

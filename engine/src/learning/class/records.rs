@@ -129,9 +129,9 @@ fn closes_its_quotes(source: &str, cells: &StringRecord, separator: u8) -> bool 
     let mut rest = source;
     cells.iter().filter(|cell| cell.contains('\n')).all(|cell| {
         let quoted = |cell: &str| rest.split_once(&format!("\"{}\"", cell.replace('"', "\"\"")));
-        // Spaces behind the closing quote have become part of the cell.
-        let Some((_, behind)) = quoted(cell).or_else(|| quoted(cell.trim_end_matches(' '))) else { return false };
-        rest = behind;
-        behind.trim_start_matches(' ').bytes().next().is_none_or(|next| next == separator || next == b'\n')
+        // Spaces after the closing quote have become part of the cell.
+        let Some((_, after)) = quoted(cell).or_else(|| quoted(cell.trim_end_matches(' '))) else { return false };
+        rest = after;
+        after.trim_start_matches(' ').bytes().next().is_none_or(|next| next == separator || next == b'\n')
     })
 }

@@ -34,7 +34,7 @@ impl Table {
         let wanted = text.trim().to_lowercase();
         let number = wanted.strip_prefix("column ").unwrap_or(&wanted).parse::<usize>().ok();
         let with = |test: &dyn Fn(&str) -> bool| -> Vec<usize> {
-            (0..self.width()).filter(|place| test(&self.all[*place].heading.to_lowercase())).collect()
+            (0..self.width()).filter(|index| test(&self.all[*index].heading.to_lowercase())).collect()
         };
         let mut found = match number {
             Some(number) if (1..=self.width()).contains(&number) => vec![number - 1],
@@ -126,9 +126,9 @@ impl Table {
     fn fill_answers(&mut self) {
         let answers = self.taken(Role::Answer).to_vec();
         let is_stray =
-            |column: &&Column| column.links > 0 && !answers.contains(&column.place) && !answer_column::is_given(column);
+            |column: &&Column| column.links > 0 && !answers.contains(&column.index) && !answer_column::is_given(column);
         let strays: Vec<(usize, String)> =
-            self.all.iter().filter(is_stray).map(|column| (column.place, column.label(&self.all))).collect();
+            self.all.iter().filter(is_stray).map(|column| (column.index, column.label(&self.all))).collect();
         let shifts = self.headed > 0 && !self.pick(Role::Answer).is_chosen;
         for row in &mut self.rows {
             row.take_answers(&answers);
@@ -137,12 +137,12 @@ impl Table {
             let surplus = if shifts { used.saturating_sub(self.headed) } else { 0 };
             let mut own = answers.clone();
             if surplus > 0 && row.links().next().is_none() {
-                own.iter_mut().for_each(|place| *place += surplus);
+                own.iter_mut().for_each(|index| *index += surplus);
                 row.take_answers(&own);
             }
             let has_link =
-                |place: &usize| !own.contains(place) && row.source.get(*place).is_some_and(|cell| cell.has_link());
-            row.stray = strays.iter().find(|(place, _)| has_link(place)).map(|(_, label)| label.clone());
+                |index: &usize| !own.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link());
+            row.stray = strays.iter().find(|(index, _)| has_link(index)).map(|(_, label)| label.clone());
         }
     }
 
@@ -159,8 +159,8 @@ impl Table {
     fn fill_cells(&mut self) {
         let (answers, names) = (self.taken(Role::Answer).to_vec(), self.taken(Role::Name).to_vec());
         let is_kept = |column: &&Column| {
-            if answers.contains(&column.place) {
-                column.texts > 0 || names.contains(&column.place) || self.headed == 0 && column.labels > 0
+            if answers.contains(&column.index) {
+                column.texts > 0 || names.contains(&column.index) || self.headed == 0 && column.labels > 0
             } else {
                 !column.heading.is_empty() || !column.is_blank()
             }
@@ -169,14 +169,14 @@ impl Table {
         self.columns = match kept[..] {
             [] => vec!["Name".to_owned()],
             [_] if self.headed == 0 => vec!["Name".to_owned()],
-            _ if self.headed == 0 => kept.iter().map(|column| format!("Column {}", column.place + 1)).collect(),
+            _ if self.headed == 0 => kept.iter().map(|column| format!("Column {}", column.index + 1)).collect(),
             _ => kept.iter().map(|column| column.heading.clone()).collect(),
         };
         self.identifying = kept.iter().map(|column| column.identifies).collect();
         for row in &mut self.rows {
             let text = |column: &&Column| {
-                let cell = row.source.get(column.place)?;
-                let is_name = names.contains(&column.place) && answers.contains(&column.place);
+                let cell = row.source.get(column.index)?;
+                let is_name = names.contains(&column.index) && answers.contains(&column.index);
                 Some(if is_name { cell.label.clone() } else { cell.text.clone() })
             };
             row.cells = kept.iter().map_while(text).collect();

@@ -58,9 +58,9 @@ impl Row {
         !self.answers.is_empty() || self.has_text || self.stray.is_some()
     }
 
-    /// Takes the answers from the columns at these places.
-    pub(super) fn take_answers(&mut self, places: &[usize]) {
-        let cells = places.iter().filter_map(|place| self.source.get(*place));
+    /// Takes the answers from the columns at these indices.
+    pub(super) fn take_answers(&mut self, indices: &[usize]) {
+        let cells = indices.iter().filter_map(|index| self.source.get(*index));
         self.has_text = cells.clone().any(|cell| cell.text.contains(char::is_alphanumeric));
         let all = cells.flat_map(|cell| &cell.answers);
         let mut answers: Vec<Answer> = Vec::new();
@@ -87,21 +87,21 @@ impl Row {
     }
 
     /// Returns what a cell can add to a name or an ID.
-    pub(super) fn label(&self, place: usize) -> &str {
-        let label = self.source.get(place).map_or("", |cell| &cell.label);
+    pub(super) fn label(&self, index: usize) -> &str {
+        let label = self.source.get(index).map_or("", |cell| &cell.label);
         let is_anonymous = ANONYMOUS.iter().any(|word| word.eq_ignore_ascii_case(label));
         if is_anonymous || label == "-" { "" } else { label }
     }
 
-    /// Returns the labels at these places as one text.
-    pub(super) fn joined(&self, places: &[usize]) -> String {
-        let labels = places.iter().map(|place| self.label(*place)).filter(|label| !label.is_empty());
+    /// Returns the labels at these indices as one text.
+    pub(super) fn joined(&self, indices: &[usize]) -> String {
+        let labels = indices.iter().map(|index| self.label(*index)).filter(|label| !label.is_empty());
         labels.collect::<Vec<_>>().join(" ")
     }
 
-    /// Returns the name that the cells at these places make.
-    pub(super) fn name_in(&self, places: &[usize]) -> Option<String> {
-        join_name(&places.iter().map(|place| self.label(*place)).collect::<Vec<_>>())
+    /// Returns the name that the cells at these indices make.
+    pub(super) fn name_in(&self, indices: &[usize]) -> Option<String> {
+        join_name(&indices.iter().map(|index| self.label(*index)).collect::<Vec<_>>())
     }
 }
 

@@ -95,8 +95,8 @@ impl Table {
             records.into_iter().map(cells).partition(|(_, row)| is_comment(row));
 
         let mut left_out = comments;
-        let heading = heading::find(&rows).and_then(|place| {
-            left_out.extend(rows.drain(..=place));
+        let heading = heading::find(&rows).and_then(|index| {
+            left_out.extend(rows.drain(..=index));
             left_out.pop()
         });
         let mut notices = left_out_notices(left_out);
@@ -115,7 +115,7 @@ impl Table {
         let headings = headings.unwrap_or_default();
         let rows: Vec<Row> = rows.into_iter().map(|(line, cells)| Row::new(line, cells)).collect();
         let width = rows.iter().map(|row| row.source.len()).fold(headings.len(), usize::max);
-        let column = |place| Column::of(place, headings.get(place).map_or("", String::as_str), &rows);
+        let column = |index| Column::of(index, headings.get(index).map_or("", String::as_str), &rows);
         let mut table = Table {
             all: (0..width).map(column).collect(),
             columns: Vec::new(),

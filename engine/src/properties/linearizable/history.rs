@@ -13,7 +13,7 @@ pub enum Notation {
     Json,
     /// EDN maps: one after the other, or in a vector or a list.
     Edn,
-    /// Process, type, function and value side by side, possibly behind the prefix of a logger.
+    /// Process, type, function and value side by side, possibly after the prefix of a logger.
     Columns,
 }
 
@@ -167,7 +167,7 @@ pub struct History {
     pub(super) ignored_fields: Option<String>,
     /// The line of each entry, in the order of the file.
     lines: Vec<u32>,
-    /// For each position, the entry's place in `lines`. It is empty if the file has the order of time.
+    /// For each position, the entry's index in `lines`. It is empty if the file has the order of time.
     in_file: Vec<usize>,
     value_ids: IndexMap<Datum, ValueId>,
     key_ids: IndexMap<Option<String>, u32>,
@@ -186,7 +186,7 @@ impl History {
         Ok(())
     }
 
-    /// Puts the entries into another order, which lists their places from 0.
+    /// Puts the entries into another order, which lists their indices from 0.
     pub(super) fn reorder(&mut self, order: &[usize]) {
         let mut positions = vec![0; order.len()];
         for (position, entry) in (1..).zip(order) {
@@ -234,12 +234,12 @@ impl History {
     }
 
     fn place_in_file(&self, position: u32) -> usize {
-        let place = (position as usize).wrapping_sub(1);
-        self.in_file.get(place).copied().unwrap_or(place)
+        let index = (position as usize).wrapping_sub(1);
+        self.in_file.get(index).copied().unwrap_or(index)
     }
 
     /// Names the entry at `position`: "line 7", or "line 1, entry 7" if it shares its line with others.
-    pub(super) fn place(&self, position: u32) -> String {
+    pub(super) fn location(&self, position: u32) -> String {
         let line = self.line(position);
         let first = self.lines.partition_point(|other| *other < line);
         let step = if self.whole_operations { 2 } else { 1 };
@@ -256,7 +256,7 @@ impl History {
     fn invoke(&mut self, entry: Entry, position: u32) -> Result<(), String> {
         let process = entry.process;
         if let Some(&open) = self.open.get(&process) {
-            let since = self.place(self.operations[open as usize].invoked);
+            let since = self.location(self.operations[open as usize].invoked);
             return Err(format!("process {process} invokes while its operation of {since} is open"));
         }
         if self.operations.len() == MAX_OPERATIONS {
@@ -303,10 +303,16 @@ impl History {
         let index = *self.open.get(&process).ok_or_else(|| format!("process {process} completes without an invoke"))?;
         let operation = self.operations[index as usize];
         if entry.f.is_some_and(|f| f != operation.function) {
-            return Err(format!("completes with a different f than was invoked in {}", self.place(operation.invoked)));
+            return Err(format!(
+                "completes with a different f than was invoked in {}",
+                self.location(operation.invoked)
+            ));
         }
         if entry.key.is_some() && entry.key != self.keys[operation.key as usize] {
-            return Err(format!("completes on a different key than was invoked in {}", self.place(operation.invoked)));
+            return Err(format!(
+                "completes on a different key than was invoked in {}",
+                self.location(operation.invoked)
+            ));
         }
         let cas_ok = operation.function == Function::Cas && entry.kind == Kind::Ok;
         match entry.result {
@@ -330,7 +336,7 @@ impl History {
                 {
                     return Err(format!(
                         "completes with a different value than was invoked in {}",
-                        self.place(operation.invoked)
+                        self.location(operation.invoked)
                     ));
                 }
             }

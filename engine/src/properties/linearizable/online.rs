@@ -52,7 +52,7 @@ impl OnlineSearch {
     pub fn invoked(&mut self, id: u32, operation: Operation) {
         self.position += 1;
         let object = self.objects.entry(name(operation), Object::default()).0;
-        let member = Member { id, action: operation.action, invoked: self.position, returned: None, place: None };
+        let member = Member { id, action: operation.action, invoked: self.position, returned: None, index: None };
         object.pending.insert(id, object.members.len());
         if operation.action != Action::Read {
             object.unplaced.insert(object.members.len(), ());
@@ -90,8 +90,8 @@ struct Member {
     action: Action,
     invoked: u32,
     returned: Option<(u32, Reply)>,
-    /// Its place in the linearization.
-    place: Option<usize>,
+    /// Its index in the linearization.
+    index: Option<usize>,
 }
 
 /// An operation in the linearization, with the state and the reply that it has there.
@@ -118,9 +118,9 @@ struct Object {
 impl Object {
     /// Seeks a linearization in which `member` has `reply`, and adds the steps that this takes to `steps`.
     fn explain(&mut self, member: usize, reply: Reply, steps: &mut u64) -> Answer {
-        let Member { id, action, place, .. } = self.members[member];
-        match place {
-            Some(place) if agrees(reply, self.order[place].reply) => return Answer::Explained,
+        let Member { id, action, index, .. } = self.members[member];
+        match index {
+            Some(index) if agrees(reply, self.order[index].reply) => return Answer::Explained,
             None if agrees(reply, self.state(self.order.len()).after(action).1) => {
                 self.place(member);
                 return Answer::Explained;
@@ -130,7 +130,7 @@ impl Object {
         }
         let mut reordered = GROWTH;
         while *steps < DEFAULT_STEPS {
-            let kept = place.unwrap_or(self.order.len()).saturating_sub(reordered);
+            let kept = index.unwrap_or(self.order.len()).saturating_sub(reordered);
             let members = self.order.from(kept).map(|placed| placed.member);
             let mut members: Vec<usize> = members.chain(self.unplaced.iter().map(|(member, ())| *member)).collect();
             members.sort_unstable();
@@ -168,16 +168,16 @@ impl Object {
     /// Appends `member` to the linearization.
     fn place(&mut self, member: usize) {
         let (after, reply) = self.state(self.order.len()).after(self.members[member].action);
-        self.members[member].place = Some(self.order.len());
+        self.members[member].index = Some(self.order.len());
         self.order.push(Placed { member, after, reply });
         self.unplaced.remove(&member);
     }
 
     /// Replaces all but the first `kept` operations of the linearization.
     fn reorder(&mut self, kept: usize, order: &[u32]) {
-        for place in kept..self.order.len() {
-            let member = self.order[place].member;
-            self.members[member].place = None;
+        for index in kept..self.order.len() {
+            let member = self.order[index].member;
+            self.members[member].index = None;
             self.unplaced.insert(member, ());
         }
         self.order.truncate(kept);

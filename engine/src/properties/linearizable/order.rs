@@ -78,12 +78,12 @@ pub(super) struct TimeField {
 
 /// Puts the entries of a history into the order of time, and notes where the file has another. An error is one sentence.
 pub(super) fn arrange(history: &mut History, stamps: &Stamps, wanted: Option<Order>) -> Result<(), String> {
-    let place = |entry: usize| history.place(entry as u32 + 1);
+    let location = |entry: usize| history.location(entry as u32 + 1);
     let missing = stamps.times.iter().position(Option::is_none).map(|entry| (entry, "has no time that can be read"));
     let obstacle =
         missing.or_else(|| Some((stamps.reversal()?, "has an earlier time than the last one of its process")));
     if let (Some((entry, fault)), Some(Order::Time)) = (obstacle, wanted) {
-        return Err(format!("{}: the entry {fault}, so the times give no order", place(entry)));
+        return Err(format!("{}: the entry {fault}, so the times give no order", location(entry)));
     }
     let is_doubtful = stamps.field.as_ref().is_some_and(|field| !field.is_certain);
     // Durations go backwards within a process, or only completions have them.
@@ -97,7 +97,7 @@ pub(super) fn arrange(history: &mut History, stamps: &Stamps, wanted: Option<Ord
     if let Some(entry) = disorder
         && !(stamps.whole_operations && by_time)
     {
-        let (first, order) = (place(entry), if by_time { "their times" } else { "the file" });
+        let (first, order) = (location(entry), if by_time { "their times" } else { "the file" });
         let times = match &stamps.field {
             Some(field) => format!("{:?}, which looks like a time", field.name),
             None => "their times".to_owned(),
@@ -137,7 +137,7 @@ impl Stamps {
     }
 
     /// Returns whether the file cannot have been written as things happened: it has no concurrency at all, or it puts
-    /// an operation behind one that was invoked after it had completed.
+    /// an operation after one that was invoked after it had completed.
     fn rule_out_the_file(&self, operations: &[Operation]) -> bool {
         let time = |position: u32| self.times[position as usize - 1];
         let mut ended: Vec<(u32, u32)> =

@@ -291,10 +291,10 @@ impl RegisterSearch {
                         return Some((Choice::Returned(node), state));
                     }
                 }
-                Cursor::Open(place) => {
-                    let class = match self.ranges.at(frame.horizon).get(place as usize) {
+                Cursor::Open(index) => {
+                    let class = match self.ranges.at(frame.horizon).get(index as usize) {
                         Some(&class) => {
-                            frame.cursor = Cursor::Open(place + 1);
+                            frame.cursor = Cursor::Open(index + 1);
                             Some(class).filter(|class| self.has_use(*class, Use::Itself, frame.horizon))
                         }
                         None => {

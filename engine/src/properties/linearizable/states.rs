@@ -3,7 +3,7 @@
 //! A value that no read returned and no `cas` expected is *unseen*. All unseen values are one state, since every
 //! operation has the same result with each of them. Where strings are appended, a string that is not a prefix of a seen
 //! string can never become one, so all such strings are one state as well. The strings that matter are prefixes of seen
-//! strings. Such a state is the place of the prefix among the seen strings in alphabetical order.
+//! strings. Such a state is the index of the prefix among the seen strings in alphabetical order.
 
 use super::history::{Action, Datum, NULL, ValueId};
 use indexmap::IndexMap;
@@ -169,8 +169,8 @@ impl States {
         match (self.states[state as usize], self.states[goal as usize]) {
             _ if state == goal => true,
             (State::Null, State::Prefix { .. }) => true,
-            (State::Prefix { low, high, length }, State::Prefix { low: place, length: whole, .. }) => {
-                length <= whole && (low..high).contains(&place)
+            (State::Prefix { low, high, length }, State::Prefix { low: index, length: whole, .. }) => {
+                length <= whole && (low..high).contains(&index)
             }
             _ => false,
         }

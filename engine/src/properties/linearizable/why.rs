@@ -39,7 +39,7 @@ pub(super) fn conflict(part: &RegisterHistory<'_>, last: u32, core: &[u32], stal
         }
         None => format!("and no order of the operations explains both this and that {}", words.listed(&others)),
     };
-    format!("{}: {}{on}, {reason}", part.history.place(part.until), words.did(operation))
+    format!("{}: {}{on}, {reason}", part.history.location(part.until), words.did(operation))
 }
 
 /// Returns the last operation that tried to write `value` and failed.
@@ -111,7 +111,7 @@ impl Words<'_> {
     /// "process 2 read 1 (line 6)".
     fn told(&self, id: u32) -> String {
         let operation = self.operation(id);
-        format!("{} ({})", self.did(operation), self.0.place(operation.end.position().unwrap_or(operation.invoked)))
+        format!("{} ({})", self.did(operation), self.0.location(operation.end.position().unwrap_or(operation.invoked)))
     }
 
     /// Names the last few of `ids` that took effect, and counts the others.

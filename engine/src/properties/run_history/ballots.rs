@@ -71,13 +71,13 @@ impl BallotHistory for Ballots {
 
     fn accepted_below(&self, position: u64, node: NodeId, ballot: u64) -> Option<(u64, Command)> {
         let below = self.accepted.before(&(position, node, ballot));
-        let below = below.filter(|((place, acceptor, _), _)| (*place, *acceptor) == (position, node));
+        let below = below.filter(|((at, acceptor, _), _)| (*at, *acceptor) == (position, node));
         below.map(|((_, _, number), command)| (*number, *command))
     }
 
     fn proposed_above(&self, position: u64, ballot: u64) -> impl Iterator<Item = (u64, Command)> {
         let above = self.proposed.from((position, ballot)).filter(move |((_, number), _)| *number != ballot);
-        let above = above.take_while(move |((place, _), _)| *place == position);
+        let above = above.take_while(move |((at, _), _)| *at == position);
         above.map(|((_, number), (command, _))| (*number, *command))
     }
 }

@@ -38,7 +38,7 @@ impl BenOr {
         value: Value,
         ctx: &mut Context<Self>,
     ) {
-        let Some(place) = BINARY.iter().position(|v| *v == value) else { return };
+        let Some(index) = BINARY.iter().position(|v| *v == value) else { return };
         if round > self.disk.round {
             ctx.report(rule::JOIN, (self.disk.round, round, from));
             self.begin_round(config, round, value, ctx);
@@ -46,7 +46,7 @@ impl BenOr {
         if round < self.disk.round {
             return ctx.report(rule::OTHER_ROUND, (round, self.disk.round));
         }
-        self.reports[place].insert(from);
+        self.reports[index].insert(from);
         if self.disk.proposal.is_some() {
             return ctx.report(rule::ALREADY_PROPOSED, round);
         }
@@ -58,7 +58,7 @@ impl BenOr {
         ctx.report(if 2 * received > n { rule::MAJORITY_AWAITED } else { rule::HALF_MAY_FAIL }, (received, n));
         let of = if config.broken == Some(Broken::MajorityOfReceived) { received } else { n };
         let counts = self.reports.map(NodeSet::len);
-        let most = voting::proposal(counts, of).map(|place| (BINARY[place], counts[place]));
+        let most = voting::proposal(counts, of).map(|index| (BINARY[index], counts[index]));
         match most {
             Some((value, count)) => {
                 ctx.report(if 2 * count > n { rule::PROPOSE } else { rule::PROPOSE_MINORITY }, (value, count, n));
@@ -87,8 +87,8 @@ impl BenOr {
         if round != self.disk.round {
             return ctx.report(rule::OTHER_ROUND, (round, self.disk.round));
         }
-        let place = BINARY.iter().position(|v| Some(*v) == value).unwrap_or(2);
-        self.proposals[place].insert(from);
+        let index = BINARY.iter().position(|v| Some(*v) == value).unwrap_or(2);
+        self.proposals[index].insert(from);
         ctx.report(rule::COUNT_PROPOSAL, (self.proposals[0], self.proposals[1], self.proposals[2], config.need));
         if self.disk.proposal.is_some() && union(&self.proposals).len() >= config.need {
             self.end_round(config, ctx);
@@ -99,18 +99,18 @@ impl BenOr {
     fn end_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let decides = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.f + 1 };
         let adopts = if config.broken == Some(Broken::AdoptLate) { config.f + 1 } else { 1 };
-        let votes = [0, 1].map(|place| self.proposals[place].len());
-        let (outcome, place) = (voting::outcome(votes, decides, adopts), usize::from(votes[1] > votes[0]));
-        let (value, proposers) = (BINARY[place], self.proposals[place]);
+        let votes = [0, 1].map(|index| self.proposals[index].len());
+        let (outcome, index) = (voting::outcome(votes, decides, adopts), usize::from(votes[1] > votes[0]));
+        let (value, proposers) = (BINARY[index], self.proposals[index]);
         if (1..=config.f).contains(&proposers.len()) {
             let short = if proposers.len() < decides { rule::TOO_FEW_TO_DECIDE } else { rule::DECIDE_EARLY };
             ctx.report(short, (value, proposers.len(), config.f + 1));
         }
-        if outcome == Outcome::Decide(place) {
+        if outcome == Outcome::Decide(index) {
             ctx.report(rule::DECIDE, (value, proposers));
             return self.decide(config, value, ctx);
         }
-        let adopted = outcome == Outcome::Adopt(place);
+        let adopted = outcome == Outcome::Adopt(index);
         if !proposers.is_empty() {
             ctx.report(if adopted { rule::ADOPT } else { rule::NOT_ADOPTED }, (value, proposers));
         }

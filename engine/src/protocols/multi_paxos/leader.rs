@@ -86,8 +86,8 @@ impl MultiPaxos {
     /// Counts an acceptance. A slot is chosen when a majority has accepted, and executed after all earlier slots (§3).
     fn count(&mut self, config: &Config, from: NodeId, slot: Slot, ctx: &mut Context<Self>) {
         let Phase::Leading(leadership) = &mut self.phase else { return };
-        let Some(place) = slot.checked_sub(self.chosen + 1) else { return ctx.report(rule::ALREADY_CHOSEN, slot) };
-        let Some(acceptors) = leadership.acceptors.get_mut(place as usize) else { return };
+        let Some(index) = slot.checked_sub(self.chosen + 1) else { return ctx.report(rule::ALREADY_CHOSEN, slot) };
+        let Some(acceptors) = leadership.acceptors.get_mut(index as usize) else { return };
         let news = acceptors.insert(from);
         ctx.report(rule::COUNT_ACCEPTOR, (*acceptors, slot, config.quorum));
         if !news || acceptors.len() != config.quorum {
@@ -97,11 +97,11 @@ impl MultiPaxos {
             ctx.observe(Fact::Learns { position: slot, ballot: ballot.0, command });
         }
         let skips = config.broken == Some(Broken::GapSkipped);
-        if place > 0 {
+        if index > 0 {
             ctx.report(if skips { rule::SKIP_GAP } else { rule::WAIT_FOR_GAP }, (slot, self.chosen + 1));
         }
         if skips {
-            leadership.acceptors.drain(..place as usize);
+            leadership.acceptors.drain(..index as usize);
             self.chosen = slot - 1;
         }
         let run = leadership.acceptors.iter().take_while(|acceptors| acceptors.len() >= config.quorum).count();

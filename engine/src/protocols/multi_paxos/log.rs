@@ -34,17 +34,17 @@ impl Log {
 
     /// The proposal in `slot`, if there is one, and not in the snapshot.
     pub fn get(&self, slot: Slot) -> Option<Proposal> {
-        let place = slot.checked_sub(self.base() + 1)?;
-        self.slots.get(place as usize).copied().filter(|proposal| proposal.ballot > Ballot::NONE)
+        let index = slot.checked_sub(self.base() + 1)?;
+        self.slots.get(index as usize).copied().filter(|proposal| proposal.ballot > Ballot::NONE)
     }
 
     /// Puts a proposal in its slot. Earlier slots may be empty. Does nothing if the snapshot includes the slot.
     pub fn set(&mut self, entry: Entry) {
-        let Some(place) = entry.slot.checked_sub(self.base() + 1) else { return };
-        while self.slots.len() <= place as usize {
+        let Some(index) = entry.slot.checked_sub(self.base() + 1) else { return };
+        while self.slots.len() <= index as usize {
             self.slots.push(EMPTY);
         }
-        self.slots[place as usize] = entry.proposal;
+        self.slots[index as usize] = entry.proposal;
     }
 
     /// The proposals from `first` on, up to and including `last`.

@@ -1,4 +1,4 @@
-//! Multi-Paxos: total order broadcast by an instance of Paxos for each place of one log, under a leader that does the
+//! Multi-Paxos: total order broadcast by an instance of Paxos for each position of one log, under a leader that does the
 //! first phase of all of them at once.
 //!
 //! Written from L. Lamport, *Paxos Made Simple*, 2001, cited by section (§3 is the state machine, §2 the consensus
@@ -21,7 +21,7 @@
 //! | name | fields | sent when | effect |
 //! |---|---|---|---|
 //! | `Prepare` (1a) | `bal, first` | no leader is heard; again to those that did not answer | promise for all slots, or refusal |
-//! | `Promise` (1b) | `bal, chosen, accepted` (`snapshot`) | a Prepare is not below `maxBal`, and the promise is on the disk | up to `chosen` the values are chosen; behind it the highest ballots count; a majority makes a leader |
+//! | `Promise` (1b) | `bal, chosen, accepted` (`snapshot`) | a Prepare is not below `maxBal`, and the promise is on the disk | up to `chosen` the values are chosen; after it the highest ballots count; a majority makes a leader |
 //! | `Accept` (2a) | `bal, slot, val, chosen` | the leader takes up a command, or finishes what promises reported, or fills a gap; again to those that did not answer | acceptance or refusal |
 //! | `Accepted` (2b) | `bal, slot` | the acceptance is on the disk; to the leader | a majority in one ballot: chosen |
 //! | `Nack` | `bal, maxBal` | a Prepare, Accept or Heartbeat is below `maxBal` | the proposer or leader is preempted and backs off |

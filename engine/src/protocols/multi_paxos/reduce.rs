@@ -42,9 +42,9 @@ impl Reductions for MultiPaxos {
                 }
                 MultiPaxosMessage::Accepted { ballot, slot } => match &self.phase {
                     Phase::Leading(leadership) if leadership.ballot == ballot => {
-                        let place = slot.checked_sub(self.chosen + 1);
-                        place.is_none_or(|place| {
-                            leadership.acceptors.get(place as usize).is_some_and(|acceptors| acceptors.contains(from))
+                        let index = slot.checked_sub(self.chosen + 1);
+                        index.is_none_or(|index| {
+                            leadership.acceptors.get(index as usize).is_some_and(|acceptors| acceptors.contains(from))
                         })
                     }
                     _ => true,

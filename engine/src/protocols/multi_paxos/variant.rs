@@ -8,9 +8,9 @@ pub enum Broken {
     /// M1a. A new leader proposes nothing in slots of which no promise reported anything.
     ///
     /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2; only *blue* reaches n1. 2. n0 crashes; n1 leads with n2,
-    ///    which knows nothing of slot 1. 3. n1 goes on behind slot 2, and no node ever executes it.
+    ///    which knows nothing of slot 1. 3. n1 goes on after slot 2, and no node ever executes it.
     GapNotFilled,
-    /// M1b. A leader executes what is chosen behind a slot that is not.
+    /// M1b. A leader executes what is chosen after a slot that is not.
     ///
     /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2; n1 accepts *blue* first. 2. n0 executes *blue*, slot 1 being
     ///    left out.

@@ -78,7 +78,7 @@ impl Log {
         known.fold(self.base_members.unwrap_or(initial), |members, (_, change)| change.applied_to(members))
     }
 
-    /// The index of the last entry that changes the membership; 0 when there is none behind the snapshot.
+    /// The index of the last entry that changes the membership; 0 when there is none after the snapshot.
     pub fn last_change(&self) -> Index {
         self.changes.last().map_or(0, |(index, _)| *index)
     }

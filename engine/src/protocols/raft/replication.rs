@@ -380,8 +380,8 @@ impl Raft {
         }
         let inside = entries.len().min(self.log.base().saturating_sub(prev) as usize);
         let same = |&(index, entry): &(Index, &Entry)| self.log.get(index).is_some_and(|own| own.term == entry.term);
-        let behind = (prev + 1 + inside as Index..).zip(&entries[inside..]);
-        inside + behind.take_while(same).count()
+        let following = (prev + 1 + inside as Index..).zip(&entries[inside..]);
+        inside + following.take_while(same).count()
     }
 
     /// Reports the entry at `index` to the properties.

@@ -5,7 +5,7 @@ use crate::protocol::{self, Contents, Fields, MessageKind, Purpose, message_kind
 use crate::protocols::dissemination::Envelope;
 
 /// A message between nodes. The number of a `Request` on the link is the sender's number for its message, that of an
-/// `Order` is its place in the sequence.
+/// `Order` is its position in the sequence.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// Asks the sequencer for a number.

@@ -57,7 +57,7 @@ impl Log {
         self.clients.entry(key, self.entries.len() as OpNumber);
     }
 
-    /// Removes everything behind `last`.
+    /// Removes everything after `last`.
     pub fn truncate(&mut self, last: OpNumber) {
         for n in last + 1..=self.op_number() {
             let Some(entry) = self.get(n) else { break };
@@ -69,7 +69,7 @@ impl Log {
         self.entries.truncate(last as usize);
     }
 
-    /// What stands behind `n`.
+    /// What stands after `n`.
     pub fn after(&self, n: OpNumber) -> Entries {
         self.entries.from(n as usize).copied().collect()
     }

@@ -24,7 +24,7 @@ pub enum VrMessage {
     Recovery { i: NodeId, x: u32, v: ViewNumber },
     /// The answer; log and commit-number come from the primary of `v` alone (§4.3).
     RecoveryResponse { v: ViewNumber, x: u32, state: Option<(Entries, OpNumber)>, j: NodeId },
-    /// What is in the log of view `v` behind `n` (§5.2)?
+    /// What is in the log of view `v` after `n` (§5.2)?
     GetState { v: ViewNumber, n: OpNumber, i: NodeId },
     /// This is: up to op-number `n` (§5.2).
     NewState { v: ViewNumber, l: Entries, n: OpNumber, k: OpNumber },

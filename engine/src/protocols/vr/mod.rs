@@ -91,7 +91,7 @@ use pseudocode as rule;
 /// A view-number. A run has at most two million events, so 32 bits never wrap.
 pub type ViewNumber = u32;
 
-/// A place in the log, from 1. Bounded like [`ViewNumber`].
+/// A position in the log, from 1. Bounded like [`ViewNumber`].
 pub type OpNumber = u32;
 
 /// VR's timers.
@@ -126,7 +126,7 @@ pub enum Status {
 pub struct Vr {
     me: NodeId,
     nodes: u8,
-    /// What is on the disk, or in front of it: effects behind a write wait for it, the state does not.
+    /// What is on the disk, or in front of it: effects after a write wait for it, the state does not.
     disk: Disk,
     /// view-number. It is at least the one on the disk.
     view: ViewNumber,
@@ -193,7 +193,7 @@ impl Vr {
         }
     }
 
-    /// Takes part in view `v` as a backup from now on, with `l` in the log behind op-number `n`, and everything up to
+    /// Takes part in view `v` as a backup from now on, with `l` in the log after op-number `n`, and everything up to
     /// `k` committed.
     fn enter(
         &mut self,
@@ -215,7 +215,7 @@ impl Vr {
         self.execute(k, ctx);
     }
 
-    /// Makes `l` stand behind op-number `n`, and nothing behind it.
+    /// Makes `l` stand after op-number `n`, and nothing after it.
     fn replace(&mut self, n: OpNumber, l: &[Entry], ctx: &mut Context<Self>) {
         let same = self.log.common(n, l);
         if same < self.log.op_number() {

@@ -64,9 +64,9 @@ impl Vr {
             ctx.report(rule::ANY_NONCE, (x, self.disk.nonce));
         }
         match answers.binary_search_by_key(&from, |(sender, _)| *sender) {
-            Ok(place) if answers[place].1.v > answer.v => {} // overtaken
-            Ok(place) => answers[place].1 = answer,
-            Err(place) => answers.insert(place, (from, answer)),
+            Ok(index) if answers[index].1.v > answer.v => {} // overtaken
+            Ok(index) => answers[index].1 = answer,
+            Err(index) => answers.insert(index, (from, answer)),
         }
         self.recover_if_due(config, ctx);
     }

@@ -80,7 +80,7 @@ impl Vr {
         }
     }
 
-    /// Appends the entries that were missing (§5.2). If they are of a later view, what the replica has behind the log that both
+    /// Appends the entries that were missing (§5.2). If they are of a later view, what the replica has after the log that both
     /// share gives way now, and not before.
     pub(super) fn on_new_state(
         &mut self,

@@ -41,10 +41,10 @@ impl Zab {
     }
 
     pub(super) fn on_ack(&mut self, from: NodeId, zxid: Zxid, ctx: &mut Context<Self>) {
-        let place = self.history.place_of(zxid);
+        let index = self.history.place_of(zxid);
         let State::Leading(leadership) = &mut self.state else { return };
         let acked = &mut leadership.peers[from.index()].acked;
-        *acked = place.max(*acked);
+        *acked = index.max(*acked);
         ctx.report(rule::COUNT_ACK, (from, zxid));
         self.commit_by_counting(ctx);
     }
@@ -58,15 +58,15 @@ impl Zab {
         }
         let peers = NodeId::all(leadership.peers.len()).zip(&leadership.peers);
         let acked = peers.map(|(node, peer)| if node == self.me { self.history.last() } else { peer.acked });
-        let place = reached_by_majority(acked);
+        let index = reached_by_majority(acked);
         let synced = leadership.synced;
-        if ctx.is_reporting() && place > self.committed {
-            ctx.report(rule::COMMIT, self.history.zxid(place));
+        if ctx.is_reporting() && index > self.committed {
+            ctx.report(rule::COMMIT, self.history.zxid(index));
         }
-        for place in self.committed + 1..=place {
-            self.tell(synced, Body::Commit { zxid: self.history.zxid(place) }, ctx);
+        for index in self.committed + 1..=index {
+            self.tell(synced, Body::Commit { zxid: self.history.zxid(index) }, ctx);
         }
-        self.deliver_up_to(place, ctx);
+        self.deliver_up_to(index, ctx);
     }
 
     /// Step f.3.3: the follower delivers a transaction when its COMMIT comes and all before it are delivered.

@@ -25,7 +25,7 @@ pub struct Channel {
     next_out: u32,
 }
 
-/// The place of a received message in its channel.
+/// The position of a received message in its channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
     /// It is the next message.

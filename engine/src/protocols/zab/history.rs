@@ -14,7 +14,7 @@ pub type Epoch = u32;
 pub struct Zxid {
     /// epoch(z): that of the primary that broadcast it.
     pub epoch: Epoch,
-    /// counter(z): its place among the transactions of that primary, from 1.
+    /// counter(z): its position among the transactions of that primary, from 1.
     pub counter: u32,
 }
 
@@ -42,26 +42,26 @@ pub struct Txn {
 /// Several transactions. Copies of a message share them.
 pub type Txns = Arc<[Txn]>;
 
-/// A history. Places count from 1. Clones share all transactions but the last ones.
+/// A history. Indices count from 1. Clones share all transactions but the last ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     txns: PersistentVec<Txn>,
 }
 
 impl History {
-    /// Returns the place of the last transaction.
+    /// Returns the index of the last transaction.
     pub fn last(&self) -> Index {
         self.txns.len() as Index
     }
 
-    /// The transaction at `place`.
-    pub fn get(&self, place: Index) -> Option<&Txn> {
-        self.txns.get(place.checked_sub(1)? as usize)
+    /// The transaction at `index`.
+    pub fn get(&self, index: Index) -> Option<&Txn> {
+        self.txns.get(index.checked_sub(1)? as usize)
     }
 
-    /// Returns the zxid at `place`, or ⟨0,0⟩ if there is no transaction.
-    pub fn zxid(&self, place: Index) -> Zxid {
-        self.get(place).map_or(Zxid::default(), |txn| txn.zxid)
+    /// Returns the zxid at `index`, or ⟨0,0⟩ if there is no transaction.
+    pub fn zxid(&self, index: Index) -> Zxid {
+        self.get(index).map_or(Zxid::default(), |txn| txn.zxid)
     }
 
     /// f.zxid: that of the last transaction.
@@ -69,25 +69,25 @@ impl History {
         self.zxid(self.last())
     }
 
-    /// Returns the last place whose zxid is at most `zxid`. Zxids ascend along a history.
+    /// Returns the last index whose zxid is at most `zxid`. Zxids ascend along a history.
     pub fn place_of(&self, zxid: Zxid) -> Index {
         self.txns.partition_point(|txn| txn.zxid <= zxid) as Index
     }
 
-    /// Returns the last place up to which the history agrees with `txns`.
+    /// Returns the last index up to which the history agrees with `txns`.
     pub fn common(&self, txns: &[Txn]) -> Index {
         self.txns.iter().zip(txns).take_while(|(ours, theirs)| ours == theirs).count() as Index
     }
 
-    /// Returns the transactions after `place`.
-    pub fn behind(&self, place: Index) -> Txns {
-        (place + 1..=self.last()).filter_map(|place| self.get(place).copied()).collect()
+    /// Returns the transactions after `index`.
+    pub fn behind(&self, index: Index) -> Txns {
+        (index + 1..=self.last()).filter_map(|index| self.get(index).copied()).collect()
     }
 
-    /// Replaces all transactions after `place` by `txns`.
-    pub fn replace_behind(&mut self, place: Index, txns: &[Txn]) {
-        debug_assert!(place <= self.last(), "a history has no gap");
-        self.txns.truncate(place as usize);
+    /// Replaces all transactions after `index` by `txns`.
+    pub fn replace_behind(&mut self, index: Index, txns: &[Txn]) {
+        debug_assert!(index <= self.last(), "a history has no gap");
+        self.txns.truncate(index as usize);
         for txn in txns {
             self.txns.push(*txn);
         }

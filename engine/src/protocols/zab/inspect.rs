@@ -16,16 +16,16 @@ impl Zab {
         }
     }
 
-    /// Returns the nodes that have the leader's history up to `place`, as far as the leader knows.
-    fn nodes_with(&self, leadership: &Leadership, place: Index) -> NodeSet {
-        let has = |node: &NodeId| *node == self.me || leadership.peers[node.index()].acked >= place;
+    /// Returns the nodes that have the leader's history up to `index`, as far as the leader knows.
+    fn nodes_with(&self, leadership: &Leadership, index: Index) -> NodeSet {
+        let has = |node: &NodeId| *node == self.me || leadership.peers[node.index()].acked >= index;
         NodeId::all(leadership.peers.len()).filter(has).collect()
     }
 
-    /// Returns the place of the transaction `zxid`, or 0 if it is no longer in the history.
+    /// Returns the index of the transaction `zxid`, or 0 if it is no longer in the history.
     fn place_named(&self, zxid: Zxid) -> u64 {
-        let place = self.history.place_of(zxid);
-        if self.history.zxid(place) == zxid { place.into() } else { 0 }
+        let index = self.history.place_of(zxid);
+        if self.history.zxid(index) == zxid { index.into() } else { 0 }
     }
 }
 
@@ -152,9 +152,9 @@ impl Inspect for Zab {
 
     fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
         let State::Leading(leadership) = &self.state else { return None };
-        let place = Index::try_from(position).ok()?;
-        let open = self.committed < place && place <= self.history.last() && leadership.phase != Phase::Discovery;
-        open.then(|| Quorum { have: self.nodes_with(leadership, place), need: config.quorum(), suffices: true })
+        let index = Index::try_from(position).ok()?;
+        let open = self.committed < index && index <= self.history.last() && leadership.phase != Phase::Discovery;
+        open.then(|| Quorum { have: self.nodes_with(leadership, index), need: config.quorum(), suffices: true })
     }
 
     /// Checks what the fields of [`Zab`] state.

@@ -36,7 +36,7 @@ impl Hash for Vote {
 pub enum Sync {
     /// The follower's history is a prefix of the leader's. The rest follows.
     Diff,
-    /// The follower removes its transactions after this place. The rest follows.
+    /// The follower removes its transactions after this index. The rest follows.
     Trunc,
     /// The whole history.
     Snap,
@@ -51,7 +51,7 @@ pub enum Body {
     NewEpoch { epoch: Epoch },
     /// The follower's f.a and history (step f.1.2); a `promise` unless it gave one for e' to another before.
     AckEpoch { current_epoch: Epoch, history: Txns, promise: bool },
-    /// The leader's history (step ℓ.2.1): `txns` behind `after`.
+    /// The leader's history (step ℓ.2.1): the `txns` that follow `after`.
     NewLeader { epoch: Epoch, sync: Sync, after: Index, txns: Txns },
     /// The follower has accepted the history, which ends with `zxid` (step f.2.1).
     AckLeader { zxid: Zxid },
@@ -141,7 +141,7 @@ impl Message for ZabMessage {
         [own, fields!["channel": FieldValue::Tuple(vec![link.follower, link.leader]), "number": link.number]].concat()
     }
 
-    /// Only the sender knows the place of a zxid in its history: see `contents_of` in `inspect.rs`.
+    /// Only the sender knows the index of a zxid in its history: see `contents_of` in `inspect.rs`.
     fn contents(&self) -> Contents {
         let body = match self {
             ZabMessage::Notification { mode: Mode::Leading, .. } => return Contents::new(Purpose::Alive),
@@ -154,10 +154,11 @@ impl Message for ZabMessage {
             Body::Cepoch { .. } => Contents::new(Purpose::Support),
             Body::NewEpoch { epoch } => Contents::new(Purpose::AskToLead).epoch(*epoch),
             Body::AckEpoch { history, promise, .. } => {
-                Contents::new(if *promise { Purpose::Support } else { Purpose::Refuse }).commands(behind(0, history))
+                Contents::new(if *promise { Purpose::Support } else { Purpose::Refuse })
+                    .commands(commands_after(0, history))
             }
             Body::NewLeader { epoch, after, txns, .. } => {
-                unless_empty(Purpose::Store, txns.is_empty()).epoch(*epoch).commands(behind(*after, txns))
+                unless_empty(Purpose::Store, txns.is_empty()).epoch(*epoch).commands(commands_after(*after, txns))
             }
             Body::AckLeader { zxid } => unless_empty(Purpose::Stored, *zxid == Zxid::default()),
             Body::CommitLeader { zxid } => unless_empty(Purpose::Confirm, *zxid == Zxid::default()),
@@ -184,8 +185,8 @@ impl Sync {
     }
 }
 
-/// Returns the commands of transactions that follow the place `after`.
-fn behind(after: Index, txns: &[Txn]) -> impl Iterator<Item = (u64, Command)> {
+/// Returns the commands of transactions that follow the index `after`.
+fn commands_after(after: Index, txns: &[Txn]) -> impl Iterator<Item = (u64, Command)> {
     (u64::from(after) + 1..).zip(txns.iter().map(|txn| txn.command))
 }
 

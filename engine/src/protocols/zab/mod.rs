@@ -52,7 +52,7 @@
 //! - NEWLEADER carries the history as a difference from what ACK-E showed (DIFF, or TRUNC where the follower's tail has
 //!   to go), an optimisation that §V suggests, and whole (SNAP) only when much is missing (setting `max_diff`).
 //! - A leader appends and writes a transaction before it proposes it, and counts itself.
-//! - A place in the history is called index elsewhere. The counter of the zxid starts again in every epoch.
+//! - An index counts through the whole history. The counter of the zxid starts again in every epoch.
 //! - There are no observers, and requests are not forwarded: a node that does not lead sends the client to the leader.
 
 mod broadcast;
@@ -82,7 +82,7 @@ use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use channel::{Fit, Link};
 use pseudocode as rule;
 
-/// A place in a history, from 1. 0 is before the first transaction.
+/// An index in a history, from 1. 0 is before the first transaction.
 pub type Index = u32;
 
 /// Zab's timers.
@@ -113,7 +113,7 @@ pub struct Zab {
     current_epoch: Epoch,
     /// h_f. No transaction has a later epoch than f.a.
     history: History,
-    /// The last delivered place. It lies within the history.
+    /// The last delivered index. It lies within the history.
     committed: Index,
     /// The name of the last channel, or leadership, that the node began.
     sessions: u64,
@@ -123,7 +123,7 @@ pub struct Zab {
     repeats: u32,
     /// The highest f.p that the node has seen while leading.
     seen_epoch: Epoch,
-    /// For the variant Z8: the first and the last place that its differences omit.
+    /// For the variant Z8: the first and the last index that its differences omit.
     unlisted: (Index, Index),
     state: State,
 }
@@ -133,11 +133,11 @@ impl Zab {
         ctx.observe(Fact::Epoch { epoch: self.accepted_epoch.into() });
     }
 
-    /// Reports the transactions after `place` to the properties.
-    fn observe_after(&self, place: Index, ctx: &mut Context<Self>) {
-        for place in place + 1..=self.history.last() {
-            let Txn { zxid, command } = *self.history.get(place).expect("a place in the history");
-            ctx.observe(Fact::Appends { position: place.into(), epoch: zxid.epoch.into(), command });
+    /// Reports the transactions after `index` to the properties.
+    fn observe_after(&self, index: Index, ctx: &mut Context<Self>) {
+        for index in index + 1..=self.history.last() {
+            let Txn { zxid, command } = *self.history.get(index).expect("a place in the history");
+            ctx.observe(Fact::Appends { position: index.into(), epoch: zxid.epoch.into(), command });
         }
     }
 

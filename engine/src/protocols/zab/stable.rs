@@ -28,7 +28,7 @@ pub struct Write {
     pub promise: Option<(Epoch, NodeId)>,
     /// f.a.
     pub current_epoch: Option<Epoch>,
-    /// These transactions replace all transactions after this place.
+    /// These transactions replace all transactions after this index.
     pub txns: Option<(Index, Txns)>,
 }
 
@@ -43,8 +43,8 @@ impl Stable for ZabStable {
         if let Some(epoch) = write.current_epoch {
             self.current_epoch = epoch;
         }
-        if let Some((place, txns)) = &write.txns {
-            self.history.replace_behind(*place, txns);
+        if let Some((index, txns)) = &write.txns {
+            self.history.replace_behind(*index, txns);
         }
     }
 }

@@ -71,7 +71,7 @@ pub struct Following {
     pub(super) leader_session: Option<u64>,
     pub(super) channel: Channel,
     pub(super) phase: Phase,
-    /// The last place of the history that NEWLEADER brought, once it has.
+    /// The last index of the history that NEWLEADER brought, once it has.
     pub(super) synced_to: Option<Index>,
 }
 
@@ -83,7 +83,7 @@ pub struct Leadership {
     pub(super) phase: Phase,
     /// e', once it is chosen; 0 before. It is the leader's own f.p, and after Discovery also its f.a.
     pub(super) epoch: Epoch,
-    /// The last place of the initial history, once it is chosen. A primary has delivered all up to it.
+    /// The last index of the initial history, once it is chosen. A primary has delivered all up to it.
     pub(super) start: Index,
     /// The nodes that have been heard since the last check of the quorum.
     pub(super) heard: NodeSet,
@@ -109,7 +109,7 @@ pub(super) struct Peer {
     pub(super) channel: Channel,
     /// Its ACK-E, until it is answered: f.a and history.
     pub(super) answer: Option<(Epoch, Txns)>,
-    /// The last place that it has accepted.
+    /// The last index that it has accepted.
     pub(super) acked: Index,
 }
 

@@ -5,7 +5,7 @@ use super::{Body, Broken, Config, Epoch, Index, Phase, State, Sync, Txn, Txns, W
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 
 impl Zab {
-    /// Keeps the history up to `keep`, puts `txns` behind it, and makes f.a ← `epoch`, all in one write (step f.2.1).
+    /// Keeps the history up to `keep`, puts `txns` after it, and makes f.a ← `epoch`, all in one write (step f.2.1).
     pub(super) fn accept_history(
         &mut self,
         config: &Config,
@@ -67,9 +67,9 @@ impl Zab {
         };
         let txns: Txns = if config.broken == Some(Broken::HoleInDiff) {
             let (first, last) = self.unlisted;
-            let places = after + 1..=self.history.last();
-            let listed = places.filter(|place| *place < first || *place > last);
-            listed.filter_map(|place| self.history.get(place).copied()).collect()
+            let indices = after + 1..=self.history.last();
+            let listed = indices.filter(|index| *index < first || *index > last);
+            listed.filter_map(|index| self.history.get(index).copied()).collect()
         } else {
             self.history.behind(after)
         };
@@ -122,9 +122,9 @@ impl Zab {
 
     /// Handles ACK-LD of a follower in the quorum (step ℓ.2.2), or of one that joins later (step ℓ.3.4).
     pub(super) fn on_ack_leader(&mut self, config: &Config, from: NodeId, zxid: Zxid, ctx: &mut Context<Self>) {
-        let place = self.history.place_of(zxid);
+        let index = self.history.place_of(zxid);
         let State::Leading(leadership) = &mut self.state else { return };
-        leadership.peers[from.index()].acked = place;
+        leadership.peers[from.index()].acked = index;
         if leadership.phase != Phase::Broadcast {
             leadership.synced.insert(from);
             return self.establish(config, ctx);
@@ -176,19 +176,19 @@ impl Zab {
         self.deliver_up_to(self.history.place_of(zxid), ctx);
     }
 
-    /// Delivers the committed transactions up to `place`.
-    pub(super) fn deliver_up_to(&mut self, place: Index, ctx: &mut Context<Self>) {
-        let place = place.min(self.history.last());
-        if place <= self.committed {
+    /// Delivers the committed transactions up to `index`.
+    pub(super) fn deliver_up_to(&mut self, index: Index, ctx: &mut Context<Self>) {
+        let index = index.min(self.history.last());
+        if index <= self.committed {
             return;
         }
-        ctx.report(rule::DELIVER, (self.committed, place));
-        ctx.observe(Fact::Commits { position: place.into() });
-        for place in self.committed + 1..=place {
-            if let Some(txn) = self.history.get(place) {
-                ctx.deliver(place.into(), txn.command);
+        ctx.report(rule::DELIVER, (self.committed, index));
+        ctx.observe(Fact::Commits { position: index.into() });
+        for index in self.committed + 1..=index {
+            if let Some(txn) = self.history.get(index) {
+                ctx.deliver(index.into(), txn.command);
             }
         }
-        self.committed = place;
+        self.committed = index;
     }
 }

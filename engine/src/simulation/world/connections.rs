@@ -37,7 +37,7 @@ impl World {
         }
     }
 
-    /// Delays a message to `at`. On a link in order, the messages behind it wait for it.
+    /// Delays a message to `at`. On a link in order, the messages after it wait for it.
     pub(super) fn postpone(&mut self, slot: u32, at: u64) {
         let flight = self.traffic[slot];
         self.schedule(slot, at);
@@ -45,9 +45,9 @@ impl World {
             self.network.in_turn(flight.from, flight.to, at);
             for (_, slot) in self.traffic.on_link(flight.from, flight.to).into_iter().filter(|(id, _)| *id > flight.id)
             {
-                let behind = self.traffic[slot];
-                if !behind.held {
-                    self.schedule(slot, at.max(behind.arrives_at));
+                let later = self.traffic[slot];
+                if !later.held {
+                    self.schedule(slot, at.max(later.arrives_at));
                 }
             }
         }

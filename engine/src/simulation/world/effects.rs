@@ -1,4 +1,4 @@
-//! Executes the effects of a handler in their order. A disk write holds back the effects behind it.
+//! Executes the effects of a handler in their order. A disk write holds back the effects after it.
 
 use super::World;
 use super::membership::Configuration;

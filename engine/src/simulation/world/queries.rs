@@ -21,7 +21,7 @@ impl World {
     /// clients of single proposals have the letters after those.
     pub(crate) fn client_name(&self, client: ClientId) -> String {
         let workload = self.scenario.clients.map_or(0, |clients| u32::from(clients.count));
-        format!("client {}", letters(client.0.checked_sub(FIRST_ONE_SHOT).map_or(client.0, |place| workload + place)))
+        format!("client {}", letters(client.0.checked_sub(FIRST_ONE_SHOT).map_or(client.0, |index| workload + index)))
     }
 
     /// The status of each property. `stalled` is the reason why no progress is possible, if the diagnosis found one.

@@ -116,7 +116,7 @@ impl World {
     fn ask(&mut self, id: u32) {
         let timeout = self.clients.timeout(id);
         let client = self.clients.client_mut(id);
-        let place = client.waiting.expect("something to ask");
+        let index = client.waiting.expect("something to ask");
         client.tries += 1;
         client.tried.insert(client.target);
         let (node, again) = (client.target, client.tries > 1);
@@ -125,8 +125,8 @@ impl World {
         if there {
             self.clients.client_mut(id).asked.insert(node);
         }
-        let command = self.clients.history[place as usize].command;
-        let cause = self.clients.history[place as usize].invoked.1;
+        let command = self.clients.history[index as usize].command;
+        let cause = self.clients.history[index as usize].invoked.1;
         self.wake_client(id, if works { timeout } else { NEXT_NODE_US.min(timeout) });
         let aux = if again { Event::REPEATED } else { 0 } | if there { 0 } else { Event::UNHEARD };
         let event = self.event(EventKind::Ask, node, node, aux, id, cause);
@@ -138,8 +138,8 @@ impl World {
             let decided = self.clients.problem == Problem::Consensus
                 && self.applications[node].position > 0
                 && self.reaches_client(node, id);
-            if decided && self.clients.client(id).is_some_and(|client| client.waiting == Some(place)) {
-                self.answered(id, place, Reply::Done);
+            if decided && self.clients.client(id).is_some_and(|client| client.waiting == Some(index)) {
+                self.answered(id, index, Reply::Done);
             }
         }
     }
@@ -176,10 +176,10 @@ impl World {
         let id = command.client.0;
         if self.clients.problem == Problem::Consensus {
             self.decided(node, reply);
-        } else if let Some(place) = self.clients.awaits(node, command)
+        } else if let Some(index) = self.clients.awaits(node, command)
             && self.reaches_client(node, id)
         {
-            self.answered(id, place, reply);
+            self.answered(id, index, reply);
         }
     }
 
@@ -197,13 +197,13 @@ impl World {
             .chain(one_shot)
             .filter(|(id, client)| client.asked.contains(node) && self.reaches_client(node, *id));
         let waiting: Vec<(u32, u32)> = asked.filter_map(|(id, client)| Some((id, client.waiting?))).collect();
-        for (id, place) in waiting {
-            self.answered(id, place, reply);
+        for (id, index) in waiting {
+            self.answered(id, index, reply);
         }
     }
 
-    fn answered(&mut self, id: u32, place: u32, reply: Reply) {
-        let command = self.clients.complete(id, place, (self.now, self.events.saturating_sub(1), reply));
+    fn answered(&mut self, id: u32, index: u32, reply: Reply) {
+        let command = self.clients.complete(id, index, (self.now, self.events.saturating_sub(1), reply));
         self.notes.note_answered(command);
         self.observe(&Observation::Returned { client: ClientId(id), serial: command.serial, reply });
         if id < FIRST_ONE_SHOT {

@@ -30,7 +30,7 @@ pub(super) fn read(text: &str, take: &mut Take<'_>) -> Result<(), String> {
 /// damaged entry is refused and not skipped.
 fn entry(line: &str) -> Option<&str> {
     let mut rest = line.trim_start();
-    // Behind a prefix, only colons tell an entry from other text.
+    // After a prefix, only colons tell an entry from other text.
     let mut begins_line = true;
     while !rest.is_empty() && !rest.starts_with(';') {
         if begins_with_row(rest) {

@@ -10,29 +10,29 @@ pub(super) fn within(text: &str) -> Option<(Vec<&str>, usize)> {
     let (mut forms, mut rest, mut discarded) = (Vec::new(), &text[1..], 0);
     loop {
         rest = skip_separators(rest);
-        if let Some(behind) = rest.strip_prefix(char::from(closing)) {
-            return Some((forms, text.len() - behind.len()));
+        if let Some(after) = rest.strip_prefix(char::from(closing)) {
+            return Some((forms, text.len() - after.len()));
         }
-        if let Some(behind) = rest.strip_prefix("#_") {
-            (rest, discarded) = (behind, discarded + 1);
+        if let Some(after) = rest.strip_prefix("#_") {
+            (rest, discarded) = (after, discarded + 1);
             continue;
         }
-        let behind = skip(rest)?;
+        let after = skip(rest)?;
         match discarded {
-            0 => forms.push(&rest[..rest.len() - behind.len()]),
+            0 => forms.push(&rest[..rest.len() - after.len()]),
             _ => discarded -= 1,
         }
-        rest = behind;
+        rest = after;
     }
 }
 
-/// Returns the text behind the form with which `text` begins.
+/// Returns the text after the form with which `text` begins.
 fn skip(mut text: &str) -> Option<&str> {
     loop {
         match text.as_bytes() {
             [b'#', b'<', ..] => return Some(&text[text.find('>')? + 1..]),
             [b'#', b'{' | b'(' | b'"' | b'\'', ..] => text = &text[1..],
-            // A tag belongs to the form behind it.
+            // A tag belongs to the form after it.
             [b'#', second, ..] if *second != b'#' => text = skip_separators(skip_token(text)?),
             [b'"', ..] => return skip_string(text),
             [b'{' | b'[' | b'(', ..] => return skip_brackets(text),
@@ -41,7 +41,7 @@ fn skip(mut text: &str) -> Option<&str> {
     }
 }
 
-/// Returns the text behind the bracket that closes the one with which `text` begins.
+/// Returns the text after the bracket that closes the one with which `text` begins.
 fn skip_brackets(mut text: &str) -> Option<&str> {
     let mut open = Vec::new();
     loop {
@@ -62,7 +62,7 @@ fn skip_brackets(mut text: &str) -> Option<&str> {
     }
 }
 
-/// Returns the text behind the string with which `text` begins.
+/// Returns the text after the string with which `text` begins.
 pub(super) fn skip_string(text: &str) -> Option<&str> {
     let mut escaped = true;
     let end = text.bytes().position(|byte| {

@@ -65,11 +65,11 @@ pub(super) fn refusal(entry: &str) -> Option<String> {
     let in_name = |letter: char| letter.is_alphanumeric() || "_-".contains(letter);
     // The names of fields: `"name":` in JSON, and `:name` in EDN.
     let json = entry.split("\":").map(|before| &before[before.trim_end_matches(in_name).len()..]);
-    let edn = entry.split(':').skip(1).map(|behind| behind.split(|letter| !in_name(letter)).next().unwrap_or_default());
+    let edn = entry.split(':').skip(1).map(|after| after.split(|letter| !in_name(letter)).next().unwrap_or_default());
     let is_edn = !entry.contains("\":");
     let mut names: Vec<&str> = if is_edn { edn.collect() } else { json.collect() };
-    if let Some(place) = names.iter().position(|name| is_edn && *name == "type") {
-        names.drain(place..names.len().min(place + 2));
+    if let Some(index) = names.iter().position(|name| is_edn && *name == "type") {
+        names.drain(index..names.len().min(index + 2));
     }
     let plain = |name: &&str| {
         let name = name.replace(['_', '-'], "").to_ascii_lowercase();
