@@ -4,6 +4,7 @@
 //! BFT Systems Made Robust*, 2021). So it can say two things and vote twice, but it forges no message. A protocol allows liars
 //! by declaring the four settings here.
 
+use super::known_settings::INITIAL_MEMBERS;
 use super::{
     Command, FaultModel, MAX_NODES, NodeId, NodeSet, ProtocolInfo, ProtocolModel, Setting, SettingValue, Setup,
 };
@@ -71,7 +72,7 @@ impl Liars {
         // The engine keeps one application for each node and one list of members, which two faces would fight over.
         let conflicts = |name: &&str| match *name {
             "snapshot_every" => setup.integer(name) > 0,
-            "initial_members" => (setup.integer(name) as usize) < n,
+            INITIAL_MEMBERS => (setup.integer(name) as usize) < n,
             _ => false,
         };
         if let Some(name) = setup.given.iter().map(|(name, _)| *name).find(conflicts) {
@@ -114,11 +115,11 @@ pub fn quorum(nodes: usize) -> usize {
 impl ProtocolInfo {
     /// Returns whether the protocol declares the setting [`LIARS`].
     pub const fn allows_liars(&self) -> bool {
-        let mut place = 0;
-        while place < self.settings.len() && !matches!(self.settings[place].name.as_bytes(), b"liars") {
-            place += 1;
+        let mut index = 0;
+        while index < self.settings.len() && !matches!(self.settings[index].name.as_bytes(), b"liars") {
+            index += 1;
         }
-        place < self.settings.len()
+        index < self.settings.len()
     }
 
     /// Returns how many liars the protocol tolerates among `nodes` nodes.

@@ -1,9 +1,10 @@
 //! `expect` steps, and what conditions over time ask of a run.
 
-use super::types::EndReason;
-use super::world::{Judge, World};
+use super::{Judge, World};
 use crate::protocol::NodeId;
 use crate::scenario::{Condition, Verb};
+use crate::simulation::step_failure::{StepError, StepFailure};
+use crate::simulation::types::EndReason;
 
 impl World {
     /// Sets the function that judges `expect` steps. Without one they are skipped.
@@ -13,7 +14,7 @@ impl World {
 
     /// Returns the same run before its first event. Its `expect` steps are skipped.
     pub fn at_start(&self) -> Result<World, String> {
-        let mut world = World::new(self.scenario.clone(), self.interventions.clone(), self.options)?;
+        let mut world = World::new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
         if let Some(adversary) = self.adversary() {
             world.consult(adversary);
         }
@@ -41,6 +42,11 @@ impl World {
         if next.step() { next.now > at } else { is_there(&next) }
     }
 
+    /// Returns the step of the script that has ended the run, if there is one.
+    pub(crate) fn failed_step(&self) -> Option<&StepFailure> {
+        self.script.failure.as_ref()
+    }
+
     /// Executes an `expect` step: the run ends if the condition does not hold.
     pub(super) fn expect(&mut self, step: usize, condition: &Condition) {
         let fails = |condition: &Condition| self.judge.is_some_and(|judge| !judge(condition, self));
@@ -51,13 +57,13 @@ impl World {
                 _ => vec![condition],
             };
             let parts: Vec<String> = parts.into_iter().map(|part| part.in_words()).collect();
-            let sentence = format!("script[{step}]: expected at {} ms: {}", self.now / 1000, parts.join("; "));
-            self.ended = Some(EndReason::Unmet(sentence));
+            let reason = StepError::Unmet { at_ms: self.now / 1000, required: parts.join("; ") };
+            self.ended = Some(self.script.fail(step, reason));
         }
     }
 
     /// Returns the end of a run that would end for the reason `ended`. If an `expect` step is left, it is not met.
-    pub(super) fn end_with_expectations(&self, ended: EndReason) -> EndReason {
+    pub(super) fn end_with_expectations(&mut self, ended: EndReason) -> EndReason {
         let steps = self.scenario.script.iter().enumerate().skip(self.script.next);
         let left = steps.filter(|(_, step)| matches!(step.verb, Verb::Expect { .. })).map(|(number, _)| number).next();
         match left {
@@ -67,10 +73,7 @@ impl World {
                     EndReason::Quiescent | EndReason::Idle => " because nothing more could happen",
                     _ => "",
                 };
-                EndReason::Unmet(format!(
-                    "script[{step}]: the run ended{why} at {} ms, before this step",
-                    self.now / 1000
-                ))
+                self.script.fail(step, StepError::NotReached { at_ms: self.now / 1000, why })
             }
             _ => ended,
         }
