@@ -8,6 +8,9 @@
 //!
 //! The module `js` offers the engine to JavaScript. `browser/mod.rs` is the map of the code.
 
+// `wasm-pack test` also builds the unit tests. These are native ones, so it gets an empty program.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 #[cfg(target_arch = "wasm32")]
 mod browser;
 mod released;

@@ -27,7 +27,7 @@ export const NEEDED = [
   ...within("consensus_playground::browser::courses", "kept store"),
   ...within(
     "consensus_playground::browser::components",
-    "beats clock command curve deck focus glossary headline help keys liars logical_clocks logs lookahead making network pages picture run stage symbols top",
+    "beats clock command curve deck focus glossary headline help keys liars link logical_clocks logs lookahead making network pages picture run stage symbols top",
   ),
 ];
 

@@ -30,6 +30,9 @@
 //! | [`view`] | Everything that the page shows at one moment. |
 //! | [`glossary`] | The terms of the field, with their definitions. |
 
+// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod beats;
 pub mod figure;
 pub mod glossary;

@@ -28,14 +28,16 @@ test("the opening run plays, and another node leads after a crash", async (t) =>
 });
 
 for (const protocol of LOGS) {
-  test(`${protocol} commits commands in each network`, async (t) => {
+  test(`${protocol} runs in each network`, async (t) => {
     const page = await visit(t);
     await pick(page, "protocol", protocol);
     for (const network of [0, 1, 2]) {
       await pick(page, "network", network);
       await speed(page, "Real time");
       const before = await clock(page);
-      await playUntil(page, ({ committed }) => committed > before.committed);
+      // FloodSet needs synchrony. In the other networks, its run shows what goes wrong.
+      const mustCommit = protocol !== "floodset-log" || network === 0;
+      await playUntil(page, ({ ms, committed }) => (mustCommit ? committed > before.committed : ms > before.ms));
     }
   });
 }
@@ -59,7 +61,6 @@ test("a search in the worker finds the counterexample of a broken Paxos", async 
   await choose(page, "Check");
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(/^Timeouts/).fill("1");
-  await button(dialog, "Check").click();
+  await Promise.all([page.waitForEvent("worker"), button(dialog, "Check").click()]);
   await button(dialog, "Show the counterexample").waitFor();
-  assert.equal(page.workers().length, 1);
 });
