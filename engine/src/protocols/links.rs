@@ -20,6 +20,7 @@
 
 pub mod pseudocode;
 
+use crate::protocol::known_settings;
 use crate::protocol::{
     Context, MAX_NODES, NodeId, NodePermutation, NodeSet, Permute, Protocol, Setting, Setup, Timer, joined,
 };
@@ -34,7 +35,7 @@ pub const LONGEST_SILENCE_US: u64 = 2_000_000;
 pub const WINDOW: u32 = 64;
 
 /// The setting `retransmit`.
-pub const RETRANSMIT: Setting = Setting::flag("retransmit", true)
+pub const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
     .about("Repeat every message until it is acknowledged. Without this, links must be reliable, as in the textbook.");
 
 /// The setting `retransmit_ms`.
@@ -199,8 +200,8 @@ impl<M: Clone> Links<M> {
         ctx: &mut Context<'_, P>,
     ) {
         self.heard(config, from, ctx);
-        let place = number.checked_sub(self.first).and_then(|place| usize::try_from(place).ok());
-        let parcel = place.and_then(|place| self.outbox.get_mut(place));
+        let index = number.checked_sub(self.first).and_then(|index| usize::try_from(index).ok());
+        let parcel = index.and_then(|index| self.outbox.get_mut(index));
         let Some(parcel) = parcel.filter(|parcel| parcel.missing.contains(from)) else {
             if config.retransmit {
                 ctx.report(rule::ACKNOWLEDGED_BEFORE, (from, number));

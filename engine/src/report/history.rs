@@ -20,8 +20,8 @@ pub fn history(world: &World) -> String {
     let mut lines: Vec<(u32, bool, Json)> = Vec::new();
     // Operations that begin and end in the same event overlap.
     let mut add = |event: u32, answer: bool, line: Json| {
-        let place = lines.partition_point(|(other, answered, _)| (*other, *answered) <= (event, answer));
-        lines.insert(place, (event, answer, line));
+        let index = lines.partition_point(|(other, answered, _)| (*other, *answered) <= (event, answer));
+        lines.insert(index, (event, answer, line));
     };
     let mut untold = untold_lengths(world);
     for operation in world.clients().history().iter() {
@@ -72,7 +72,7 @@ fn tell(
     let answer = reply.map(|reply| match reply {
         Reply::Read(value) => line("ok", Some(("value", json!(value.map(text))))),
         Reply::Swapped(swapped) => line("ok", Some(("result", json!(swapped)))),
-        _ if f == "cas" && took => line("ok", Some(("result", json!(true)))),
+        _ if took && matches!(action, Action::Cas(..) | Action::Append(_)) => line("ok", Some(("result", json!(true)))),
         _ if took && action != Action::Read => line("ok", None),
         // The answer acknowledges the operation and says nothing of the state.
         _ => line("info", None),

@@ -20,7 +20,7 @@ pub struct ProtocolView {
     pub id: &'static str,
     /// Returns what a message says, or `None` for the neutral sentence.
     pub message: fn(&Sent<'_>) -> Option<Speech>,
-    /// Returns what stands on a message's arrow behind its epoch, or `None` for its commands and its answer.
+    /// Returns what stands on a message's arrow after its epoch, or `None` for its commands and its answer.
     pub label: fn(&Labelled<'_>) -> Option<Vec<String>>,
     /// Returns the label of a message's field. A field without one has only its name in the paper.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,
@@ -43,6 +43,8 @@ pub struct ProtocolView {
     /// The kinds of message that every node sends to all others in a round. The stage draws those of one receiver at a time,
     /// so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
+    /// The replies that grant or refuse a vote. Their names do not say which, so labels add the answer.
+    pub votes: &'static [&'static str],
     /// How the beats tell of it.
     pub narration: Narration,
     /// Returns the claims about a total order that has no leader.

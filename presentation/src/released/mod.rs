@@ -7,3 +7,4 @@ pub mod claim;
 pub mod deck;
 pub mod presenter;
 pub mod shapes;
+pub mod verdict;

@@ -4,7 +4,7 @@
 use super::dialog::Dialog;
 use super::rounds;
 use crate::actions::{Actions, use_actions};
-use crate::checker::{Checker, Finding, Job, Progress, Question, Rounds, Update};
+use crate::checker::{Checker, Finding, Job, Question, Rounds, SearchProgress, Update};
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
@@ -34,7 +34,7 @@ const SEARCHED_NODES: u8 = 3;
 /// What the dialog shows of a search.
 #[derive(Clone, Default, PartialEq)]
 struct Results {
-    progress: Option<Progress>,
+    progress: Option<SearchProgress>,
     /// The verdict or an error; none while the search goes on.
     verdict: Option<String>,
     /// What a search without a counterexample has not shown.
@@ -55,7 +55,7 @@ struct Results {
 #[serde(default)]
 struct Report {
     verdict: String,
-    violated: Option<IgnoredAny>,
+    violated: Option<String>,
     inconclusive: bool,
     why: Option<String>,
     steps: Vec<String>,
@@ -83,7 +83,7 @@ impl Reducible for Results {
                 Ok(Finding::Progress(progress)) => results.progress = Some(progress),
                 Ok(Finding::Check(json)) => {
                     let report = Report::read(&json.parse().expect("the checker writes JSON"));
-                    results.verdict = Some(words::verdict(&report.verdict));
+                    results.verdict = Some(words::verdict_on(&report.verdict, report.violated.as_deref()));
                     results.limits = report.violated.is_none().then(|| match report.walks {
                         None => words::limits(report.inconclusive, &report.heuristics),
                         Some(_) => words::WALKS_LIMITS.to_owned(),
@@ -304,7 +304,7 @@ fn found(actions: &Actions, results: &Results, most_states: Option<u32>) -> Html
 }
 
 /// Returns a column for each number of steps from the start: how many states are that far away. The last one still grows.
-fn levels(progress: &Progress) -> Html {
+fn levels(progress: &SearchProgress) -> Html {
     let complete = progress.levels.iter().sum();
     let counts = progress.levels.iter().copied().chain([progress.distinct.saturating_sub(complete)]);
     let most = counts.clone().max().unwrap_or(0).max(1);

@@ -1,0 +1,307 @@
+//! Executes the effects of a handler in their order. A disk write holds back the effects after it.
+
+use super::World;
+use super::membership::Configuration;
+use crate::erased::cluster::Input;
+use crate::properties::{Assumption, Observation};
+use crate::protocol::*;
+use crate::scenario::Model;
+use crate::simulation::network::{InFlight, Transmission};
+use crate::simulation::nodes::Armed;
+use crate::simulation::queue::Due;
+use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
+use crate::simulation::types::LapseCause;
+
+impl World {
+    pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {
+        match *effect {
+            Effect::Send { to, slot, kind } => self.send(node, to, slot, kind, event),
+            Effect::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
+            Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].on = false,
+            Effect::Persist => self.persist(node, event),
+            Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.lying.contains(node) => {}
+            Effect::Deliver { position, command } => self.deliver(node, position, command, true),
+            Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, false),
+            Effect::Observe(fact) => self.fact(node, fact),
+            Effect::Redirect { command, to } => self.redirect(node, command, to),
+            Effect::Reply(command) => {
+                if let Some(reply) = self.applications[node].replied(command) {
+                    self.answer(node, command, reply);
+                }
+            }
+            Effect::Answer(command) => {
+                let reply = self.applications[node].read(command, &self.values);
+                self.answer(node, command, reply);
+            }
+            Effect::TakeSnapshot(position) => self.applications.take_snapshot(node, position),
+            Effect::InstallSnapshot(snapshot) => {
+                self.applications.install_snapshot(node, snapshot);
+                self.observe(&Observation::SnapshotInstalled { node, from: snapshot });
+            }
+        }
+    }
+
+    fn persist(&mut self, node: NodeId, event: u32) {
+        if self.disks.are_instant() {
+            return self.make_durable(node, event);
+        }
+        self.nodes[node].disk.outbox.push((Effect::Persist, event));
+        self.start_write(node);
+    }
+
+    /// Completes the oldest write of `node`, which the handler of the event `handler` has asked for.
+    fn make_durable(&mut self, node: NodeId, handler: u32) {
+        self.cluster.written(node);
+        self.notes.note_durable(handler);
+    }
+
+    /// Returns the fields of the message in `slot`, as text if its protocol has no data.
+    pub(crate) fn message_data(&self, slot: u32) -> Fields {
+        let data = self.cluster.message_data(slot);
+        if !data.is_empty() {
+            return data;
+        }
+        let texts = self.cluster.message_fields(slot, &|value| self.values.show(value));
+        texts.into_iter().map(|(name, text)| (name, FieldValue::Text(text))).collect()
+    }
+
+    /// Returns the first event whose effects wait for the disk of `node`.
+    pub(crate) fn oldest_waiting(&self, node: NodeId) -> Option<u32> {
+        self.nodes[node].disk.oldest_waiting()
+    }
+
+    /// Starts a write for everything that waits for the disk (group commit).
+    fn start_write(&mut self, node: NodeId) {
+        let at = self.now + self.disks.draw_duration();
+        let config = self.network.config();
+        if config.model == Model::Synchronous && at > self.now + config.delta_us {
+            self.break_assumption(Assumption::StepsWithinDelta, "a disk write that took longer than Δ");
+            if self.lapses.is_empty() {
+                self.note_momentary(LapseCause::SlowDisk(node));
+            }
+        }
+        let seq = self.queue.add(at, Due::Written { node: node.0 });
+        self.nodes[node].disk.start_write(seq);
+    }
+
+    /// The disk of `node` has finished a write: executes the effects that waited for it.
+    pub(super) fn written(&mut self, node: NodeId) {
+        let disk = &mut self.nodes[node].disk;
+        let covered = disk.finish_write();
+        let cause = disk.oldest_waiting().unwrap_or(0);
+        let mut outbox = std::mem::take(&mut disk.outbox);
+        self.event(EventKind::Write, node, node, 0, 0, cause);
+        for (done, (effect, event)) in outbox.iter().enumerate() {
+            match effect {
+                Effect::Persist if done >= covered => {
+                    outbox.drain(..done);
+                    self.nodes[node].disk.outbox = outbox;
+                    return self.start_write(node);
+                }
+                Effect::Persist => self.make_durable(node, *event),
+                _ => self.execute(node, effect, *event),
+            }
+        }
+        outbox.clear();
+        self.nodes[node].disk.outbox = outbox;
+    }
+
+    fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, handler: u32) {
+        self.traffic.counts_mut(kind).sent += 1;
+        if self.notes.is_active() {
+            self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
+            self.notes.sent.push((handler, self.message_data(slot), self.cluster.message_face(slot)));
+        }
+        match self.network.transmit(self.now, from, to) {
+            Transmission::Lost => {
+                let blocked = self.network.blocked(from, to);
+                self.record_message(from, to, slot, kind, MessageStatus::LostAtOnce);
+                self.cluster.discard(slot);
+                self.traffic.counts_mut(kind).dropped += 1;
+                if blocked {
+                    self.lost_by_cut();
+                } else if self.network.in_order() {
+                    self.broken_links("network.loss");
+                    self.break_connection(from, to);
+                }
+            }
+            Transmission::Arrives(at) => {
+                self.put_in_flight(from, to, slot, kind, at);
+                self.follow_rules(slot);
+            }
+            Transmission::Twice(at, again) => {
+                for (slot, at) in [(slot, at), (self.cluster.duplicate(slot), again)] {
+                    self.put_in_flight(from, to, slot, kind, at);
+                    self.follow_rules(slot);
+                }
+            }
+        }
+    }
+
+    /// Adds a message to the trace and returns its id.
+    #[inline]
+    fn record_message(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, status: MessageStatus) -> u32 {
+        let id = self.traffic.assign_id();
+        if self.options.trace {
+            let sent = self.events.saturating_sub(1);
+            let ended = if status == MessageStatus::InFlight { MessageRecord::IN_FLIGHT } else { sent };
+            let (digest, positive) = (self.cluster.digest(slot), self.cluster.positive(slot));
+            self.trace.send(MessageRecord { sent, ended, from, to, kind, status, positive }, digest);
+        }
+        id
+    }
+
+    /// Records and sends a message that arrives at `at`. Under a manual scheduler it is held until it is delivered.
+    #[inline]
+    pub(super) fn put_in_flight(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, at: u64) {
+        let id = self.record_message(from, to, slot, kind, MessageStatus::InFlight);
+        let held = self.network.manual() && from != to;
+        let seq = if held { 0 } else { self.queue.add(at, Due::Arrival { slot }) };
+        let sent = self.events.saturating_sub(1);
+        let flight = InFlight { id, from, to, kind, live: true, held, sent_at: self.now, arrives_at: at, sent, seq };
+        self.traffic.insert(slot, flight);
+        if !held && self.withholding.is_active() {
+            self.withhold(slot);
+        }
+    }
+
+    /// Delivers the message in `slot`, or loses it if its receiver is down or unreachable.
+    pub(super) fn arrive(&mut self, slot: u32) {
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
+        if !self.nodes[to].up || self.network.blocked(from, to) {
+            if self.nodes[to].up {
+                self.lost_by_cut();
+            }
+            self.lose(slot, EventKind::Lose);
+            self.break_connection(from, to);
+            return;
+        }
+        self.check_delay(slot);
+        self.traffic[slot].live = false;
+        if self.network.overtakes(from, to, id) {
+            self.break_assumption(Assumption::FifoLinks, "a message that overtook another");
+        }
+        self.traffic.counts_mut(kind).delivered += 1;
+        let event = self.event(EventKind::Arrive, to, from, kind, id, sent);
+        if self.options.trace {
+            self.trace.end(id, event, MessageStatus::Arrived);
+        }
+        self.run(to, Input::Message { from, slot }, event);
+    }
+
+    /// Loses the message in `slot`, in an event of its own.
+    pub(super) fn lose(&mut self, slot: u32, what: EventKind) {
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
+        self.traffic[slot].live = false;
+        self.cluster.discard(slot);
+        self.traffic.counts_mut(kind).dropped += 1;
+        let event = self.event(what, to, from, kind, id, sent);
+        if self.options.trace {
+            self.trace.end(id, event, MessageStatus::Lost);
+        }
+    }
+
+    fn lost_by_cut(&mut self) {
+        self.broken_links("partition or cut");
+    }
+
+    /// Returns the time at which a message has reached its node, or else the present, µs. Time in the inbox of a paused node
+    /// does not count.
+    fn reached(&self, flight: &InFlight) -> u64 {
+        if flight.held { self.now } else { flight.arrives_at.min(self.now) }
+    }
+
+    /// Returns the assumption that a message breaks by its delay so far, and the time at which it was due, µs.
+    pub(crate) fn overdue(&self, flight: &InFlight) -> Option<(Assumption, u64)> {
+        let config = self.network.config();
+        let (assumption, from) = match config.model {
+            Model::Asynchronous => return None,
+            Model::Synchronous => (Assumption::DelayWithinDelta, flight.sent_at),
+            Model::PartiallySynchronous => (Assumption::DelayWithinDeltaAfterGst, flight.sent_at.max(config.gst_us)),
+        };
+        let due = from + config.delta_us;
+        (self.reached(flight) > due && flight.from != flight.to).then_some((assumption, due))
+    }
+
+    /// Records a broken assumption if the message took longer than the model allows.
+    pub(super) fn check_delay(&mut self, slot: u32) {
+        let flight = self.traffic[slot];
+        if let Some((assumption, _)) = self.overdue(&flight) {
+            let reached = self.reached(&flight);
+            self.break_assumption(assumption, "a message that took longer than Δ");
+            self.disturbances.restart_deadline(self.now);
+            self.note_late(&flight, reached);
+        }
+    }
+
+    fn set_timer(&mut self, node: NodeId, timer: u8, min: u64, max: u64, cause: u32) {
+        let span = self.timer_random.within(min, max);
+        let asynchronous = self.network.config().model == Model::Asynchronous;
+        let steady = asynchronous && self.has_steady_timers();
+        let state = &mut self.nodes[node];
+        let (local, at) = if steady {
+            (self.now + span, self.now + span)
+        } else if asynchronous {
+            // Timeouts carry no information in the asynchronous model: the delay is between an eighth and sixteen
+            // times the given one.
+            let span = (span * self.timer_random.within(1, 8) / 8).saturating_mul(self.timer_random.doubling(4));
+            (self.now + span, self.now + span)
+        } else {
+            let local = state.clock.local(self.now) + span;
+            (local, state.clock.when(local, self.now))
+        };
+        let seq = self.queue.number();
+        let armed = &mut state.timers[usize::from(timer)];
+        *armed = Armed { on: true, local, at, since: self.now, seq, cause, ..*armed };
+        self.arm(node, timer);
+    }
+
+    /// Fires a timer of a running node.
+    pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
+        let armed = &mut self.nodes[node].timers[usize::from(timer)];
+        debug_assert!(armed.on);
+        armed.on = false;
+        armed.queued = 0;
+        let cause = armed.cause;
+        let event = self.event(EventKind::Fire, node, node, timer, 0, cause);
+        self.run(node, Input::Timer(timer), event);
+    }
+
+    fn deliver(&mut self, node: NodeId, position: u64, command: Command, checked: bool) {
+        let event = self.events.saturating_sub(1);
+        let application = &mut self.applications[node];
+        let known = checked && application.knows(command);
+        let (outcome, repeat) = application.deliver(event, position, command, known, &self.values);
+        let is_first = position > self.progress.frontier;
+        let is_new = is_first && !repeat && !command.is_noop();
+        self.progress.note_delivery(self.now, position, is_new || self.clients.problem != Problem::Replication);
+        if is_first {
+            self.mark(node, MilestoneKind::Delivered { position });
+        }
+        if self.options.trace {
+            self.trace.delivered(node, position, command.value.0);
+        }
+        self.observe(&Observation::Delivered { node, position, command, repeat });
+        self.answer(node, command, outcome);
+    }
+
+    fn fact(&mut self, node: NodeId, fact: Fact) {
+        match fact {
+            Fact::Leads { epoch } => {
+                self.nodes.begin_leadership(node, epoch, self.now);
+                self.progress.note_election(self.now);
+                self.mark(node, MilestoneKind::Elected { epoch });
+            }
+            Fact::StepsDown => self.nodes.end_leadership(node, self.now),
+            Fact::Late => self.break_assumption(Assumption::WithinItsRound, "a message that came too late"),
+            Fact::Epoch { epoch } => self.progress.note_epoch(self.now, epoch),
+            Fact::Members { position, members } if position > self.configuration.position => {
+                self.configuration = Configuration { members, position };
+                // A new member must make progress from now on, not from the start of the run.
+                self.disturbances.restart_deadline(self.now);
+            }
+            _ => {}
+        }
+        self.observe(&Observation::Fact { node, fact });
+    }
+}

@@ -1,0 +1,143 @@
+//! Faults of nodes: crash and restart, pause, and clock skew.
+
+use super::World;
+use crate::properties::{Assumption, Observation};
+use crate::protocol::*;
+use crate::scenario::{Model, Network as NetworkConfig};
+use crate::simulation::application::Application;
+use crate::simulation::queue::Due;
+use crate::simulation::script::FollowUp;
+use crate::simulation::trace::{EventKind, MilestoneKind};
+use crate::simulation::types::LapseCause;
+
+impl World {
+    /// Crashes `node`. Everything that is not on its disk is lost, messages that waited for a write included.
+    pub(super) fn crash(&mut self, node: NodeId) {
+        if !self.nodes[node].up {
+            return;
+        }
+        self.note_overdue();
+        self.fault(EventKind::Crash, node, node, 0);
+        self.cluster.crash(node);
+        for other in NodeSet::all(self.nodes.len()).without(node).iter() {
+            self.break_connection(node, other);
+        }
+        let inbox = std::mem::take(&mut self.nodes[node].inbox);
+        for entry in inbox {
+            if let Due::Arrival { slot } = entry.due
+                && self.traffic[slot].seq == entry.seq
+                && self.traffic[slot].live
+            {
+                self.script.follow_ups.push_back(FollowUp::Lose { id: self.traffic[slot].id, slot });
+            }
+        }
+        self.nodes[node].crash();
+        for effect in self.nodes[node].disk.cancel_write() {
+            if let Effect::Send { slot, .. } = effect {
+                self.cluster.discard(slot);
+            }
+        }
+        self.nodes.end_leadership(node, self.now);
+        self.observe(&Observation::Crashed { node });
+        let is_quorum = |nodes: NodeSet| nodes.intersection(self.members()).len() >= self.quorum();
+        if self.scenario.protocol.liveness_condition.majority() && !is_quorum(self.recovered()) {
+            let by = if is_quorum(self.up()) { "crash while another node recovers" } else { "crash" };
+            self.break_assumption(Assumption::MajorityUp, by);
+        }
+        // A node that has restarted and takes no further part is as good as down.
+        let active = self.up().iter().filter(|node| self.cluster.role(*node) != Some(NodeRole::Stopped)).count();
+        if self.faults().is_some_and(|f| self.nodes.len() - active > f) {
+            self.break_assumption(Assumption::AtMostF, "crash");
+        }
+        self.watch_honest_quorum(self.now);
+        if self.needed_node() == Some(node) {
+            self.break_assumption(Assumption::SequencerUp, "crash");
+        }
+    }
+
+    pub(super) fn restart(&mut self, node: NodeId, disk_lost: bool) {
+        if self.nodes[node].up || node.index() >= self.script.started {
+            return;
+        }
+        self.disturbances.note_fault(self.now);
+        if !disk_lost {
+            return self.start_again(node, false, self.events);
+        }
+        self.script.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
+        self.fault(EventKind::Wipe, node, node, 0);
+        self.cluster.wipe(node);
+        // Nothing is assumed of a liar.
+        if !self.lying.contains(node) {
+            self.disks.note_wiped(node);
+            self.break_assumption(Assumption::StableStorage, "restart with the disk lost");
+        }
+    }
+
+    /// Restarts `node`, from its disk or from nothing.
+    pub(super) fn start_again(&mut self, node: NodeId, disk_lost: bool, cause: u32) {
+        self.applications[node] = Application::new(self.clients.machine());
+        self.observe(&Observation::Restarted { node, disk_lost });
+        self.boot(node, true, cause);
+        self.mark(node, MilestoneKind::Fault);
+        if !self.scenario.protocol.restarts {
+            self.break_assumption(Assumption::CrashStop, "restart");
+        }
+    }
+
+    pub(super) fn pause(&mut self, node: NodeId) {
+        if self.nodes[node].is_running() {
+            self.fault(EventKind::Pause, node, node, 0);
+            self.nodes[node].paused = true;
+            if self.network.config().model == Model::Synchronous {
+                self.break_assumption(Assumption::StepsWithinDelta, "pause");
+            }
+        }
+    }
+
+    pub(super) fn resume(&mut self, node: NodeId) {
+        if !self.nodes[node].paused {
+            return;
+        }
+        self.fault(EventKind::Resume, node, node, 0);
+        self.nodes[node].paused = false;
+        self.observe(&Observation::Resumed { node });
+        for entry in std::mem::take(&mut self.nodes[node].inbox) {
+            if let Due::Timer { timer, .. } = entry.due {
+                self.nodes[node].timers[usize::from(timer)].queued_at = self.now;
+            }
+            self.queue.push(self.now, entry.seq, entry.due);
+        }
+    }
+
+    pub(super) fn skew(&mut self, node: NodeId, by_us: i64, ppm: i32) {
+        self.trace.details.push((self.events, format!("by {} ms and {ppm} ppm", by_us / 1000)));
+        self.fault(EventKind::Skew, node, node, ppm as u32);
+        let NetworkConfig { model, drift_ppm, .. } = *self.network.config();
+        if model == Model::Synchronous {
+            self.break_assumption(Assumption::PerfectClocks, "skew");
+        }
+        if model == Model::PartiallySynchronous && (by_us != 0 || ppm.unsigned_abs() > drift_ppm) {
+            self.break_assumption(Assumption::DriftWithinRho, "skew");
+        }
+        if self.lease_drift().is_some_and(|bound| by_us != 0 || ppm.unsigned_abs() > bound) {
+            self.break_assumption(Assumption::LeaseClocks, "skew");
+        }
+        let now = self.now;
+
+        self.nodes[node].clock.skew(now, by_us, ppm);
+        if by_us < 0 {
+            self.disturbances.note_clock_set_back(now, by_us.unsigned_abs());
+        }
+        if by_us != 0 {
+            self.note_momentary(LapseCause::Clock(node));
+        }
+        for timer in 0..self.nodes[node].timers.len() {
+            let clock = self.nodes[node].clock;
+            let armed = &mut self.nodes[node].timers[timer];
+            if armed.on && model != Model::Asynchronous {
+                armed.at = clock.when(armed.local, now);
+                self.arm(node, timer as u8);
+            }
+        }
+    }
+}

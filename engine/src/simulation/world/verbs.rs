@@ -1,0 +1,373 @@
+//! Executes the verbs of scripts and interventions.
+
+use super::World;
+use crate::fingerprint::Digest;
+use crate::properties::Assumption;
+use crate::protocol::*;
+use crate::scenario::{Action, Count, Model, Pattern, Verb};
+use crate::simulation::network::InFlight;
+use crate::simulation::queue::Due;
+use crate::simulation::script::*;
+use crate::simulation::step_failure::StepError;
+use crate::simulation::trace::{EventKind, MilestoneKind};
+
+impl World {
+    /// The time of the script's next action, µs. `next_due` is the time of the next entry in the queue.
+    pub(super) fn script_due(&self, next_due: Option<u64>) -> Option<u64> {
+        let under_way = self.script.under_way() > 0;
+        if !under_way && self.script.next >= self.scenario.script.len() {
+            return None;
+        }
+        let timed = if under_way { None } else { self.scenario.script[self.script.next].at_us };
+        if let Some(at) = timed {
+            return Some(at.max(self.now));
+        }
+        // Under a manual scheduler a step is done when the disks have written and messages from a node to itself have
+        // arrived. Only then the next step finds the messages that it names.
+        let unfinished = self.network.manual() && (self.is_writing() || next_due == Some(self.now));
+        if unfinished { None } else { Some(self.now) }
+    }
+
+    /// Whether the next step of the script comes after the other events of its instant. A step at a whole millisecond
+    /// comes before them.
+    pub(super) fn step_follows_others(&self) -> bool {
+        let next = self.scenario.script.get(self.script.next).and_then(|step| step.at_us);
+        self.script.under_way() == 0 && next.is_some_and(|at| !at.is_multiple_of(1000))
+    }
+
+    /// Returns whether the disk of a node that is not paused is writing.
+    pub(crate) fn is_writing(&self) -> bool {
+        self.nodes.is_writing()
+    }
+
+    /// Executes the next step of the script, or a part of one.
+    pub(super) fn script_step(&mut self) {
+        if let Some((id, slot)) = self.script.delivering.pop_front() {
+            if self.traffic.contains(id, slot) {
+                self.deliver_now(slot);
+            }
+            return;
+        }
+        if self.script.settling {
+            match self.traffic.oldest_held() {
+                Some(slot) => self.deliver_now(slot),
+                None => self.script.settling = false,
+            }
+            return;
+        }
+        let scenario = self.scenario.clone();
+        let number = self.script.next;
+        self.script.next += 1;
+        let step = &scenario.script[number];
+        if let Verb::Expect { condition } = &step.verb {
+            return self.expect(number, condition);
+        }
+        if self.is_overridden(&step.verb) {
+            return;
+        }
+        if let Err(sentence) = self.perform(&step.verb)
+            && !step.optional
+        {
+            self.ended = Some(self.script.fail(number, StepError::Impossible(sentence)));
+        }
+    }
+
+    /// Whether a step of the script is left out because of what a person has done.
+    pub(super) fn is_overridden(&self, verb: &Verb) -> bool {
+        self.interventions().iter().any(|intervention| intervention.overrides(verb))
+    }
+
+    pub(super) fn do_follow_up(&mut self, follow_up: FollowUp) {
+        match follow_up {
+            FollowUp::Fault { id, slot, fault } if self.traffic.contains(id, slot) => self.apply_fault(slot, fault),
+            FollowUp::Lose { id, slot } if self.traffic.contains(id, slot) => self.lose(slot, EventKind::Lose),
+            FollowUp::Boot { node, cause } if !self.nodes[node].up => self.start_again(node, true, cause),
+            FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } => {}
+        }
+    }
+
+    /// Executes an intervention. An impossible one has no effect.
+    pub(super) fn intervene(&mut self, action: &Action) {
+        self.scheduler.discard_plan();
+        match *action {
+            Action::Step(Verb::Settle) if self.traffic.oldest_held().is_none() => {}
+            Action::Step(ref verb) => drop(self.perform(verb)),
+            Action::DeliverMessage { id } => {
+                if let Some(slot) = self.traffic.find(id) {
+                    self.deliver_now(slot);
+                }
+            }
+            Action::HoldMessage { id } => {
+                if let Some(slot) = self.traffic.find(id) {
+                    self.note_message_event(slot, EventKind::Delay);
+                    self.traffic.hold(slot);
+                }
+            }
+            Action::ReleaseMessage { id } => {
+                if let Some(slot) = self.traffic.find(id).filter(|slot| self.traffic[*slot].held) {
+                    self.note_message_event(slot, EventKind::Delay);
+                    self.schedule(slot, self.now);
+                }
+            }
+            Action::DelayMessage { id, by_us } => self.apply_fault_to(id, MessageFault::Delay(by_us)),
+            Action::DuplicateMessage { id } => self.apply_fault_to(id, MessageFault::Duplicate),
+            Action::DropMessage { id } => self.apply_fault_to(id, MessageFault::Drop),
+            Action::TakeOver { seed } => self.take_over(seed),
+        }
+    }
+
+    fn apply_fault_to(&mut self, id: u32, fault: MessageFault) {
+        if let Some(slot) = self.traffic.find(id) {
+            self.apply_fault(slot, fault);
+        }
+    }
+
+    fn perform(&mut self, verb: &Verb) -> Result<(), String> {
+        if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
+            return Err("deliver, fire and settle are for the manual scheduler".to_owned());
+        }
+        if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
+            return Err("destabilize, stabilize and the steps of the adversary are for the random scheduler".to_owned());
+        }
+        if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
+            return Err("only the asynchronous model allows an adversary".to_owned());
+        }
+        match self.with_numbers(verb)? {
+            Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }
+                if !self.scenario.protocol.takes(value) =>
+            {
+                let ProtocolInfo { id, values, .. } = **self.scenario.protocol;
+                return Err(format!("propose: {id} takes {}", values.join(", ")));
+            }
+            Verb::Propose { node, ref value } => self.propose(node, value, true),
+            Verb::ProposeOnce { node, ref value } => self.propose(node, value, false),
+            Verb::Crash { node } => self.crash(node),
+            Verb::Restart { node, disk_lost } => self.restart(node, disk_lost),
+            Verb::Pause { node } => self.pause(node),
+            Verb::Resume { node } => self.resume(node),
+            Verb::Partition { ref groups } => {
+                let mut digest = Digest::default();
+                groups.iter().for_each(|group| digest.mix(u64::from(group.0)));
+                let data = std::hash::Hasher::finish(&digest) as u32;
+                self.trace.details.push((self.events, groups_in_words(groups, self.nodes.len())));
+                self.fault(EventKind::Partition, NodeId(0), NodeId(0), data);
+                self.network.partition(groups, self.nodes.len());
+                self.cut_links("partition");
+            }
+            Verb::Heal => {
+                self.fault(EventKind::Heal, NodeId(0), NodeId(0), 0);
+                self.network.heal();
+                self.update_connections();
+            }
+            Verb::Cut { from, to } => {
+                self.fault(EventKind::Cut, from, to, 0);
+                self.network.set_cut(from, to, true);
+                self.cut_links("cut");
+            }
+            Verb::Join { from, to } => {
+                self.fault(EventKind::Join, from, to, 0);
+                self.network.set_cut(from, to, false);
+                self.update_connections();
+            }
+            Verb::Drop { pattern, count } => return self.rule(pattern, count, MessageFault::Drop),
+            Verb::Duplicate { pattern, count } => return self.rule(pattern, count, MessageFault::Duplicate),
+            Verb::Delay { pattern, count, by_us } => return self.rule(pattern, count, MessageFault::Delay(by_us)),
+            Verb::Slow { node, by_us } => {
+                self.fault(EventKind::Slow, node, node, (by_us / 1000) as u32);
+                self.network.set_slow(node, by_us);
+            }
+            Verb::SlowLink { from, to, by_us } => {
+                self.fault(EventKind::Slow, from, to, (by_us / 1000) as u32);
+                self.network.set_slow_link(from, to, by_us);
+            }
+            Verb::Skew { node, by_us, ppm } => self.skew(node, by_us, ppm),
+            Verb::Destabilize(lateness) => self.destabilize(lateness),
+            Verb::Stabilize => self.stabilize(),
+            Verb::StartAdversary => self.start_adversary(),
+            Verb::StopAdversary => self.stop_adversary(),
+            Verb::Deliver { pattern, count } => {
+                let messages = self.traffic.matching(pattern, count);
+                if messages.is_empty() {
+                    return Err(format!("deliver: {}", self.no_match(pattern)));
+                }
+                self.script.delivering.extend(messages);
+            }
+            Verb::Fire { node, timer } => {
+                let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
+                if !self.nodes[node].timers[usize::from(timer)].on {
+                    return Err(format!("fire: the {name} timer of {node} is not armed"));
+                }
+                if self.nodes[node].paused {
+                    return Err(format!("fire: {node} is paused"));
+                }
+                self.fire_now(node, timer);
+            }
+            Verb::Settle => self.script.settling = true,
+            // The script judges it.
+            Verb::Expect { .. } => {}
+        }
+        self.review_lapse();
+        Ok(())
+    }
+
+    fn no_match(&self, pattern: Pattern) -> String {
+        let mut words = String::from("no message in flight");
+        if let Some(kind) = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)))
+        {
+            words += &format!(" of kind {}", kind.name);
+        }
+        if let Some(from) = pattern.from {
+            words += &format!(" from {from}");
+        }
+        if let Some(to) = pattern.to {
+            words += &format!(" to {to}");
+        }
+        words
+    }
+
+    pub(super) fn fault(&mut self, what: EventKind, node: NodeId, peer: NodeId, data: u32) {
+        self.event(what, node, peer, 0, data, self.events);
+        self.mark(node, MilestoneKind::Fault);
+        self.disturbances.note_fault(self.now);
+    }
+
+    /// Records that a cut breaks links that were reliable. A connection has to break first.
+    fn cut_links(&mut self, by: &str) {
+        self.update_connections();
+        // A round does not wait for a connection to come back.
+        if !self.network.in_order() || self.scenario.protocol.timing == TimingModel::Synchronous {
+            self.broken_links(by);
+        }
+    }
+
+    pub(super) fn broken_links(&mut self, by: &str) {
+        if !self.is_before_gst() {
+            self.break_assumption(Assumption::ReliableLinks, by);
+        }
+    }
+
+    /// Whether the model allows any delay, loss and duplication at present: before GST.
+    pub(super) fn is_before_gst(&self) -> bool {
+        let config = self.network.config();
+        config.model == Model::PartiallySynchronous && self.now < config.gst_us
+    }
+
+    /// Applies a fault to matching messages in flight. If there are too few, it also applies to messages that are sent
+    /// later, except under a manual scheduler.
+    fn rule(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), String> {
+        let messages = self.traffic.matching(pattern, count);
+        let manual = self.network.manual();
+        let left_out = self.traffic.fitting(pattern).take(pattern.skip as usize).count() as u32;
+        if manual && messages.is_empty() {
+            return Err(format!("{}: {}", fault.verb(), self.no_match(pattern)));
+        }
+        let done = messages.len() as u32;
+        self.script.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));
+        if let Count::Number(number) = count
+            && number > done
+            && !manual
+        {
+            self.event(EventKind::Rule, NodeId(0), NodeId(0), 0, number - done, self.events);
+            self.disturbances.note_fault(self.now);
+            let pattern = Pattern { skip: pattern.skip - left_out, ..pattern };
+            self.script.rules.push(Rule { pattern, fault, left: number - done });
+        }
+        Ok(())
+    }
+
+    /// Applies the waiting steps to a message that was just sent.
+    pub(super) fn follow_rules(&mut self, slot: u32) {
+        if !self.script.rules.is_empty() {
+            self.script.apply_rules(slot, &self.traffic[slot]);
+        }
+    }
+
+    fn apply_fault(&mut self, slot: u32, fault: MessageFault) {
+        let fault = match fault {
+            // A connection sends a lost packet again, and ignores a second copy.
+            MessageFault::Drop if self.network.in_order() => MessageFault::Delay(self.network.resend_after()),
+            MessageFault::Duplicate if self.network.in_order() => return,
+            fault => fault,
+        };
+        let flight @ InFlight { from, to, kind, .. } = self.traffic[slot];
+        self.disturbances.note_fault(self.now);
+        match fault {
+            MessageFault::Drop => {
+                self.broken_links("drop");
+                self.note_dropped(&flight);
+                self.lose(slot, EventKind::Drop);
+            }
+            MessageFault::Duplicate => {
+                if !self.is_before_gst() {
+                    self.break_assumption(Assumption::NoDuplicates, "duplicate");
+                }
+                self.note_message_event(slot, EventKind::Duplicate);
+                let copy = self.cluster.duplicate(slot);
+
+                let at = self.network.arrival(self.now, from, to);
+                self.put_in_flight(from, to, copy, kind, at);
+            }
+            MessageFault::Delay(by) => {
+                self.note_message_event(slot, EventKind::Delay);
+                if flight.held {
+                    self.traffic[slot].arrives_at += by;
+                } else {
+                    self.postpone(slot, flight.arrives_at + by);
+                }
+            }
+        }
+    }
+
+    pub(super) fn schedule(&mut self, slot: u32, at: u64) {
+        let seq = self.queue.add(at, Due::Arrival { slot });
+        let flight = &mut self.traffic[slot];
+        (flight.arrives_at, flight.seq, flight.held) = (at, seq, false);
+    }
+
+    fn note_message_event(&mut self, slot: u32, what: EventKind) {
+        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
+        self.event(what, to, from, kind, id, sent);
+        self.disturbances.note_fault(self.now);
+    }
+
+    pub(super) fn fire_now(&mut self, node: NodeId, timer: u8) {
+        if self.network.adversarial() {
+            // Time must advance even if only timers fire.
+            self.now += self.network.config().min_us;
+        }
+        self.fire(node, timer);
+    }
+
+    pub(super) fn deliver_now(&mut self, slot: u32) {
+        let flight = self.traffic[slot];
+        if flight.held {
+            self.now = self.now.max(flight.arrives_at);
+        }
+        if self.nodes[flight.to].paused {
+            // A paused node handles no messages: this one waits until the node is resumed.
+            self.schedule(slot, self.now);
+            self.note_message_event(slot, EventKind::Delay);
+            return;
+        }
+        self.arrive(slot);
+    }
+
+    /// Ends a `settle` step that has nothing left to deliver. Otherwise it would also deliver the messages of the next
+    /// intervention.
+    pub(super) fn end_settling(&mut self) {
+        if self.script.settling && self.traffic.oldest_held().is_none() && !self.is_writing() {
+            let due = self.next_due();
+            self.script.settling = due == Some(self.now);
+        }
+    }
+}
+
+/// Names the groups of a partition. The nodes that it does not name are one more group.
+fn groups_in_words(groups: &[NodeSet], nodes: usize) -> String {
+    let rest = groups.iter().copied().fold(NodeSet::all(nodes), NodeSet::difference);
+    let mut words: Vec<String> = groups.iter().map(|group| format!("{group:?}")).collect();
+    if !rest.is_empty() {
+        words.push(format!("{rest:?}"));
+    }
+    format!("into {}", words.join(" and "))
+}
