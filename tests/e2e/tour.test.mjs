@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { clock, pick, playUntil } from "./choosers.mjs";
-import { anchor, assertQuiet, button, choose, goesOn, headline, leaders, loaded, moment, open, openScenario, setUp, speed } from "./lib.mjs";
+import { anchor, assertQuiet, button, choose, eventually, goesOn, headline, leaders, loaded, moment, open, openScenario, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -35,9 +35,13 @@ for (const protocol of LOGS) {
       await pick(page, "network", network);
       await speed(page, "Real time");
       const before = await clock(page);
-      // FloodSet needs synchrony. In the other networks, its run shows what goes wrong.
-      const mustCommit = protocol !== "floodset-log" || network === 0;
-      await playUntil(page, ({ ms, committed }) => (mustCommit ? committed > before.committed : ms > before.ms));
+      // FloodSet needs synchrony. In the other networks, its run shows what goes wrong, and may stop there.
+      if (protocol === "floodset-log" && network > 0) {
+        await button(page, "Play").click();
+        await eventually(async () => assert((await clock(page)).ms > before.ms));
+      } else {
+        await playUntil(page, ({ committed }) => committed > before.committed);
+      }
     }
   });
 }
