@@ -234,8 +234,12 @@ export async function cancelAtProgress(page) {
 /** Returns the button, or the buttons, with a name: the whole name, or a pattern. */
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-/** Returns the link, or the links, with a name: the whole name, or a pattern. */
-export const anchor = (page, name) => page.getByRole("link", { name, exact: true });
+/**
+ * Returns the link, or the links, with a name: the whole name, or a pattern. Those of the picture before the program do not
+ * count: a click on one would load the page again, and so cancel the program's download.
+ */
+export const anchor = (page, name) =>
+  page.getByRole("link", { name, exact: true }).locator("xpath=self::*[not(ancestor::*[contains(@class, 'early-page')])]");
 
 /** The links in the header that lead to each place and tab. */
 const WAYS = {

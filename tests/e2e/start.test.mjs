@@ -115,3 +115,11 @@ test("no function is emptied by the split", () => {
   };
   assert(emptied("first.wasm") + emptied("rest.wasm") <= emptied("consensus-playground_bg.wasm"));
 });
+
+test("a test's click on a place waits for the program, instead of leaving the picture before it", async (t) => {
+  const page = await without(t, "first.wasm", "", { reducedMotion: "reduce" });
+  await page.locator(".first-picture").waitFor();
+  assert.equal(await anchor(page, "Learn").count(), 0);
+  page.release();
+  await anchor(page, "Learn").waitFor();
+});
