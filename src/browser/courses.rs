@@ -6,7 +6,7 @@ mod kept;
 pub mod store;
 
 pub use fetching::fetch;
-pub use items::{find_challenge, find_lesson};
+pub use items::{as_edited, find_challenge, find_lesson, site_has_challenge, site_has_lesson};
 pub use kept::{Opened, keep_course, keep_file, keep_sheet, kept_course, kept_file, kept_sheet};
 
 use crate::route::{Destination, Route};
@@ -26,7 +26,6 @@ use consensus_presentation::homework::Source;
 use consensus_presentation::outline;
 use fetching::{Fetched, Folder, escape, gather};
 use serde_json::Value;
-use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The collection that comes with the playground.
@@ -138,24 +137,9 @@ impl ListedExercise {
     }
 }
 
-thread_local! {
-    /// The collection of the site, once it is loaded. A file that the visitor opens does not replace it.
-    static ON_SITE: RefCell<Course> = RefCell::default();
-}
-
 /// Returns whether the page shows a lecturer's course, which has a front page.
 pub fn is_own() -> bool {
     address::course().is_some() || kept_course().is_some()
-}
-
-/// Returns whether an address can name this lesson: one from the visitor's disk is unknown to another page.
-pub fn site_has_lesson(lesson: &Lesson) -> bool {
-    ON_SITE.with_borrow(|site| site.all_lessons().any(|own| own.id == lesson.id && own.title == lesson.title))
-}
-
-/// Returns whether an address can name this challenge, or the one of which it is a handout or a personal instance.
-pub fn site_has_challenge(challenge: &Challenge) -> bool {
-    ON_SITE.with_borrow(|site| site.all_challenges().any(|own| own.id == challenge.id && own.title == challenge.title))
 }
 
 /// Returns the address of the collection that the page opens with.
@@ -186,7 +170,7 @@ pub async fn load() -> Result<Course, String> {
         None if is_own() => load_from(&site_address()).await?,
         None => load_shipped().await?,
     };
-    ON_SITE.set(course.clone());
+    items::note_on_site(&course);
     yew::platform::spawn_local(store_workbench(course.exercises.clone()));
     Ok(course)
 }

@@ -6,8 +6,12 @@ import { button, drawn, eventually } from "./lib.mjs";
 export const pick = (page, chooser, card) =>
   page.evaluate(
     async ([chooser, card]) => {
+      const end = Date.now() + 60_000;
       const until = async (holds) => {
-        while (!holds()) await new Promise((done) => setTimeout(done));
+        while (!holds()) {
+          if (Date.now() > end) throw new Error(`${card} could not be chosen as the ${chooser}`);
+          await new Promise((done) => setTimeout(done));
+        }
       };
       const found = () => document.getElementById(`${chooser}-${card}`);
       await until(() => document.getElementById(chooser));

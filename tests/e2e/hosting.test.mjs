@@ -104,6 +104,9 @@ test("Learn needs two requests, and opens a lesson and a challenge as the host's
   assert.deepEqual(data.map((path) => path.split("/").at(-1)), ["collection.json", "copies.json"]);
   await page.locator("[data-lesson=why-consensus]").click();
   await until(page, () => document.title.startsWith("Edited"));
+  await button(page, "Share").click();
+  assert.match(await page.getByRole("dialog").getByRole("textbox").first().inputValue(), /\?lesson=why-consensus/);
+  await page.keyboard.press("Escape");
   await choose(page, "Challenges");
   await page.locator("[data-challenge=unseat-a-leader]").click();
   await until(page, () => document.title.startsWith("Edited"));
@@ -112,6 +115,15 @@ test("Learn needs two requests, and opens a lesson and a challenge as the host's
   rmSync(join(site.folder, "copies.json"));
   await page.goto(`${site.host.url}?page=lessons`);
   await page.locator("[data-lesson=why-consensus]").getByText("Edited").waitFor();
+});
+
+test("a lesson that the host's owner lists under another name opens in place of the shipped one with its id", async (t) => {
+  const site = await hosted(t);
+  const read = (name) => readFileSync(join(site.folder, name), "utf8");
+  writeFileSync(join(site.folder, "lessons/ours.json"), JSON.stringify({ ...JSON.parse(read("lessons/why-consensus.json")), title: "Ours" }));
+  writeFileSync(join(site.folder, COLLECTION), read(COLLECTION).replace('"why-consensus"', '"ours"'));
+  const page = await open(site, { address: "?lesson=why-consensus", reducedMotion: "reduce" });
+  await until(page, () => document.title.startsWith("Ours"));
 });
 
 test("an open page takes a file that the host's owner has edited, and refuses those of the next build", async (t) => {

@@ -269,9 +269,12 @@ fn has_wasm_target() -> bool {
 /// Returns whether there is a browser. Debian's comes with the driver of its own generation; for any other browser,
 /// wasm-pack downloads a driver if there is none.
 fn has_browser() -> bool {
-    let Some(browser) = browser::locate() else { return false };
-    let is_debians = find("apt-get").is_some() && !browser::is_snap(&browser) && Some(browser) == find("chromium");
-    !is_debians || major("chromedriver") == major("chromium")
+    browser::locate().is_some() && (!has_debians_browser() || major("chromedriver") == major("chromium"))
+}
+
+fn has_debians_browser() -> bool {
+    let is_debians = |browser: PathBuf| !browser::is_snap(&browser) && Some(browser) == find("chromium");
+    find("apt-get").is_some() && browser::locate().is_some_and(is_debians)
 }
 
 /// The version of wasm-bindgen in the lock file: its command must be of exactly this version.
@@ -315,7 +318,7 @@ fn npm_install(package: &str) -> Command {
 }
 
 fn install_end_to_end() -> Result<()> {
-    if find(HEADLESS_SHELL).is_none() && find("apt-get").is_some() && apt::install(&[HEADLESS_SHELL]).is_err() {
+    if find(HEADLESS_SHELL).is_none() && has_debians_browser() && apt::install(&[HEADLESS_SHELL]).is_err() {
         println!("The tests will use Chromium with all its windows, which takes longer.");
     }
     install_locked_packages(&project::end_to_end())

@@ -10,8 +10,8 @@ fn bad_input_is_one_line_and_exit_2() {
         let line = bad(arguments);
         assert!(line.contains(beginning), "{arguments:?}: {line}");
     };
-    starts(&["run", "/nowhere/at-all.json"], "/nowhere/at-all.json: No such file");
-    starts(&["run", env!("CARGO_TARGET_TMPDIR")], "directory");
+    starts(&["run", "/nowhere/at-all.json"], &missing("/nowhere/at-all.json"));
+    starts(&["run", env!("CARGO_TARGET_TMPDIR")], if cfg!(windows) { "os error 5" } else { "directory" });
     starts(&["run"], "expected a file");
     starts(&["run", "a", "b"], "unexpected argument");
     starts(&["run", "--fast", "a"], "--fast");
@@ -46,7 +46,7 @@ fn bad_input_is_one_line_and_exit_2() {
     starts(&["swarm", "--protocol", "raft", "--runs", "-1"], "-1");
     starts(&["swarm", "--protocol", "raft", "many"], "many");
     starts(&["list", "all"], "all");
-    starts(&["linearize", "/nowhere"], "/nowhere: No such file");
+    starts(&["linearize", "/nowhere"], &missing("/nowhere"));
     starts(&["linearize", &file("torn.jsonl", b"{\"process\":0")], "line 1");
     starts(&["linearize", &file("bytes.jsonl", [0xff])], "bytes.jsonl: line 1");
 }

@@ -46,7 +46,7 @@ fn a_log_that_allows_too_few_checks_is_inconclusive() {
 #[test]
 fn a_file_that_is_no_log_or_too_large_is_refused() {
     assert!(bad(&["audit", &file("prose.log", "hello")]).contains("prose.log has no message"));
-    assert!(bad(&["audit", &example(), "/nowhere"]).contains("/nowhere: No such file"));
+    assert!(bad(&["audit", &example(), "/nowhere"]).contains(&missing("/nowhere")));
     let huge = file("huge.log", "");
     std::fs::File::options().write(true).open(&huge).unwrap().set_len((1 << 30) + 1).unwrap();
     assert!(bad(&["audit", &huge]).contains("at most 1073741824 are read"));

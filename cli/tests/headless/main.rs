@@ -120,3 +120,8 @@ fn scenario(protocol: &str, network: Value, script: Value, more: Value) -> Scena
 fn events(session: &Session) -> Vec<Event> {
     session.world().trace().events.iter().copied().collect()
 }
+
+/// Returns the beginning of the sentence about a file that does not exist, whose cause is in the system's words.
+fn missing(path: &str) -> String {
+    format!("{path}: {}", if cfg!(windows) { "The system cannot find" } else { "No such file" })
+}

@@ -315,8 +315,8 @@ fn every_file_of_the_library_folder_is_shipped() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "json") {
             let stem = path.strip_prefix(folder).unwrap().with_extension("");
-            let stem = stem.to_str().unwrap();
-            assert!(library::shipped(stem).is_some(), "{stem} is not in the list of the library");
+            let stem = stem.to_str().unwrap().replace('\\', "/");
+            assert!(library::shipped(&stem).is_some(), "{stem} is not in the list of the library");
         }
     }
 }

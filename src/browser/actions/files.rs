@@ -111,11 +111,7 @@ impl Actions {
         if !json::resembles(&text) {
             let table = Table::read(bytes)?;
             // A challenge that was opened from its file is enough for marking.
-            let mut course = self.course().await.unwrap_or_default();
-            if !courses::is_own() {
-                // The host's owner may have edited a shipped challenge.
-                course = courses::load_from(courses::SHIPPED).await.map_or(course, Rc::new);
-            }
+            let course = courses::as_edited(self.course().await.unwrap_or_default()).await;
             let mut offered = markable(&mut course.all_challenges().cloned());
             // What was opened in this visit stays first, and a draft comes before a handout.
             let is_later = |assignment: &Assignment| {
