@@ -36,7 +36,7 @@ fn main() -> ExitCode {
         let log = reader.finish().expect("a log with messages");
         let audit = log.audit();
         if let Some(finding) = audit.finding {
-            println!("{}: {}", log.place(finding.event), finding.sentence);
+            println!("{}: {}", log.location(finding.event), finding.sentence);
             return ExitCode::FAILURE;
         }
         events += log.len();
