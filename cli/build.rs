@@ -10,7 +10,8 @@ fn main() {
         println!("cargo::rerun-if-changed={}", folder.display());
         let mut files: Vec<_> = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
         files.sort();
-        for file in files.iter().filter(|file| file.is_file()) {
+        // A file manager may add files of its own, such as `.DS_Store`.
+        for file in files.iter().filter(|file| file.extension() == Some("json".as_ref())) {
             let path = format!("{name}/{}", file.file_name().unwrap().to_str().unwrap());
             list += &format!("({path:?}, include_str!({file:?})),\n");
         }

@@ -9,6 +9,8 @@ fn main() {
     let folder = scenarios.join("bugs");
     println!("cargo::rerun-if-changed={}", folder.display());
     let mut files: Vec<_> = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    // A file manager may add files of its own, such as `.DS_Store`.
+    files.retain(|file| file.extension() == Some("json".as_ref()));
     files.sort();
     let item = |file: &PathBuf| {
         let stem = file.file_stem().unwrap().to_str().unwrap();
