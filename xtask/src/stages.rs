@@ -34,11 +34,11 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     beside: [
-        &[Stage { name: "native", takes: "5 minutes", needs: &[], run: || run(&mut cargo(NATIVE)) }],
+        &[Stage { name: "native", takes: "11 minutes", needs: &[], run: || run(&mut cargo(NATIVE)) }],
         &[
             Stage {
                 name: "tour",
-                takes: "3 minutes",
+                takes: "5 minutes",
                 needs: &[
                     Tool::WasmTarget,
                     Tool::Node,
@@ -51,7 +51,7 @@ const SHORT: Suite = Suite {
             },
             Stage {
                 name: "browser",
-                takes: "2 minutes",
+                takes: "3 minutes",
                 needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
                 run: in_browser,
             },
@@ -80,13 +80,13 @@ const ALL: Suite = Suite {
             Stage { name: "doc", takes: "30 seconds", needs: &[], run: lints::documentation },
         ],
         &[
-            Stage { name: "page", takes: "3 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
+            Stage { name: "page", takes: "5 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
             Stage { name: "workbench", takes: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
         ],
     ],
     last: &[Stage {
         name: "end-to-end",
-        takes: "10 minutes",
+        takes: "15 minutes",
         needs: &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
         run: end_to_end,
     }],
@@ -96,7 +96,7 @@ const ALL: Suite = Suite {
 const SLOW: Suite = Suite {
     beside: [&[], &[]],
     last: &[
-        Stage { name: "usual-commands", takes: "20 minutes", needs: usual_commands::NEEDS, run: usual_commands::check },
+        Stage { name: "usual-commands", takes: "30 minutes", needs: usual_commands::NEEDS, run: usual_commands::check },
         Stage { name: "packages", takes: "10 minutes", needs: &[], run: packages::check },
         Stage {
             name: "other-browsers",
