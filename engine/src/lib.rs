@@ -88,6 +88,17 @@ pub mod internal {
         world.accepts_actions()
     }
 
+    /// Adds a step to the script of a run under way. If its time lies after all events so far, the longer script plays the
+    /// same run from its start.
+    pub fn append_step(world: &mut crate::simulation::World, step: crate::scenario::Step) {
+        world.append_step(step);
+    }
+
+    /// Returns the name of a client in the sentences of a run: "client b".
+    pub fn client_name(world: &crate::simulation::World, client: crate::protocol::ClientId) -> String {
+        world.client_name(client)
+    }
+
     /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's code.
     pub fn protocol_id(text: &str) -> Option<String> {
         Some(crate::scenario::program::recording(text).ok()?["scenario"]["protocol"].as_str()?.to_owned())

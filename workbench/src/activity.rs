@@ -4,8 +4,10 @@ use crate::cluster::{LastCall, Nodes};
 use crate::command;
 use crate::names::truncated;
 use crate::reply::{Action, Outcome};
+use consensus_engine::internal::client_name;
+use consensus_engine::properties::Reply;
 use consensus_engine::protocol::{Effect, Fact, LogEntry, NodeId};
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{ClientOperation, World};
 
 /// The characters that are kept of a field of a message.
 const FIELD_CHARS: usize = 200;
@@ -43,6 +45,17 @@ pub fn activity(world: &World) -> Option<Activity> {
         message: fields.map(|(name, text)| format!("{name}: {}", truncated(&text, FIELD_CHARS))).collect(),
         changes: changes(call, world).iter().map(shown).collect(),
     })
+}
+
+/// Returns what the clients have read in the last event of `world`, each without the node that answers.
+pub fn answers_to_reads(world: &World) -> Vec<String> {
+    let answer = |operation: &ClientOperation| {
+        let (_, event, Reply::Read(value)) = operation.answered? else { return None };
+        let value = value.map_or("nothing".to_owned(), |value| world.values().show(value));
+        let client = client_name(world, operation.command.client);
+        (event + 1 == world.events()).then(|| format!("answers the read of {client} with {value}"))
+    };
+    world.clients().history().iter().filter_map(answer).collect()
 }
 
 fn changes(call: &LastCall, world: &World) -> Vec<String> {

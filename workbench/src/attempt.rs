@@ -1,6 +1,7 @@
 //! One run of a trial, and what is wrong with it.
 
 use crate::cluster::{Nodes, broken_rule};
+use crate::description::AnyRule;
 use crate::goal::unmet_goal;
 use crate::progress::missing_progress;
 use consensus_engine::checker::internal::Rule;
@@ -48,7 +49,7 @@ pub struct Violation {
 pub fn violation(world: &World) -> Option<Violation> {
     // A rule of Raft names the mistake, so it precedes a property that the same event violates.
     let breach = Nodes::of(world).and_then(|nodes| nodes.breach.as_deref());
-    let is_rule_of_raft = breach.is_some_and(|breach| matches!(breach.rule, Rule::Raft(_)));
+    let is_rule_of_raft = breach.is_some_and(|breach| matches!(breach.rule, AnyRule::Engine(Rule::Raft(_))));
     let violated = world.owed_properties().into_iter().find_map(|property| match property.status {
         Status::Violated { why, .. } if !property.liveness && !is_rule_of_raft => {
             Some((property.name, format!("{} is violated: {why}", property.name)))
@@ -80,7 +81,7 @@ pub struct Attempt {
     pub world: World,
     recording: Recording,
     /// The run fails if it needs this many events.
-    most_events: u64,
+    pub most_events: u64,
     /// The run pauses before this step of its script.
     pause_at: Option<usize>,
 }

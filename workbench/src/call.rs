@@ -90,6 +90,13 @@ struct Cache {
 thread_local! {
     static CACHE: RefCell<Cache> = RefCell::default();
     static WORK: Cell<u64> = const { Cell::new(0) };
+    static RECORDED: RefCell<Option<Vec<(u64, u64)>>> = const { RefCell::new(None) };
+}
+
+/// Runs `work`, and also returns the fingerprint and the fuel of each call that it has made.
+pub fn recorded<T>(work: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
+    RECORDED.set(Some(Vec::new()));
+    (work(), RECORDED.take().unwrap_or_default())
 }
 
 /// Returns the fuel of all calls on this thread. A call from the cache counts too, so that no verdict depends on the cache.
@@ -108,6 +115,7 @@ impl Call<'_> {
             reply
         });
         WORK.set(WORK.get().wrapping_add(reply.fuel));
+        RECORDED.with_borrow_mut(|calls| calls.iter_mut().for_each(|calls| calls.push((key, reply.fuel))));
         reply
     }
 

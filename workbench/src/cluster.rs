@@ -3,16 +3,20 @@
 use crate::call::{self, Call, Code, Input, Reply};
 use crate::command::{self, Show};
 use crate::data::{Disk, Message, State};
+use crate::description::AnyRule;
 use crate::handler::{self, Act, Budget, Handled, Sent};
 use crate::names::intern;
+use crate::program::Loaded;
 use crate::reply::{Action, Outcome};
+use crate::run_rules::{RunObserver, Stamp};
 use crate::{interpreter, limits};
 use consensus_engine::checker::cluster::history_events::HistoryEvent;
-use consensus_engine::checker::internal::{Observer, Rule, States, Step};
+use consensus_engine::checker::internal::{Observer, States, Step};
 use consensus_engine::erased::cluster::{self, Cluster};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{
-    Chooser, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
+    Chooser, ClientId, Command, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum,
+    Value, Variable, Wait,
 };
 use consensus_engine::simulation::World;
 use slab::Slab;
@@ -27,11 +31,15 @@ pub struct LastCall {
     /// The state before it; at a restart, the state before the crash.
     pub before: Option<Arc<State>>,
     pub message: Option<Arc<Message>>,
+    /// The stamp of the message.
+    pub stamp: Stamp,
+    /// The command, if it is a read.
+    pub read: Option<Command>,
 }
 
 /// A broken local rule.
 pub struct Breach {
-    pub rule: Rule,
+    pub rule: AnyRule,
     /// What has happened. Commands are written as programs see them.
     why: String,
 }
@@ -51,6 +59,14 @@ pub fn shows_log(world: &World, node: NodeId) -> bool {
     })
 }
 
+/// Returns whether a program has a handler for reads.
+pub fn answers_reads(program: Loaded, nodes: u8) -> bool {
+    let (code, read) = (program.code(), Command { client: ClientId(0), serial: 1, value: Value(0) });
+    let start = Call { nodes: nodes.into(), me: NodeId(0), input: Input::Start(&Disk::default()) };
+    let Outcome::Done(state, _) = &start.reply(code, &[]).outcome else { return false };
+    !code.idle && Call { input: Input::Read(state, read), ..start }.reply(code, &[]).handler == "onRead"
+}
+
 /// One node.
 #[derive(Clone, Default)]
 pub struct Member {
@@ -63,9 +79,21 @@ pub struct Member {
     writes: VecDeque<Arc<Disk>>,
     /// The number of its deliveries since it started.
     delivered: u64,
+    /// Whether a client has sent it a command since it started.
+    pub was_asked: bool,
 }
 
 impl Member {
+    /// Returns its state, or while it is down, its state before the crash.
+    pub fn last_state(&self) -> Option<&Arc<State>> {
+        self.state.as_ref().or(self.crashed_with.as_ref())
+    }
+
+    /// Returns whether it has a pending write.
+    pub fn is_writing(&self) -> bool {
+        !self.writes.is_empty()
+    }
+
     /// Returns the disk after all pending writes.
     pub fn written_disk(&self) -> &Arc<Disk> {
         self.writes.back().unwrap_or(&self.disk)
@@ -77,14 +105,16 @@ impl Member {
 pub struct Nodes {
     code: &'static Code,
     pub members: Vec<Member>,
-    pub messages: Slab<Sent>,
+    messages: Slab<(Sent, Stamp)>,
     pub last: Option<LastCall>,
-    /// The observer for the local rules, for as long as they apply.
-    observer: Option<Observer>,
+    /// The observers for the local rules, for as long as they apply.
+    observer: Option<(Observer, RunObserver)>,
     /// The first rule that was broken. The run goes on, so that its consequences can be seen.
     pub breach: Option<Arc<Breach>>,
     /// The fuel of all handlers so far.
     pub fuel: u64,
+    /// Whether a state or a message has had more than half of the size that is allowed.
+    pub has_large_data: bool,
     failure: Option<ProgramFailure>,
 }
 
@@ -96,9 +126,11 @@ impl Nodes {
             members: vec![Member::default(); nodes],
             messages: Slab::new(),
             last: None,
-            observer: (!code.description.rules.is_empty()).then(|| code.description.observer()),
+            observer: (!code.description.rules.is_empty())
+                .then(|| (code.description.observer(), RunObserver::new(nodes))),
             breach: None,
             fuel: 0,
+            has_large_data: false,
             failure: None,
         }
     }
@@ -117,7 +149,7 @@ impl Nodes {
     /// Judges the handler `call` by the local rules. `from` is the sender of its message.
     fn judge(&mut self, call: &LastCall, from: Option<NodeId>) {
         let Outcome::Done(_, actions) = &call.reply.outcome else { return };
-        let Some(mut observer) = self.observer.take() else { return };
+        let Some((mut observer, mut run_observer)) = self.observer.take() else { return };
         let event = |action: &Action| match *action {
             Action::Other(Effect::Observe(Fact::Accepts { position, ballot, command })) => {
                 Some(HistoryEvent::Accepts { position, ballot, command })
@@ -136,18 +168,33 @@ impl Nodes {
         };
         let description = &self.code.description;
         self.breach = description.rules.iter().find_map(|&rule| {
-            let act = observer.observe(rule, &step, self)?;
-            Some(Arc::new(Breach {
-                rule,
-                why: act.sentence(call.node, self.nodes(), &description.info, &command::write),
-            }))
+            let why = match rule {
+                AnyRule::Engine(rule) => observer.observe(rule, &step, self)?.sentence(
+                    call.node,
+                    self.nodes(),
+                    &description.info,
+                    &command::write,
+                ),
+                AnyRule::Run(rule) => run_observer.observe(rule, call, from, self)?,
+            };
+            Some(Arc::new(Breach { rule, why }))
         });
-        self.observer = self.breach.is_none().then_some(observer);
+        self.observer = self.breach.is_none().then_some((observer, run_observer));
+    }
+
+    /// Returns the program's word for an epoch.
+    pub fn epoch_word(&self) -> &'static str {
+        self.code.description.info.epoch_word()
     }
 
     /// Returns the message in `slot`.
     pub fn message(&self, slot: u32) -> &Message {
-        &self.messages[slot as usize].message
+        &self.sent(slot).message
+    }
+
+    /// Returns the message in `slot` with its budget.
+    pub fn sent(&self, slot: u32) -> &Sent {
+        &self.messages[slot as usize].0
     }
 
     /// Names a limit of the whole run that is exceeded.
@@ -167,7 +214,14 @@ impl Nodes {
         let member = &mut self.members[node.index()];
         match act {
             Act::Send(to, sent) => {
-                Effect::Send { to, kind: sent.message.kind, slot: self.messages.insert(sent) as u32 }
+                self.has_large_data |= sent.message.json.text.len() > limits::MESSAGE_BYTES / 2;
+                let epoch = member.state.as_ref().map_or(0, |state| state.view.epoch);
+                let past = self.observer.as_ref().map(|(_, observer)| observer.past(node));
+                Effect::Send {
+                    to,
+                    kind: sent.message.kind,
+                    slot: self.messages.insert((sent, Stamp { epoch, past })) as u32,
+                }
             }
             Act::Persist(disk) => {
                 member.writes.push_back(disk);
@@ -220,14 +274,16 @@ impl Cluster for Nodes {
         chooser: &mut dyn Chooser,
         out: &mut Vec<Effect>,
     ) {
+        self.members[node.index()].was_asked |= matches!(input, cluster::Input::Request(_));
         let member = &self.members[node.index()];
         let state = member.state.clone().unwrap_or_else(|| Arc::new(State::empty()));
-        let earlier = member.state.clone().or_else(|| member.crashed_with.clone());
+        let earlier = member.last_state().cloned();
+        let mut stamp = Stamp::default();
         let sent;
         let (input, budget) = match input {
             cluster::Input::Start => (Input::Start(&member.disk), Budget::FULL),
             cluster::Input::Message { from, slot } => {
-                sent = self.messages.remove(slot as usize);
+                (sent, stamp) = self.messages.remove(slot as usize);
                 (Input::Message(&state, from, &sent.message), sent.budget)
             }
             cluster::Input::Timer(timer) => (Input::Timer(&state, timer), Budget::FULL),
@@ -238,6 +294,7 @@ impl Cluster for Nodes {
             Input::Message(_, from, message) => (Some(from), Some(message.clone())),
             _ => (None, None),
         };
+        let read = if let Input::Read(_, command) = input { Some(command) } else { None };
         let call = Call { nodes: self.members.len(), me: node, input };
         let before = call::work();
         let Handled { reply, mut result } = handler::run(self.code, call, member.written_disk(), budget, chooser);
@@ -249,9 +306,11 @@ impl Cluster for Nodes {
             self.failure = Some(failure);
             (state, Vec::new())
         });
+        self.has_large_data |= state.json.text.len() > limits::STATE_BYTES / 2;
         self.members[node.index()].state = Some(state);
+        let last = LastCall { node, reply, before: earlier, message, stamp, read };
+        self.observer.iter_mut().for_each(|(_, observer)| observer.note_call(&last));
         out.extend(acts.into_iter().map(|act| self.effect(node, act)));
-        let last = LastCall { node, reply, before: earlier, message };
         if self.failure.is_none() {
             self.judge(&last, from);
         }
@@ -261,10 +320,14 @@ impl Cluster for Nodes {
     fn written(&mut self, node: NodeId) {
         let member = &mut self.members[node.index()];
         member.disk = member.writes.pop_front().expect("a write under way");
+        if member.writes.is_empty() {
+            self.observer.iter_mut().for_each(|(_, observer)| observer.note_written(node));
+        }
     }
 
     fn crash(&mut self, node: NodeId) {
         let member = &mut self.members[node.index()];
+        self.observer.iter_mut().for_each(|(_, observer)| observer.note_crash(node));
         *member = Member { disk: member.disk.clone(), crashed_with: member.state.take(), ..Member::default() };
     }
 

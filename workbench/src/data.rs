@@ -67,16 +67,32 @@ fn plain(value: &Value) -> String {
 }
 
 /// The state of a node, and what it shows.
-#[derive(Debug, Hash)]
+#[derive(Debug)]
 pub struct State {
     pub json: Json,
     pub view: View,
+    /// The fingerprints of the name and the value of each field.
+    pub fields: Vec<(u64, u64)>,
+    print: u64,
 }
 
 impl State {
+    /// Creates a state from its value, the text of that value, and its view.
+    pub fn new(value: &Value, json: Json, view: View) -> State {
+        let fields = value.as_object().into_iter().flatten();
+        let fields = fields.map(|(name, value)| (fingerprint::of(name), fingerprint::of(value))).collect();
+        State { print: fingerprint::of(&(&json, &view)), json, view, fields }
+    }
+
     /// Returns the state of a node that has failed to start.
     pub fn empty() -> State {
-        State { json: Json { text: "{}".to_owned(), print: 0 }, view: View::default() }
+        State::new(&Value::Null, Json { text: "{}".to_owned(), print: 0 }, View::default())
+    }
+}
+
+impl Hash for State {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        hasher.write_u64(self.print);
     }
 }
 

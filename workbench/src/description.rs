@@ -2,6 +2,7 @@
 
 use crate::limits;
 use crate::names::truncated;
+use crate::run_rules::RunRule;
 use consensus_engine::checker::internal::{Observer, Rule};
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Name::{self, *};
@@ -31,11 +32,28 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("catch-up", Purpose::CatchUp),
 ];
 
-/// Returns the local rules that a contract can name.
-pub fn known_rules() -> impl Iterator<Item = Rule> {
-    [Rule::CommitsAreDurable, Rule::CommittedEntriesStay, Rule::DecisionsAreChosen]
-        .into_iter()
-        .chain(Rule::RAFT_COMMITS)
+/// A local rule that a contract can name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum AnyRule {
+    /// It judges runs and walks.
+    Engine(Rule),
+    Run(RunRule),
+}
+
+impl AnyRule {
+    /// Returns all of them.
+    pub fn all() -> impl Iterator<Item = AnyRule> {
+        let general = [Rule::CommitsAreDurable, Rule::CommittedEntriesStay, Rule::DecisionsAreChosen];
+        general.into_iter().chain(Rule::RAFT_COMMITS).map(AnyRule::Engine).chain(RunRule::ALL.map(AnyRule::Run))
+    }
+
+    /// Returns its name in contracts and verdicts.
+    pub fn name(self) -> &'static str {
+        match self {
+            AnyRule::Engine(rule) => rule.name(),
+            AnyRule::Run(rule) => rule.name(),
+        }
+    }
 }
 
 const CONTRACT: &[&str] = &["problem", "promises", "restarts", "needs", "deadline_ms", "rules"];
@@ -53,7 +71,7 @@ pub struct Description {
     pub learning: Vec<u8>,
     pub timers: Vec<&'static str>,
     /// The local rules. Only a contract from outside the program has some.
-    pub rules: Vec<Rule>,
+    pub rules: Vec<AnyRule>,
 }
 
 impl Description {
@@ -167,10 +185,12 @@ fn read_contract(object: &Object<'_>) -> Result<ProtocolInfo, String> {
 }
 
 /// Reads the local rules. One that says nothing about this problem is refused.
-fn rules(object: &Object<'_>, problem: Problem) -> Result<Vec<Rule>, String> {
-    let fits =
-        |rule| problem == if rule == Rule::DecisionsAreChosen { Problem::Consensus } else { Problem::Replication };
-    let known: Vec<(&str, Rule)> = known_rules().filter(|rule| fits(*rule)).map(|rule| (rule.name(), rule)).collect();
+fn rules(object: &Object<'_>, problem: Problem) -> Result<Vec<AnyRule>, String> {
+    let is_of_consensus =
+        |rule| matches!(rule, AnyRule::Engine(Rule::DecisionsAreChosen) | AnyRule::Run(RunRule::ChosenValuesStay));
+    let fits = |rule| problem == if is_of_consensus(rule) { Problem::Consensus } else { Problem::Replication };
+    let known: Vec<(&str, AnyRule)> =
+        AnyRule::all().filter(|rule| fits(*rule)).map(|rule| (rule.name(), rule)).collect();
     let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
     let expected = match names[..] {
         [] => "an empty array, because this problem has no rules".to_owned(),

@@ -167,7 +167,7 @@ impl ErasedProtocol for Handlers {
             let state = member.state.clone().map(|state| self.states.put(state));
             adopted.nodes.push((state, self.disks.put(member.written_disk().clone())));
         }
-        adopted.messages = slots.iter().map(|slot| self.messages.put(nodes.messages[*slot as usize].clone())).collect();
+        adopted.messages = slots.iter().map(|slot| self.messages.put(nodes.sent(*slot).clone())).collect();
         Some(adopted)
     }
 }

@@ -8,10 +8,10 @@
 //! - `interpreter`: the interface to the host; `description`: what a program declares; `program`: loading it;
 //! - `data`, `command`, `view`: states, disks, messages and commands, and what a state shows;
 //! - `call`, `reply`, `handler`: one call of the interpreter, its validation, and one handler within its limits;
-//! - `cluster`, `handlers`: the program in a run, and in a search; `activity`: what a handler did.
+//! - `cluster`, `handlers`: the program in a run, and in a search; `run_rules`: rules of runs; `activity`: what a handler did.
 //!
 //! Grading:
-//! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `random_runs`: random faults;
+//! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `adversary`: the random runs;
 //! - `attempt`: one run and its judgement; `exploration`: one search; `walks`: the random walks;
 //! - `stages`: all of them in order;
 //! - `schedule`, `shrinking`: a failing run as moves, and with fewer of them;
@@ -23,6 +23,7 @@
 #![deny(clippy::disallowed_types, clippy::float_arithmetic)]
 
 mod activity;
+mod adversary;
 mod attempt;
 mod call;
 mod cluster;
@@ -40,8 +41,8 @@ mod names;
 mod plan;
 mod program;
 mod progress;
-mod random_runs;
 mod reply;
+mod run_rules;
 mod schedule;
 mod shrinking;
 mod stages;
@@ -67,3 +68,9 @@ pub use stages::Scope;
 pub use steps::{count_steps, is_step};
 pub use trial::{Progress, Trial, TrialOptions, opening};
 pub use verdict::{Failure, Stage, Verdict};
+
+/// What the other crates of the playground need. It is not offered to programs, and can change with any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::activity::answers_to_reads;
+}

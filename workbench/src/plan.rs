@@ -1,7 +1,7 @@
 //! The runs, searches and walks that test one program: those of an exercise, or the usual ones for its problem.
 
+use crate::adversary::Powers;
 use crate::program::Loaded;
-use crate::random_runs::RandomRuns;
 use crate::walks::PlannedWalks;
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::erased::AnyProtocol;
@@ -36,12 +36,12 @@ pub struct Plan {
     /// The run that is shown first.
     pub scenario: Scenario,
     pub runs: Vec<Scenario>,
-    pub random: Option<RandomRuns>,
+    pub random: Option<Powers>,
     pub searches: Vec<PlannedSearch>,
     pub walks: Option<PlannedWalks>,
     /// The bound on the events of each run.
     pub events: u64,
-    /// The bound on the fuel of all runs together, of each search, and of all walks together.
+    /// The bound on the fuel of all fixed runs together, of each search, and of all walks together.
     pub work: u64,
 }
 
@@ -63,11 +63,6 @@ impl Plan {
         for (at, json) in elements(&object, "runs")?.iter().enumerate() {
             plan.runs.push(base.with(Some(json), &Path::Index(&object.path_of("runs"), at))?);
         }
-        if let Some(json) = object.get("random") {
-            let path = object.path_of("random");
-            let scenario = base.with(json.get("scenario"), &Path::Field(&path, "scenario"))?;
-            plan.random = Some(RandomRuns::read(json, &path, scenario)?);
-        }
         for (at, json) in elements(&object, "searches")?.iter().enumerate() {
             plan.searches.push(search(json, &Path::Index(&object.path_of("searches"), at), &base)?);
         }
@@ -75,7 +70,19 @@ impl Plan {
             plan.walks =
                 Some(PlannedWalks::read(json, &object.path_of("walks"), &plan.scenario, program.description())?);
         }
+        if let Some(json) = object.get("random") {
+            let path = object.path_of("random");
+            let scenario = base.with(json.get("scenario"), &Path::Field(&path, "scenario"))?;
+            plan.random = Some(Powers::read(json, &path, scenario, program, &plan)?);
+        }
         Ok(plan)
+    }
+
+    /// Returns the size of the cluster in the scenario, and in each fixed run, search and walk.
+    pub fn sizes(&self) -> impl Iterator<Item = u8> {
+        let scenarios = self.runs.iter().chain(self.searches.iter().map(|search| &search.scenario));
+        let fixed = scenarios.chain([&self.scenario]).map(|scenario| scenario.nodes);
+        fixed.chain(self.walks.iter().flat_map(PlannedWalks::sizes))
     }
 
     /// Returns the plan for a program without an exercise.
@@ -88,8 +95,8 @@ impl Plan {
                 {{"at_ms": 510, "do": "propose", "node": {second}, "value": "y"}}]"#
         );
         let (clients, requests) = match protocol.problem {
-            Problem::Consensus => ("null", 2),
-            _ => (r#"{"count": 2, "operations": 3, "think_ms": 300, "timeout_ms": 500, "asks_all": true}"#, 0),
+            Problem::Consensus => ("null", 4),
+            _ => (r#"{"count": 2, "operations": 3, "think_ms": 300, "timeout_ms": 500, "asks_all": true}"#, 12),
         };
         let down = if protocol.liveness_condition == LivenessCondition::AllNodes { 0 } else { last / 2 };
         let stop = 2 * protocol.liveness_bound.0 + 1_000;
@@ -107,9 +114,9 @@ impl Plan {
             r#"{{"scenario": {{"nodes": {nodes}, "network": {{"model": "partially-synchronous"}}, "clients": {clients},
                     "script": {script}, "stop": {{"at_ms": {stop}}}}},
                 "runs": [{{"title": "No faults"}}],
-                "random": {{"seeds": 100, "requests": {requests}, "down": {down},
+                "random": {{"seeds": 30, "requests": {requests}, "down": {down},
                     "faults": ["crash", "pause", "partition", "cut", "drop", "duplicate", "delay"],
-                    "scenario": {{"disk": {{"max_us": 20000}},
+                    "scenario": {{"script": null, "clients": {{"timeout_ms": 500, "asks_all": true}}, "disk": {{"max_us": 20000}},
                         "network": {{"model": "partially-synchronous", "gst_ms": 2000, "loss": 0.1, "duplication": 0.1}}}}}},
                 "searches": [{}], "walks": {{"count": 200}}, "events": {}}}"#,
             searches.join(","),

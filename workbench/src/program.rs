@@ -29,6 +29,10 @@ pub struct Loaded {
 }
 
 impl Loaded {
+    pub(crate) fn code(&self) -> &'static Code {
+        self.code
+    }
+
     pub(crate) fn description(&self) -> &'static Description {
         &self.code.description
     }

@@ -1,9 +1,19 @@
-//! The sentence about progress that a run owes at its end.
+//! The progress that a run owes at its end: its deadline, and the sentence about it.
 
 use crate::cluster::Nodes;
-use consensus_engine::properties::Status;
+use consensus_engine::properties::{Name, Status};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::World;
+
+/// Each command after this many adds to the deadline of a random run, because a program may handle one after the other.
+const FREE_COMMANDS: u64 = 3;
+const COMMAND_MS: u64 = 500;
+
+/// Returns the time after the last fault of a random run within which progress is due.
+pub fn deadline_ms(world: &World) -> u64 {
+    let commands = world.clients().history().len() as u64;
+    world.scenario().protocol.liveness_bound.0 + COMMAND_MS * commands.saturating_sub(FREE_COMMANDS)
+}
 
 /// Returns the first violated property that demands progress, and a sentence about it without a full stop.
 pub fn missing_progress(world: &World) -> Option<(&'static str, String)> {
@@ -11,6 +21,11 @@ pub fn missing_progress(world: &World) -> Option<(&'static str, String)> {
         Status::Violated { why, .. } if property.liveness => Some((property.name, why)),
         _ => None,
     })?;
+    // A node need not write down a proposal, and a client that has its answer does not ask again.
+    let is_asked = Nodes::of(world).is_none_or(|nodes| nodes.members.iter().any(|member| member.was_asked));
+    if name == Name::Termination.text() && !is_asked {
+        return None;
+    }
     let why = why.trim_end_matches('.');
     let sentence = match uncommitted(world) {
         Some(cause) => {

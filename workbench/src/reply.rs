@@ -83,7 +83,7 @@ impl Reader<'_> {
         let json = Json::new(&answer["state"], "the state", limits::STATE_BYTES).map_err(failure)?;
         let view = View::read(answer["show"].clone(), self.nodes).map_err(failure)?;
         actions.extend(view.facts(self.before).into_iter().map(|fact| Action::Other(Effect::Observe(fact))));
-        Ok(Outcome::Done(Arc::new(State { json, view }), actions))
+        Ok(Outcome::Done(Arc::new(State::new(&answer["state"], json, view)), actions))
     }
 
     fn action(&self, effect: &Value) -> Result<Action, String> {

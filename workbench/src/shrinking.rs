@@ -1,12 +1,13 @@
 //! Shrinks a failing run before it is shown, one candidate at a time.
 //!
 //! A run that violates safety needs no times, so single steps are removed from it. A run that lacks progress needs its times,
-//! so a random one only loses faults and clients. A run that misses a goal ends where the goal is lost.
+//! so a random one only loses faults and clients, round after round. A run that misses a goal ends where the goal is lost.
 
 use crate::attempt::{Attempt, Finding, GOAL, Kind, Violation, is_unsafe, violation};
 use crate::cluster::Nodes;
-use crate::description::known_rules;
+use crate::description::AnyRule;
 use crate::goal::lost_at;
+use crate::progress::deadline_ms;
 use crate::schedule::{self, Player, Schedule};
 use consensus_engine::checker::internal::{Pass, Shrinker, halvings};
 use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};
@@ -16,21 +17,28 @@ use consensus_engine::swarm::Minimizer;
 /// Up to this many moves are removed at every index. Longer ranges do not overlap.
 const FINE: usize = 4;
 
+/// The time for which a run without progress is shown after its deadline.
+const AFTER_DEADLINE_MS: u64 = 100;
+
 /// The bound on the fuel for shrinking a failure: about 150,000 small handlers.
 pub const WORK: u64 = 4_000_000_000;
 
 /// The shrinking of one failure.
 pub struct Shrinking {
     /// The shortest failure so far.
-    pub finding: Finding,
+    finding: Finding,
     method: Method,
     /// The bound on the events of a run.
     events: u64,
+    /// The number of steps at the end of a random run that end its faults, and the time of its last fault.
+    kept: usize,
+    stable_since: u64,
 }
 
 enum Method {
     Moves(Schedule, Shrinker<()>),
-    Faults(Box<Minimizer>, Option<Box<Attempt>>),
+    /// Also has the length of the script at the start of this round.
+    Faults(Box<Minimizer>, usize, Option<Box<Attempt>>),
     Done,
 }
 
@@ -42,7 +50,8 @@ fn fine_passes() -> impl Iterator<Item = Pass<()>> {
 impl Shrinking {
     /// Begins with the failure of the run `world`. If that is a random run, the last `kept` steps of its script end its faults.
     pub fn new(finding: Finding, world: &World, kept: Option<usize>, events: u64) -> Shrinking {
-        let mut shrinking = Shrinking { finding, method: Method::Done, events };
+        let (method, stable_since) = (Method::Done, world.stable_since());
+        let mut shrinking = Shrinking { finding, method, events, kept: kept.unwrap_or(0), stable_since };
         // A flood of messages takes seconds, and the bound would allow only a few candidates.
         if Nodes::of(world).is_some_and(|nodes| nodes.fuel > WORK / 8) {
             return shrinking;
@@ -52,12 +61,8 @@ impl Shrinking {
         if let Some(moves) = moves.and_then(|moves| shrinking.try_moves(&moves, usize::MAX)) {
             let coarse = halvings(moves.len() / 2).filter(|width| *width > FINE).map(|width| Pass::forward((), width));
             shrinking.method = Method::Moves(moves, Shrinker::new(coarse.chain(fine_passes())));
-        } else if let (Some(kept), Kind::Safety | Kind::Progress) = (kept, kind) {
-            let mut scenario = Scenario::clone(world.scenario());
-            scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-            shrinking.method = Method::Faults(Box::new(Minimizer::new(scenario, kept)), None);
-        } else if let Some(finding) = until_goal_is_lost(world, events) {
-            shrinking.finding = finding;
+        } else if kept.is_some() && (kind != Kind::Other || lost_at(world).is_some()) {
+            shrinking.method = shrinking.begin_round();
         }
         shrinking
     }
@@ -66,7 +71,7 @@ impl Shrinking {
     pub fn step(&mut self) -> bool {
         self.method = match std::mem::replace(&mut self.method, Method::Done) {
             Method::Moves(moves, shrinker) => self.remove_moves(moves, shrinker),
-            Method::Faults(minimizer, attempt) => self.remove_faults(minimizer, attempt),
+            Method::Faults(minimizer, length, attempt) => self.remove_faults(minimizer, length, attempt),
             Method::Done => Method::Done,
         };
         !matches!(self.method, Method::Done)
@@ -97,30 +102,65 @@ impl Shrinking {
 
     /// Returns whether a failure may replace the present one. A broken rule may replace a violation, because it comes earlier.
     fn is_same(&self, property: &str, line: Option<u32>) -> bool {
-        let is_rule = |property: &str| known_rules().any(|rule| rule.name() == property);
+        let is_rule = |property: &str| AnyRule::all().any(|rule| rule.name() == property);
         let present = &self.finding;
         (property, line) == (present.property, present.line)
             || is_rule(property) && !is_rule(present.property) && present.line.is_none()
     }
 
-    fn remove_faults(&mut self, mut minimizer: Box<Minimizer>, attempt: Option<Box<Attempt>>) -> Method {
+    fn begin_round(&self) -> Method {
+        let scenario = self.finding.recording.scenario.clone();
+        let length = scenario.script.len();
+        Method::Faults(Box::new(Minimizer::new(scenario, self.kept)), length, None)
+    }
+
+    fn remove_faults(&mut self, mut minimizer: Box<Minimizer>, length: usize, attempt: Option<Box<Attempt>>) -> Method {
         let Some(mut attempt) = attempt else {
-            let next = minimizer
-                .candidate()
-                .and_then(|scenario| Attempt::new(Recording::new(scenario), self.events, None).ok());
-            return next.map_or(Method::Done, |attempt| Method::Faults(minimizer, Some(Box::new(attempt))));
+            let candidate = minimizer.candidate();
+            return match candidate.and_then(|scenario| Attempt::new(Recording::new(scenario), self.events, None).ok()) {
+                Some(attempt) => Method::Faults(minimizer, length, Some(Box::new(attempt))),
+                None if self.finding.recording.scenario.script.len() < length => self.begin_round(),
+                None => Method::Done,
+            };
         };
         if attempt.step() {
-            return Method::Faults(minimizer, Some(attempt));
+            return Method::Faults(minimizer, length, Some(attempt));
         }
+        // A step that waits for a message can now strike later, and a goal is not owed so soon after a fault.
+        let is_fair = self.finding.property != GOAL || attempt.world.stable_since() <= self.stable_since;
         let present = (self.finding.property, self.finding.line);
-        let same = attempt.finding().filter(|finding| (finding.property, finding.line) == present);
+        let same = attempt.finding().filter(|finding| is_fair && (finding.property, finding.line) == present);
         minimizer.record(same.as_ref().map(|finding| finding.recording.scenario.clone()));
         if let Some(finding) = same {
             self.finding = finding;
         }
-        Method::Faults(minimizer, None)
+        Method::Faults(minimizer, length, None)
     }
+
+    /// Returns the shortest failure so far. One that loses a goal ends there, and one that lacks progress at its deadline.
+    pub fn finish(self) -> Finding {
+        let Shrinking { finding, events, .. } = self;
+        let shorter = || {
+            let mut attempt = Attempt::new(finding.recording.clone(), events, None).ok()?;
+            while attempt.step() {}
+            match finding.kind {
+                Kind::Progress => until_deadline(&attempt.world, events).filter(|it| it.property == finding.property),
+                _ => until_goal_is_lost(&attempt.world, events),
+            }
+        };
+        (finding.kind == Kind::Progress || finding.property == GOAL).then(shorter).flatten().unwrap_or(finding)
+    }
+}
+
+/// Returns the failure of the same run if it ends soon after its deadline, which spares the reader many heartbeats.
+fn until_deadline(world: &World, events: u64) -> Option<Finding> {
+    let mut scenario = Scenario::clone(world.scenario());
+    scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
+    let last_step = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
+    let stable_us = world.stable_since().max(scenario.network.gst_us).max(last_step);
+    let at_us = (stable_us / 1000 + deadline_ms(world) + AFTER_DEADLINE_MS) * 1000;
+    scenario.stop = Stop { at_us: Some(at_us), ..scenario.stop };
+    Attempt::finish(Recording::new(scenario), events).filter(|_| at_us < world.now())
 }
 
 /// Returns the failure of the same run if its `expect` step comes in the millisecond after the goal is lost.

@@ -1,17 +1,18 @@
 //! The stages of a trial, step by step: the run that failed last time, the fixed runs, the random runs, the searches and the
 //! random walks. A failure is shrunk before it becomes the verdict.
 
+use crate::adversary::{Adversary, Suspect, Turn};
 use crate::attempt::{Attempt, EFFORT, Finding, SCRIPT};
 use crate::call;
 use crate::exploration::Exploration;
 use crate::plan::Plan;
 use crate::shrinking::{self, Shrinking};
-use crate::transcript;
+use crate::transcript::Transcript;
 use crate::verdict::{Failure, Stage, Verdict};
 use consensus_engine::checker::cluster::Counterexample;
 use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
-use consensus_engine::scenario::{Recording, link};
+use consensus_engine::scenario::{Recording, bounds, link};
 
 /// The parts of a plan that a trial runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -47,6 +48,7 @@ pub fn fail<'a>(verdict: &'a mut Verdict, stage: Stage, property: &'static str, 
         event: None,
         shortest: false,
         steps: Vec::new(),
+        times_ms: Vec::new(),
         wrong_step: None,
     };
     verdict.failure.insert(failure)
@@ -57,7 +59,8 @@ fn fail_with<'a>(verdict: &'a mut Verdict, stage: Stage, finding: &Finding) -> &
     let failure = fail(verdict, stage, finding.property, &finding.sentence);
     (failure.line, failure.event, failure.link) =
         (finding.line, Some(finding.events), link::encode(&finding.recording).ok());
-    (failure.steps, failure.wrong_step) = transcript::of(finding);
+    Transcript { steps: failure.steps, times_ms: failure.times_ms, wrong_step: failure.wrong_step } =
+        Transcript::of(finding);
     failure
 }
 
@@ -83,8 +86,9 @@ pub struct Running {
     /// The number of tasks of this stage that have begun.
     begun: usize,
     task: Option<Task>,
-    /// The fuel of the runs so far, of the shrinking, of the present search, or of the walks.
+    /// The fuel of the fixed runs so far, of the present random run, of the shrinking, of the present search, or of the walks.
     work: u64,
+    adversary: Option<Adversary>,
     /// The number of steps that end the faults of the present random run.
     kept: usize,
 }
@@ -97,7 +101,8 @@ impl Running {
             Scope::Faults => (plan.searches, plan.walks) = (Vec::new(), None),
             Scope::Check => (plan.runs, plan.random) = (Vec::new(), None),
         }
-        Running { plan, scope, stage: Stage::First, begun: 0, task: first.map(Task::run), work: 0, kept: 0 }
+        let (adversary, task) = (plan.random.take().map(Adversary::new), first.map(Task::run));
+        Running { plan, scope, stage: Stage::First, begun: 0, task, work: 0, adversary, kept: 0 }
     }
 
     /// Returns the number of distinct states of the present search.
@@ -141,11 +146,7 @@ impl Running {
         let mut pause_at = None;
         let scenario = match self.stage {
             Stage::Runs => self.plan.runs.get(self.begun).cloned(),
-            Stage::Random => self.plan.random.as_ref().filter(|runs| (self.begun as u64) < runs.seeds).map(|runs| {
-                let (scenario, kept) = runs.generate(self.begun as u64 + 1);
-                self.kept = kept;
-                scenario
-            }),
+            Stage::Random => return self.consult_adversary(verdict),
             Stage::Search => {
                 let Some(planned) = self.plan.searches.get(self.begun) else { return Ok(self.end_stage(verdict)) };
                 (self.work, pause_at) = (0, planned.after_steps);
@@ -171,6 +172,25 @@ impl Running {
         Ok(true)
     }
 
+    /// Lets the adversary take a step, and begins to judge a run that it suspects.
+    fn consult_adversary(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
+        let Some(adversary) = &mut self.adversary else { return Ok(self.end_stage(verdict)) };
+        let (runs, events) = (adversary.runs(), adversary.events);
+        let turn = adversary.step()?;
+        verdict.runs += adversary.runs() - runs;
+        verdict.events += adversary.events - events;
+        match turn {
+            Turn::Continues => {}
+            Turn::Suspects(suspect) => {
+                let Suspect { scenario, kept, events } = *suspect;
+                (self.task, self.kept) = (Some(Task::run(Attempt::new(Recording::new(scenario), events, None)?)), kept);
+                self.work = 0;
+            }
+            Turn::Ends => return Ok(self.end_stage(verdict)),
+        }
+        Ok(true)
+    }
+
     fn end_stage(&mut self, verdict: &mut Verdict) -> bool {
         match self.stage {
             Stage::Load | Stage::First => {
@@ -183,19 +203,18 @@ impl Running {
                 self.enter(Stage::Random);
             }
             Stage::Random => {
-                verdict.checked.extend(self.plan.random.as_ref().map(|runs| runs.sentence()));
+                verdict.checked.extend(self.adversary.take().map(|adversary| adversary.sentence()));
                 self.enter(Stage::Search);
             }
             Stage::Search => self.enter(Stage::Walks),
             Stage::Walks | Stage::Minimize => {
                 let result = match self.scope {
                     _ if verdict.checked.is_empty() => "Nothing was tried: the exercise has no such test.",
-                    Scope::Grade => "Passed.",
+                    Scope::Grade => "Passed. These tests found no failure, which does not prove that there is none.",
                     Scope::Faults => "No run has failed.",
                     Scope::Check => "No search has found a failure.",
                 };
-                let limit = if verdict.incomplete { " Not every test ran to its end." } else { "" };
-                verdict.sentence = format!("{result}{limit} {}", verdict.checked.join(" ")).trim_end().to_owned();
+                verdict.sentence = format!("{result} {}", verdict.checked.join(" ")).trim_end().to_owned();
                 return false;
             }
         }
@@ -209,7 +228,7 @@ impl Running {
             Some(Task::Search(search)) => Ok(self.end_search(&search, verdict)),
             Some(Task::Walks(walks)) => Ok(self.end_walks(&walks, verdict)),
             Some(Task::Shrink(stage, shrinking)) => {
-                let mut finding = shrinking.finding;
+                let mut finding = shrinking.finish();
                 let title = &finding.recording.scenario.title;
                 if stage == Stage::Runs && !title.is_empty() {
                     finding.sentence = format!("In the run “{title}”: {}", finding.sentence);
@@ -254,7 +273,12 @@ impl Running {
 
     fn shrink(&mut self, finding: Finding, attempt: &Attempt) {
         let kept = (self.stage == Stage::Random).then_some(self.kept);
-        let shrinking = Shrinking::new(finding, &attempt.world, kept, self.plan.events);
+        let shrinking = Shrinking::new(
+            finding,
+            &attempt.world,
+            kept,
+            attempt.most_events.max(self.plan.events).min(bounds::EVENTS),
+        );
         (self.task, self.work) = (Some(Task::Shrink(self.stage, Box::new(shrinking))), 0);
         self.enter(Stage::Minimize);
     }

@@ -47,6 +47,8 @@ pub struct Failure {
     pub shortest: bool,
     /// The steps of the run in words, with the fields of its messages.
     pub steps: Vec<String>,
+    /// The time of each step in milliseconds. It is empty under the manual scheduler, where times mean nothing.
+    pub times_ms: Vec<u64>,
     /// The number of the step at which things went wrong, from 1. A lack of progress has no such step.
     pub wrong_step: Option<u32>,
 }
@@ -85,10 +87,13 @@ impl Verdict {
             "passed": self.passed(), "sentence": self.sentence, "checked": self.checked, "runs": self.runs,
             "events": self.events, "states": self.states, "walks": self.walks, "incomplete": self.incomplete,
         });
-        if let Some(Failure { stage, property, line, link, event, shortest, steps, wrong_step }) = &self.failure {
+        if let Some(Failure { stage, property, line, link, event, shortest, steps, times_ms, wrong_step }) =
+            &self.failure
+        {
             let more = json!({
                 "stage": stage.word(), "property": property, "line": line, "link": link, "event": event,
                 "shortest": shortest, "steps": steps, "wrongStep": wrong_step,
+                "timesMs": (!times_ms.is_empty()).then_some(times_ms),
             });
             for (name, value) in more.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
                 json[name] = value.clone();

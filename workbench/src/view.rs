@@ -90,6 +90,11 @@ impl View {
         }
     }
 
+    /// Returns the epoch of the last entry and the length of the log, by which logs are compared.
+    pub fn end(&self) -> (Option<u64>, usize) {
+        (self.log.last().map(|entry| entry.epoch), self.log.len())
+    }
+
     /// Returns the entry at `position`, from 1.
     pub fn entry(&self, position: u64) -> Option<LogEntry> {
         self.log.get(usize::try_from(position.checked_sub(1)?).ok()?).copied()

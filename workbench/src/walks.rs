@@ -1,12 +1,22 @@
 //! The random walks of a trial: the engine takes them, and the contract's local rules judge them as they judge a run.
 
-use crate::description::Description;
+use crate::description::{AnyRule, Description};
 use consensus_engine::checker::internal::BuiltInRule;
 use consensus_engine::checker::walks::{Outcome, Plan, Walks};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::scenario::fields::Object;
 use consensus_engine::scenario::json::{Path, unsigned};
 use serde_json::Value;
+use std::ops::RangeInclusive;
+
+/// Reads the field `nodes` of the walks or the random runs.
+pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, String> {
+    object.given("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
+        let [least, most] = &json.as_array()?[..] else { return None };
+        let least = unsigned(least, 1, 25)?;
+        Some(least as u8..=unsigned(most, least, 25)? as u8)
+    })
+}
 
 /// The walks of an exercise.
 pub struct PlannedWalks {
@@ -23,22 +33,25 @@ impl PlannedWalks {
         description: &Description,
     ) -> Result<PlannedWalks, String> {
         let object = Object::open(json, path, "walks", &["count", "steps", "nodes", "seed"])?;
-        let sizes = object.given("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
-            let [least, most] = &json.as_array()?[..] else { return None };
-            let least = unsigned(least, 1, 25)?;
-            Some(least as u8..=unsigned(most, least, 25)? as u8)
-        })?;
+        let sizes = cluster_sizes(&object)?;
         let mut plan = Plan::default();
         plan.walks = object.required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
         plan.steps = object.integer("steps", "a number", 1, 2_000)?.unwrap_or(100) as u32;
         plan.seed = object.integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
         plan.nodes = sizes.unwrap_or(scenario.nodes..=scenario.nodes);
         for rule in &description.rules {
-            plan.add_rule(BuiltInRule(*rule, description.observer()));
+            if let AnyRule::Engine(rule) = rule {
+                plan.add_rule(BuiltInRule(*rule, description.observer()));
+            }
         }
         let planned = PlannedWalks { scenario: Scenario { title: String::new(), ..scenario.clone() }, plan };
         planned.begin().map_err(|sentence| format!("{path}: {sentence}"))?;
         Ok(planned)
+    }
+
+    /// Returns the sizes of their clusters.
+    pub fn sizes(&self) -> RangeInclusive<u8> {
+        self.plan.nodes.clone()
     }
 
     /// Begins the walks. An error is one sentence.

@@ -46,7 +46,7 @@ use crate::erased::cluster::{Cluster, Input};
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::protocol::pseudocode::AppliedRule;
 use crate::protocol::*;
-use crate::scenario::{Action, Condition, Intervention, Model, Scenario};
+use crate::scenario::{Action, Condition, Intervention, Model, Scenario, Step};
 use adversary::AdversaryScheduler;
 use lapses::Lapses;
 use lying::Lying;
@@ -412,6 +412,12 @@ impl World {
     /// Whether steps of the script are still to come or under way.
     pub fn scripted(&self) -> bool {
         !self.script.done(&self.scenario)
+    }
+
+    /// Adds a step to the script. A run that has ended for lack of events goes on.
+    pub(crate) fn append_step(&mut self, step: Step) {
+        Arc::make_mut(&mut self.scenario).script.push(step);
+        self.ended.take_if(|ended| *ended == EndReason::Idle);
     }
 
     /// Replaces the interventions that are not executed yet. Only for the timeline.

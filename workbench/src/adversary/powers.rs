@@ -1,0 +1,231 @@
+//! What an exercise allows its adversary to do: the field `random`, and what the other tests of the file take for granted.
+
+use super::draw::{Odds, one_of};
+use crate::cluster::answers_reads;
+use crate::description::Description;
+use crate::plan::Plan;
+use crate::program::Loaded;
+use crate::walks::cluster_sizes;
+use consensus_engine::properties::Name;
+use consensus_engine::protocol::{LivenessCondition, Problem};
+use consensus_engine::scenario::fields::{Object, list, pick};
+use consensus_engine::scenario::json::{Path, unsigned};
+use consensus_engine::scenario::{
+    Clients, Condition, Links, Model, Scenario, Scheduler, StateMachine, Stop, Verb, bounds,
+};
+use consensus_engine::simulation::Random;
+use serde_json::Value;
+
+const FIELDS: &[&str] =
+    &["seeds", "scenario", "nodes", "faults", "most_faults", "until_ms", "requests", "down", "goal", "stays"];
+
+/// The end of the faults in an exercise that names times, unless it gives `until_ms`.
+const UNTIL_MS: u64 = 2_000;
+const MOST_REQUESTS: u64 = 100;
+
+/// What `"clients": {}` means in a scenario.
+const NO_CLIENTS: Clients = Clients {
+    count: 0,
+    operations: 0,
+    state_machine: StateMachine::Log,
+    think_us: 100_000,
+    timeout_us: 1_000_000,
+    partitioned: false,
+    asks_all: false,
+};
+
+/// A kind of fault.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Fault {
+    Crash,
+    Pause,
+    Partition,
+    Cut,
+    Drop,
+    Duplicate,
+    Delay,
+}
+
+/// In the order of the enum.
+const FAULTS: &[(&str, Fault)] = &[
+    ("crash", Fault::Crash),
+    ("pause", Fault::Pause),
+    ("partition", Fault::Partition),
+    ("cut", Fault::Cut),
+    ("drop", Fault::Drop),
+    ("duplicate", Fault::Duplicate),
+    ("delay", Fault::Delay),
+];
+
+/// The limits of the random runs of an exercise.
+#[derive(Clone)]
+pub struct Powers {
+    /// The amount of testing.
+    pub seeds: u64,
+    /// Timed runs have the script and the clients of this scenario, and at most its losses and its slowness of the disk.
+    pub scenario: Scenario,
+    pub description: &'static Description,
+    /// The sizes of the cluster, ascending.
+    pub sizes: Vec<u8>,
+    faults: Vec<Fault>,
+    pub most_faults: u64,
+    /// The bound on the events of a usual run.
+    pub events: u64,
+    /// The time at which all faults end. Without it, the adversary chooses.
+    pub until_ms: Option<u64>,
+    /// The most commands in addition to those of the scenario.
+    pub requests: u64,
+    /// The most nodes that stay crashed.
+    down: u64,
+    /// What must hold at the end of a timed run.
+    pub goal: Option<Condition>,
+    /// What must hold at every moment after the deadline.
+    pub stays: Option<Condition>,
+    /// Whether safety must hold although timers fire at any moment.
+    pub ignores_time: bool,
+    /// Whether clients read.
+    pub has_reads: bool,
+}
+
+impl Powers {
+    /// Reads the field `random` of an exercise, whose runs build on `scenario`. `plan` has the other tests of the exercise.
+    pub fn read(
+        json: &Value,
+        path: &Path<'_>,
+        scenario: Scenario,
+        program: Loaded,
+        plan: &Plan,
+    ) -> Result<Powers, String> {
+        let object = Object::open(json, path, "random", FIELDS)?;
+        if scenario.network.scheduler != Scheduler::Random {
+            return Err(object.says("scenario", "random runs need the scheduler random"));
+        }
+        let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
+        let faults = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
+        let seeds = object.required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
+        let faults: Vec<Fault> =
+            object.required("faults", format!("an array with some of {}", list(&names)), faults)?;
+        let given = cluster_sizes(&object)?;
+        let smallest = given.as_ref().map_or(scenario.nodes, |sizes| *sizes.start());
+        let condition = |field| {
+            let condition = object.get(field).map(|json| Condition::from_json(&json.to_string(), smallest));
+            condition.transpose().map_err(|sentence| object.says(field, sentence))
+        };
+        let (goal, stays) = (condition("goal")?, condition("stays")?);
+        // A goal or an `expect` step was written for the times, the nodes and the commands of its scenario.
+        let is_exact = goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
+        let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.checked();
+        let mut sizes: Vec<u8> = match given {
+            Some(sizes) => {
+                with_size(smallest).map_err(|sentence| object.says("nodes", sentence))?;
+                sizes.collect()
+            }
+            None if is_exact || stays.is_some() => vec![scenario.nodes],
+            None => plan.sizes().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect(),
+        };
+        sizes.sort_unstable();
+        sizes.dedup();
+        let (network, info) = (scenario.network, scenario.protocol);
+        let has_no_clock = !plan.searches.is_empty()
+            || plan.walks.is_some()
+            || network.model == Model::Asynchronous
+            || faults.contains(&Fault::Pause);
+        let is_linearizable = info.promises.contains(&Name::Linearizability.text());
+        Ok(Powers {
+            seeds,
+            events: plan.events,
+            description: program.description(),
+            most_faults: object.integer("most_faults", "a number", 1, 100)?.unwrap_or(100),
+            until_ms: (object.integer("until_ms", "a number of milliseconds", 1, 600_000)?)
+                .or(is_exact.then_some(UNTIL_MS)),
+            requests: object.integer("requests", "a number", 0, MOST_REQUESTS)?.unwrap_or(0),
+            down: object.integer("down", "a number of nodes", 0, u64::from(sizes[sizes.len() - 1]) - 1)?.unwrap_or(0),
+            ignores_time: has_no_clock && network.model != Model::Synchronous && network.links == Links::AnyOrder,
+            has_reads: is_linearizable && !is_exact && answers_reads(program, scenario.nodes),
+            sizes,
+            faults,
+            goal,
+            stays,
+            scenario,
+        })
+    }
+
+    /// Returns whether the exercise names this fault.
+    pub fn allows(&self, fault: Fault) -> bool {
+        self.faults.contains(&fault)
+    }
+
+    /// Returns the problem.
+    pub fn problem(&self) -> Problem {
+        self.scenario.protocol.problem
+    }
+
+    /// Returns whether a crashed node may start again.
+    pub fn restarts(&self) -> bool {
+        self.scenario.protocol.restarts
+    }
+
+    /// Returns the time within which progress is due.
+    pub fn deadline_ms(&self) -> u64 {
+        self.scenario.protocol.liveness_bound.0
+    }
+
+    /// Draws the cluster and the state machine of a run. Its script is empty, and it does not end by itself.
+    pub fn draw_scenario(&self, random: &mut Random) -> Scenario {
+        let mut scenario = Scenario {
+            title: "Random faults".to_owned(),
+            watch: String::new(),
+            nodes: if Odds(4).hit(random) { self.sizes[0] } else { one_of(random, &self.sizes) },
+            seed: random.below(1_000_000),
+            script: Vec::new(),
+            opens_at_us: None,
+            stop: Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false },
+            ..self.scenario.clone()
+        };
+        if self.has_reads && Odds(10).hit(random) {
+            let clients = scenario.clients.get_or_insert(NO_CLIENTS);
+            if clients.state_machine == StateMachine::Log {
+                clients.state_machine = StateMachine::Register;
+            }
+        }
+        scenario
+    }
+
+    /// Returns the most commands of an untimed run, which has neither the script nor the clients of the scenario.
+    pub fn untimed_commands(&self) -> u64 {
+        let steps = self.scenario.script.iter();
+        let proposals =
+            steps.filter(|step| matches!(step.verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })).count();
+        let clients = self.scenario.clients.map(|clients| u64::from(clients.count) * u64::from(clients.operations));
+        (self.requests + proposals as u64 + clients.unwrap_or(0)).min(MOST_REQUESTS)
+    }
+
+    /// Returns how many of `nodes` nodes may stay crashed.
+    pub fn most_down(&self, nodes: u8) -> u64 {
+        let spare = match self.scenario.protocol.liveness_condition {
+            LivenessCondition::Majority if self.restarts() => (nodes - 1) / 2,
+            _ => nodes - 1,
+        };
+        self.down.min(spare.into())
+    }
+
+    /// Names the sizes of the cluster: "3 to 5 nodes".
+    pub fn sizes_in_words(&self) -> String {
+        let (least, most) = (self.sizes[0], self.sizes[self.sizes.len() - 1]);
+        match self.sizes.len() {
+            1 if least == 1 => "one node".to_owned(),
+            1 => format!("{least} nodes"),
+            count if count > 2 && count == usize::from(most - least) + 1 => format!("{least} to {most} nodes"),
+            count => {
+                let smaller: Vec<String> = self.sizes[..count - 1].iter().map(u8::to_string).collect();
+                format!("{} or {most} nodes", smaller.join(", "))
+            }
+        }
+    }
+
+    /// Names the faults in parentheses after a space, if there are any.
+    pub fn faults_in_words(&self) -> String {
+        let names: Vec<&str> = self.faults.iter().map(|fault| FAULTS[*fault as usize].0).collect();
+        if names.is_empty() { String::new() } else { format!(" (faults: {})", list(&names)) }
+    }
+}
