@@ -19,6 +19,7 @@ pub struct Relations {
     values: Vec<Holding>,
     /// Whether a node has accepted a ballot after a higher one.
     goes_back: bool,
+    has_leaders: bool,
     has_delivered: bool,
     has_long_log: bool,
     has_read: bool,
@@ -31,6 +32,8 @@ struct Standing {
     /// Whether it leads, and has led before.
     is_back: bool,
     has_old_epoch: bool,
+    /// Whether it does nothing unless another node or a client prompts it.
+    is_idle: bool,
     /// How its log relates to the one that ends latest, and to the committed entries.
     conflicts: bool,
     length: Ordering,
@@ -59,6 +62,7 @@ impl Relations {
             Standing {
                 leads,
                 is_back: leads && world.leaderships().iter().filter(|it| it.node == node).count() > 1,
+                is_idle: run.is_idle(node),
                 has_old_epoch: view.has_log && view.epoch < epoch,
                 conflicts: view.log.iter().zip(newest).any(|(own, other)| own != other),
                 length: view.log.len().cmp(&newest.len()),
@@ -73,6 +77,7 @@ impl Relations {
             standings,
             values: holdings(&run.accepted),
             goes_back: run.accepted.iter().any(|all| !all.is_sorted_by_key(|(ballot, _)| *ballot)),
+            has_leaders: !world.leaderships().is_empty(),
             has_delivered: world.frontier() > 0,
             has_long_log: committed > LONG_LOG,
             has_read: world.clients().history().iter().any(|it| matches!(it.answered, Some((_, _, Reply::Read(_))))),
@@ -82,7 +87,9 @@ impl Relations {
     /// Counts the things that a protocol must take care of here.
     pub fn tension(&self) -> u32 {
         let any = |has: fn(&Standing) -> bool| self.standings.iter().any(has);
-        let causes = [any(|it| it.conflicts), any(|it| it.is_back), self.values.len() > 1, self.goes_back];
+        // If the leader fails, an idle node will not take over.
+        let idles = self.has_leaders && any(|it| it.is_idle);
+        let causes = [idles, any(|it| it.conflicts), any(|it| it.is_back), self.values.len() > 1, self.goes_back];
         causes.into_iter().map(u32::from).sum()
     }
 }

@@ -97,6 +97,11 @@ impl Run {
         leaders
     }
 
+    /// Returns whether `node` is up, and has neither a timer nor a write under way.
+    pub fn is_idle(&self, node: NodeId) -> bool {
+        self.world.up().contains(node) && !self.world.writing(node) && self.world.timers(node).next().is_none()
+    }
+
     /// Returns the messages that are in flight and `wanted`, the oldest first.
     pub fn in_flight(&self, wanted: impl Fn(&InFlight) -> bool) -> Vec<Message> {
         let flights = self.world.oldest_first(|flight| flight.from != flight.to && wanted(flight));

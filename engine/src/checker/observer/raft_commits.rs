@@ -23,8 +23,9 @@ struct Replica {
 #[derive(Clone, Debug, Default)]
 pub struct RaftCommits {
     replicas: Vec<Replica>,
-    /// The entries that leaders may have committed. One that was already in a snapshot is `None`.
-    committed: Vec<Option<LogEntry>>,
+    /// By index: the entries that leaders may have committed. There can be several, because a crash can cancel a write that has
+    /// counted as stored. One that was already in a snapshot is `None`.
+    committed: Vec<Vec<Option<LogEntry>>>,
 }
 
 impl RaftCommits {
@@ -44,10 +45,7 @@ impl RaftCommits {
             return None;
         }
         let reach = last.min(self.committed.len() as u64);
-        let differs = |at: &u64| {
-            let both = states.entry(after, *at).zip(self.committed[*at as usize - 1]);
-            both.is_some_and(|(own, committed)| own != committed)
-        };
+        let differs = |at: &u64| !self.may_be_committed(*at, states.entry(after, *at));
         let confirmed = (states.summary(&step.before).committed + 1..=reach).find(differs).map_or(reach, |at| at - 1);
         if index <= confirmed {
             return None;
@@ -71,12 +69,20 @@ impl RaftCommits {
             let replica = self.replica(sender, epoch);
             replica.acknowledged = replica.stored;
         }
-        let first = self.committed.len() as u64 + 1;
+        let known = (1..=last).rfind(|index| self.may_be_committed(*index, states.entry(state, *index)));
+        let first = known.unwrap_or(0) + 1;
         let is_earned =
             |index: &u64| self.commit(step.node, states, state, *index).broken_rule(step.node.index()).is_none();
         if let Some(earned) = (first..=last).rfind(is_earned) {
-            self.committed.extend((first..=earned).map(|index| states.entry(state, index)));
+            self.committed.resize(self.committed.len().max(earned as usize), Vec::new());
+            (first..=earned).for_each(|index| self.committed[index as usize - 1].push(states.entry(state, index)));
         }
+    }
+
+    /// Returns whether a leader may have committed `entry` at `index`. An entry in a snapshot is `None`, and fits any other.
+    fn may_be_committed(&self, index: u64, entry: Option<LogEntry>) -> bool {
+        let fits = |other: &Option<LogEntry>| entry.zip(*other).is_none_or(|(entry, other)| entry == other);
+        self.committed.get(index as usize - 1).is_some_and(|entries| entries.iter().any(fits))
     }
 
     /// Returns the act of a leader that commits `index` by counting.

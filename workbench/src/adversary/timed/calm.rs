@@ -8,15 +8,26 @@ use crate::adversary::Suspect;
 use crate::adversary::draw::{Odds, any_of};
 use crate::adversary::powers::{Fault, Powers};
 use crate::adversary::run::{MS, Run};
+use crate::cluster::Nodes;
 use crate::progress::{deadline_ms, missing_progress};
 use consensus_engine::evaluation::holds;
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeSet;
+use consensus_engine::protocol::{NodeSet, Problem};
 use consensus_engine::scenario::condition::Time;
 use consensus_engine::scenario::{Condition, Step, Stop, Verb};
+use consensus_engine::simulation::Random;
 
 /// The time between two looks at what is pending.
 const LOOK_MS: u64 = 200;
+
+/// Returns a proposal at a node that stays up, if consensus would not be owed without one: a restart forgets a proposal.
+fn last_proposal(run: &mut Run, down: NodeSet, powers: &Powers, random: &mut Random) -> Option<Verb> {
+    let (members, running) = (&Nodes::of(&run.world)?.members, run.nodes().filter(|node| !down.contains(*node)));
+    let is_asked = running.clone().any(|node| members[node.index()].was_asked);
+    let is_needed = powers.problem() == Problem::Consensus && !is_asked && run.commands < powers.requests;
+    let node = any_of(random, running).filter(|_| is_needed)?;
+    Some(Verb::Propose { node, value: run.next_command(node, powers, random) })
+}
 
 /// A run after its faults.
 pub struct Calm {
@@ -43,12 +54,14 @@ impl Calm {
         // With no more nodes than it needs, a program cannot do without the one that is stuck.
         let is_spare = lasting.len() < most && powers.allows(Fault::Crash) && Odds(8).hit(&mut random);
         let leader = run.leaders().pop().filter(|_| Odds(8).hit(&mut random));
-        let victim = leader.or_else(|| any_of(&mut random, up.iter())).filter(|_| is_spare && run.count_fault(powers));
+        let victim = leader.or_else(|| any_of(&mut random, up.iter().filter(|node| !run.is_idle(*node))));
+        let victim = victim.or_else(|| any_of(&mut random, up.iter())).filter(|_| is_spare && run.count_fault(powers));
         lasting.extend(victim);
         let restarted = crashed.difference(lasting).iter().filter(|_| powers.restarts());
         let ends: Vec<Verb> = (has_cut.then_some(Verb::Heal).into_iter())
             .chain(paused.iter().map(|node| Verb::Resume { node }))
             .chain(restarted.map(|node| Verb::Restart { node, disk_lost: false }))
+            .chain(last_proposal(&mut run, lasting, powers, &mut random))
             .collect();
         let last_us = run.last_planned_us().unwrap_or(0).max(run.now() + 1);
         let calm_us = last_us.next_multiple_of(MS).max(powers.until_ms.unwrap_or(0) * MS);

@@ -144,7 +144,9 @@ impl Storm {
             side.insert(self.any_node());
         }
         (self.cut_off, self.has_cut) = (Some(node), true);
-        self.run.plan(Verb::Partition { groups: vec![side] });
+        let alone = self.run.nodes().filter(|other| !side.contains(*other)).map(NodeSet::of);
+        let groups = if Odds(2).hit(&mut self.random) { alone.chain([side]).collect() } else { vec![side] };
+        self.run.plan(Verb::Partition { groups });
     }
 
     /// Cuts one direction of a link of `node`, or of all its links.
