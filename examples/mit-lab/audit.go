@@ -63,7 +63,7 @@ func auditStart(peers interface{}, me int, applyCh interface{}) []*auditEnd {
 	if applyCh != nil {
 		variable := reflect.ValueOf(applyCh).Elem()
 		service := reflect.ValueOf(variable.Interface())
-		applied := reflect.MakeChan(service.Type(), service.Cap())
+		applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, service.Type().Elem()), service.Cap())
 		variable.Set(applied)
 		go life.forward(applied, service)
 	}
