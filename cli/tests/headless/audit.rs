@@ -1,7 +1,6 @@
-//! `headless audit`, and the manual's snippets for it.
+//! `headless audit`.
 
 use super::*;
-use std::path::Path;
 
 const MANUAL: &str = include_str!("../../../docs/histories.md");
 
@@ -51,105 +50,4 @@ fn a_file_that_is_no_log_or_too_large_is_refused() {
     std::fs::File::options().write(true).open(&huge).unwrap().set_len((1 << 30) + 1).unwrap();
     assert!(bad(&["audit", &huge]).contains("at most 1073741824 are read"));
     std::fs::remove_file(huge).unwrap();
-}
-
-/// Writes `files` into a folder and runs `command` there. The program must log that node 1 stores an entry, and then commits
-/// it although the leader has not.
-fn snippet_shows_the_mistake(command: &[&str], files: &[(&str, String)]) {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("snippet-{}", command[0]));
-    std::fs::create_dir_all(&folder).unwrap();
-    files.iter().for_each(|(name, text)| std::fs::write(folder.join(name), text).unwrap());
-    let run = Command::new(command[0]).args(&command[1..]).current_dir(&folder).output();
-    let run = run.unwrap_or_else(|error| panic!("this test needs `{}` on the PATH: {error}", command[0]));
-    assert!(run.status.success(), "{}", text(&run.stderr));
-    let (code, report, _) = outcome(&["audit", &file(&format!("snippet-{}.log", command[0]), run.stdout)]);
-    assert!(code == 3 && report.contains("line 5: the rule “Commits are confirmed”"), "{report}");
-    assert!(report.contains("receives AppendEntries from node 0") && report.contains("1 entry"), "{report}");
-    assert!(!report.contains("no matching send with") && !report.contains("Skipped"), "{report}");
-}
-
-#[test]
-#[ignore = "needs Go"]
-fn the_snippet_for_go() {
-    let main = r#"
-        type RequestVote struct{ Term, LastLogIndex, LastLogTerm int }
-        type Entry struct { Term int; Command any }
-        type AppendEntries struct { Term, PrevLogIndex, PrevLogTerm, LeaderCommit int; Entries []Entry }
-        func main() {
-            entries := &AppendEntries{1, 0, 0, 0, []Entry{{1, "say \"a\"\n"}}}
-            logNode("start", 1, 0)
-            logMessage("send", 0, 1, RequestVote{1, 0, 0})
-            logMessage("send", 0, 1, *entries)
-            logMessage("receive", 0, 1, entries)
-            logNode("commit", 1, 1)
-        }"#;
-    snippet_shows_the_mistake(
-        &["go", "run", "main.go"],
-        &[("main.go", format!("package main\n{}{main}", block("go")))],
-    );
-}
-
-#[test]
-#[ignore = "needs Java 17"]
-fn the_snippet_for_java() {
-    let main = r#"
-        record RequestVote(int term, int lastLogIndex, int lastLogTerm) {}
-        record Entry(int term, String command) {}
-        record AppendEntries(int term, int prevLogIndex, int prevLogTerm, int leaderCommit, java.util.List<Entry> entries) {}
-        public static void main(String[] arguments) {
-            var entries = new AppendEntries(1, 0, 0, 0, java.util.List.of(new Entry(1, "say \"a\"\n")));
-            logNode("start", 1, 0);
-            logMessage("send", 0, 1, new RequestVote(1, 0, 0));
-            logMessage("send", 0, 1, entries);
-            logMessage("receive", 0, 1, entries);
-            logNode("commit", 1, 1);
-        }"#;
-    snippet_shows_the_mistake(
-        &["java", "Main.java"],
-        &[("Main.java", format!("class Main {{{}{main}}}", block("java")))],
-    );
-}
-
-#[test]
-#[ignore = "needs Python"]
-fn the_snippet_for_python() {
-    let main = r#"
-from dataclasses import make_dataclass
-RequestVote = make_dataclass("RequestVote", ["term", "last_log_index", "last_log_term"])
-Entry = make_dataclass("Entry", ["term", "command"])
-AppendEntries = make_dataclass("AppendEntries", ["term", "prev_log_index", "prev_log_term", "leader_commit", "entries"])
-entries = AppendEntries(1, 0, 0, 0, [Entry(1, b'say "a"\n')])
-log_node("start", 1)
-log_message("send", 0, 1, RequestVote(1, 0, 0))
-log_message("send", 0, 1, entries)
-log_message("receive", 0, 1, entries)
-log_node("commit", 1, 1)
-"#;
-    snippet_shows_the_mistake(&["python3", "main.py"], &[("main.py", block("python").to_owned() + main)]);
-}
-
-#[test]
-#[ignore = "builds a crate"]
-fn the_snippet_for_rust() {
-    let manifest = r#"
-        package = { name = "snippet", edition = "2024" }
-        workspace = {}
-        bin = [{ name = "snippet", path = "main.rs" }]
-        dependencies = { serde = { version = "1", features = ["derive"] }, serde_json = "1" }"#;
-    let main = r#"
-        #[derive(serde::Serialize)]
-        struct RequestVote { term: u64, last_log_index: u64, last_log_term: u64 }
-        #[derive(serde::Serialize)]
-        struct AppendEntries<E> { term: u64, prev_log_index: u64, prev_log_term: u64, leader_commit: u64, entries: Vec<E> }
-        fn main() {
-            let entries = vec![json!({"term": 1, "command": "say \"a\"\n"})];
-            let entries = AppendEntries { term: 1, prev_log_index: 0, prev_log_term: 0, leader_commit: 0, entries };
-            log_node("start", 1, 0);
-            log_message("send", 0, 1, &RequestVote { term: 1, last_log_index: 0, last_log_term: 0 });
-            log_message("send", 0, 1, &entries);
-            log_message("receive", 0, 1, &entries);
-            log_node("commit", 1, 1);
-        }"#;
-    let files = [("Cargo.toml", manifest.to_owned()), ("main.rs", block("rust,ignore").to_owned() + main)];
-    snippet_shows_the_mistake(&["cargo", "run", "--quiet", "--offline", "--target-dir", "target"], &files);
 }

@@ -19,6 +19,7 @@ mod moodle;
 mod released;
 mod run;
 mod scenario;
+mod snippets;
 mod storm;
 mod streams;
 mod swarm;
