@@ -255,3 +255,72 @@ fn an_answer_to_an_earlier_goal_is_left_open() {
     assert_eq!(flags(&changed, &table, &[]), ["not-met changed", "not-met", "not-met"]);
     assert_eq!(points_in(4, &changed, &table, &[]), ["", "0.00", "0.00"]);
 }
+
+const TUESDAY: &str = "Tuesday, 15 December 2026, 9:05 AM";
+const WEDNESDAY: &str = "Wednesday, 16 December 2026, 9:05 AM";
+const ENGLISH: &str =
+    "Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)";
+
+/// Returns what becomes of the grade 2.00 of a right answer, and the notices. `heading` names the status, the grade, its
+/// maximum and the other three `cells`.
+fn regraded(heading: &str, [status, changeable, one, other]: [&str; 4]) -> (String, String) {
+    let link = link("a@example.org");
+    let table = format!(
+        "Email address,{heading},Online text\na@example.org,{status},2.00,10.00,{changeable},\"{one}\",\"{other}\",{link}\n"
+    );
+    let (filled, notices) = grade(&homework(), &table, &["--worksheet"]);
+    (filled.lines().nth(1).unwrap().split(',').nth(2).unwrap().to_owned(), notices)
+}
+
+#[test]
+fn no_note_in_a_status_is_taken_for_a_resubmission() {
+    for status in [
+        "Submitted for grading - Submission changes not allowed - Graded",
+        "Submitted for grading - Submission changes not allowed - Released",
+        "Submitted for grading - In review - Extension granted",
+        "Zur Bewertung abgegeben - Abgabeänderung verboten - Bewertet",
+    ] {
+        for times in [[TUESDAY, WEDNESDAY], [TUESDAY, TUESDAY], [WEDNESDAY, "-"], ["yesterday", "today"]] {
+            let (grade, notices) = regraded(ENGLISH, [status, "Yes", times[0], times[1]]);
+            assert_eq!(grade, "2.00", "{status}, {times:?}");
+            assert_eq!(notices.contains("before or after being graded"), times != [TUESDAY, WEDNESDAY], "{notices}");
+        }
+    }
+}
+
+#[test]
+fn the_times_prove_a_resubmission_in_any_language_and_order() {
+    let german = "Status,Bewertung,Bestwertung,Bewertung kann geändert werden,Zuletzt geändert (Bewertung),Zuletzt geändert (Abgabe)";
+    let russian = "Статус,Оценка,Максимальная оценка,Оценка может быть изменена,Последнее изменение (ответ),Последнее изменение (оценка)";
+    let unknown = "Status,Grade,Maximum grade,Muutettavissa,Muutettu (yksi),Muutettu (toinen)";
+    let (earlier, later) = ("Donnerstag, 31. Dezember 2026, 21:05", "Freitag, 1. Januar 2027, 09:05");
+    let again = "Submitted for grading - Graded - resubmitted";
+    for (heading, cells, expected) in [
+        (ENGLISH, ["Submitted for grading - Released", "Yes", WEDNESDAY, TUESDAY], "10.00"),
+        (german, ["Abgegeben - Bewertet", "Ja", earlier, later], "10.00"),
+        (german, ["Abgegeben - Gesperrt - Bewertet", "Ja", later, earlier], "2.00"),
+        (
+            russian,
+            ["Ответы для оценки", "Да", "среда, 16 декабря 2026, 09:05", "вторник, 15 декабря 2026, 09:05"],
+            "10.00",
+        ),
+        (unknown, ["Palautettu - Lukittu - Arvioitu", "Kyllä", WEDNESDAY, TUESDAY], "2.00"),
+        // Moodle's own words count, unless the times contradict them or the gradebook has locked the grade.
+        (ENGLISH, [again, "Yes", TUESDAY, TUESDAY], "10.00"),
+        (ENGLISH, [again, "Yes", TUESDAY, WEDNESDAY], "2.00"),
+        (ENGLISH, [again, "No", WEDNESDAY, TUESDAY], "2.00"),
+    ] {
+        assert_eq!(regraded(heading, cells).0, expected, "{cells:?}");
+    }
+}
+
+#[test]
+fn another_attempt_at_a_quiz_erases_no_grade_and_replaces_none_without_a_word() {
+    let table = format!(
+        "Name,Email address,Status,Grade/4.00,Response 1\na,a@example.org,Finished,0.00,nothing\n\
+         a,a@example.org,Finished,-,click here\nb,b@example.org,Finished,1.00,nothing\nb,b@example.org,Finished,-,{}\n",
+        link("b@example.org")
+    );
+    assert_eq!(points_in(3, &homework(), &table, &[]), ["0.00", "", "4.00", "4.00"]);
+    assert!(grade(&homework(), &table, &["--worksheet"]).1.contains("replaces the earlier grade of “b"));
+}

@@ -24,6 +24,7 @@ mod marker;
 mod marking;
 pub mod programs;
 pub mod report;
+mod resubmission;
 mod roster;
 mod spans;
 mod spelling;

@@ -1,7 +1,7 @@
 //! What a table says about each submission besides its answer: whether it was submitted, and when.
 
 use super::time::{self, Readings, Time};
-use super::{SAMPLE_LINKS, title_in, words};
+use super::{SAMPLE_LINKS, resubmission, title_in, words};
 use crate::teaching::homework::Sheet;
 use consensus_engine::InputError;
 use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table, named_challenge};
@@ -36,8 +36,8 @@ pub struct Submissions {
 pub(super) struct Submission {
     /// Whether the student has handed in anything: a link, a text or a file.
     pub exists: bool,
-    /// Whether the student has submitted again after being graded.
-    pub is_resubmitted: bool,
+    /// Whether the status says that the student has submitted again after being graded.
+    pub states_resubmission: bool,
     has_text: bool,
     /// The status, if it is that of a draft.
     draft: Option<String>,
@@ -76,8 +76,7 @@ impl Submissions {
             };
             Submission {
                 exists: has_text || is_submitted,
-                // Moodle's "Graded - resubmitted" has two parts in any language.
-                is_resubmitted: parts(status).skip(1).filter(|part| !part.contains(char::is_numeric)).count() > 1,
+                states_resubmission: resubmission::is_stated_in(status),
                 has_text,
                 draft: state(row).filter(|own| has(own, UNSUBMITTED)).map(str::to_owned),
                 late: lateness(status).map(str::to_owned),

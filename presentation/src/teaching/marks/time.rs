@@ -1,5 +1,7 @@
 //! Reads a date and a time of day as learning platforms, forms and spreadsheets write them. Time zones are ignored.
 
+use std::cmp::Ordering;
+
 /// The beginnings of each month's names in English, German, French, Spanish, Italian, Portuguese and Dutch.
 const MONTHS: [&str; 12] = [
     "jan jän ene gen",
@@ -16,6 +18,26 @@ const MONTHS: [&str; 12] = [
     "dec dez déc dic",
 ];
 
+/// Each month's whole names as dates have them: in those languages, and in Catalan, Czech, Danish, Norwegian, Polish, Russian,
+/// Swedish and Turkish. A beginning can mislead: the Finnish "marraskuuta" is November, and the Romanian "marți" is Tuesday.
+const MONTH_NAMES: [&str; 12] = [
+    "jan january januar jänner janvier enero gennaio janeiro januari gener ledna stycznia января ocak",
+    "feb february februar février febrero febbraio fevereiro februari febrer února lutego февраля şubat",
+    "mar march märz mars marzo março maart març března marts marca марта mart",
+    "apr april avril abril aprile dubna kwietnia апреля nisan",
+    "may mai mayo maggio maio mei maig května maj maja мая mayıs",
+    "jun june juni juin junio giugno junho juny června czerwca июня haziran",
+    "jul july juli juillet julio luglio julho juliol července lipca июля temmuz",
+    "aug august août agosto augustus agost srpna sierpnia августа augusti ağustos",
+    "sep sept september septembre septiembre settembre setembro setembre září września сентября eylül",
+    "oct october oktober octobre octubre ottobre outubro října października октября ekim",
+    "nov november novembre noviembre novembro listopadu listopada ноября kasım",
+    "dec december dezember décembre diciembre dicembre dezembro desembre prosince desember grudnia декабря aralık",
+];
+
+/// What can follow the minutes of a time whose hour is certain. Another word may be a language's own "pm".
+const AFTER_MINUTES: [&str; 4] = ["", "am", "pm", "uhr"];
+
 /// A minute: the year, the month, the day, and the minute of that day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Time([u32; 4]);
@@ -26,13 +48,30 @@ pub type Readings = [Option<Time>; 2];
 
 /// Reads a time. A date alone gets the `default` minute of its day.
 pub fn read(text: &str, default: u32) -> Readings {
+    read_with(text, Some(default), &MONTHS, |word, beginning| word.starts_with(beginning))
+}
+
+/// Compares two times of one file to the minute. Returns `None` if that takes a guess: about a word, a missing time of day,
+/// or the order of day and month.
+pub fn compare(one: &str, other: &str) -> Option<Ordering> {
+    let read = |text: &str| {
+        let (_, behind) = text.split_once(':')?;
+        let words = behind.to_lowercase().replace(|letter: char| !letter.is_alphabetic() && letter != '+', "");
+        AFTER_MINUTES.contains(&words.as_str()).then(|| read_with(text, None, &MONTH_NAMES, |word, name| word == name))
+    };
+    let mut orders = read(one)?.into_iter().zip(read(other)?).filter_map(|(one, other)| Some(one?.cmp(&other?)));
+    orders.next().filter(|first| orders.all(|order| order == *first))
+}
+
+/// Reads a time whose month is a number, or a word that `fits` one of `months`.
+fn read_with(text: &str, default: Option<u32>, months: &[&str; 12], fits: fn(&str, &str) -> bool) -> Readings {
     let text = text.to_lowercase();
     let (date, minute) = match text.split_once(':') {
         Some((before, behind)) => {
             let date = before.trim_end_matches(|letter: char| letter.is_ascii_digit());
             (date, minute_of_day(&before[date.len()..], behind, &text))
         }
-        None => (text.as_str(), Some(default)),
+        None => (text.as_str(), default),
     };
     let numbers: Vec<u32> = date.split(|letter: char| !letter.is_ascii_digit()).flat_map(str::parse).collect();
     let time = |year: u32, month, day| {
@@ -40,7 +79,7 @@ pub fn read(text: &str, default: u32) -> Readings {
         let exists = (2000..2200).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
         Some(Time([year, month, day, minute?])).filter(|_| exists)
     };
-    match (&numbers[..], month_in(date)) {
+    match (&numbers[..], month_in(date, months, fits)) {
         (&[year @ (100..), day] | &[day, year], Some(month)) => [time(year, month, day); 2],
         (&[year @ (100..), month, day], _) => [time(year, month, day); 2],
         (&[day, month, year], _) if date.contains('.') => [time(year, month, day); 2],
@@ -66,10 +105,10 @@ fn minute_of_day(hour: &str, behind: &str, whole: &str) -> Option<u32> {
 }
 
 /// Returns the last month that a date names. A weekday such as "mardi" stands before it.
-fn month_in(date: &str) -> Option<u32> {
+fn month_in(date: &str, months: &[&str; 12], fits: fn(&str, &str) -> bool) -> Option<u32> {
     date.rsplit(|letter: char| !letter.is_alphabetic()).find_map(|word| {
-        let is_named = |names: &str| names.split(' ').any(|name| word.starts_with(name));
-        (1..).zip(MONTHS).find(|(_, names)| is_named(names)).map(|(month, _)| month)
+        let is_named = |names: &str| names.split(' ').any(|name| fits(word, name));
+        (1..).zip(months).find(|(_, names)| is_named(names)).map(|(month, _)| month)
     })
 }
 
@@ -96,6 +135,23 @@ mod tests {
             assert_eq!(read(text, 0), [Some(Time([2026, 10, 13, 21 * 60 + 5])); 2], "{text}");
         }
         assert_eq!(read("2026-10-13 12:05 AM", 0)[0], Some(Time([2026, 10, 13, 5])));
+    }
+
+    #[test]
+    fn times_are_compared_only_without_a_guess() {
+        for (one, other, order) in [
+            ("Friday, 1 January 2027, 9:05 AM", "Thursday, 31 December 2026, 9:05 PM", Some(Ordering::Greater)),
+            ("вторник, 15 декабря 2026, 09:05", "среда, 16 декабря 2026, 09:05", Some(Ordering::Less)),
+            ("15.12.2026 9:05 Uhr", "15.12.2026 9:05 Uhr", Some(Ordering::Equal)),
+            ("5/4/2026 9:05", "4/4/2026 9:05", Some(Ordering::Greater)),
+            ("3/4/2026 9:05", "4/3/2026 9:05", None),
+            ("16.12.2026", "15.12.2026 9:05", None),
+            ("15/12/2026, 9:05 πμ", "15/12/2026, 2:05 μμ", None),
+            ("marți, 5 ianuarie 2027, 9:05", "luni, 1 februarie 2027, 9:05", None),
+            ("2026-12-15T10:05+02:00", "2026-12-15T09:05Z", None),
+        ] {
+            assert_eq!(compare(one, other), order, "{one}");
+        }
     }
 
     #[test]

@@ -272,6 +272,10 @@ pub(super) fn grades_kept(names: &str) -> String {
     format!("{names} had a grade already, which differs from the mark and stays; --regrade replaces it")
 }
 
+pub(super) fn order_unknown(names: &str) -> String {
+    format!("the worksheet does not show whether {names} submitted before or after being graded; check that in Moodle")
+}
+
 pub(super) fn grades_replaced(names: &str) -> String {
     format!("the mark of the present answer replaces the earlier grade of {names}")
 }

@@ -4,6 +4,7 @@
 //! feedback cell for new feedback. So the file is not written again, but patched. The responses of a quiz are patched in the
 //! same way, for an import into the gradebook.
 
+use super::resubmission::{self, Resubmission};
 use super::spans::{self, Record};
 use super::submissions::Submissions;
 use super::words;
@@ -16,6 +17,9 @@ use std::ops::Range;
 
 /// The heading of the column with the maximum has one of these, in Moodle's usual languages.
 const MAXIMUM: &[&str] = &["max", "máx", "maks", "massim", "bestwert", "макс", "最大", "最高", "최대", "최고"];
+
+/// What the column "Grade can be changed" says of a grade that is locked in the gradebook.
+const NO: &[&str] = &["no", "nein", "non", "não", "nee", "nie", "ne", "nej", "nei", "нет", "hayır", "否", "いいえ"];
 
 /// The number of points, in hundredths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,7 +93,9 @@ struct GradeCell {
     /// Whether the student has handed in anything: a link, a text or a file.
     has_submission: bool,
     /// Whether the student has submitted again since the grade was given.
-    is_resubmitted: bool,
+    resubmission: Resubmission,
+    /// Whether the grade is locked in the gradebook.
+    is_locked: bool,
 }
 
 /// What the lecturer has decided.
@@ -188,7 +194,8 @@ impl Worksheet {
         // Titles can stand above the heading.
         let above = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
         let found = records[..above].iter().rev().find_map(|record| Some((record, columns(text, record)?)));
-        let (heading, Columns { grade, maximum, quiz_maximum }) = found.ok_or(WorksheetError::NoGrades)?;
+        let (heading, Columns { grade, maximum, quiz_maximum, changeable, times }) =
+            found.ok_or(WorksheetError::NoGrades)?;
         if Role::ALL.iter().any(|role| table.taken(*role).contains(&grade)) {
             return Err(WorksheetError::NoGrades);
         }
@@ -208,6 +215,7 @@ impl Worksheet {
             }
             let is_address = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
             let address = (0..record.cells.len()).map(|at| record.cell(text, at)).find(is_address);
+            let times = times.map(|columns| columns.map(|column| record.cell(text, column)));
             grades.push(GradeCell {
                 name: row.name.clone(),
                 address: address.filter(|_| quiz_maximum.is_some()).unwrap_or_default().to_lowercase(),
@@ -216,7 +224,8 @@ impl Worksheet {
                 maximum: Points::parse(maximum),
                 has_comma: has_decimal_comma(maximum),
                 has_submission: submission.exists,
-                is_resubmitted: submission.is_resubmitted,
+                resubmission: Resubmission::of(times, submission.states_resubmission),
+                is_locked: changeable.is_some_and(|column| NO.contains(&&*record.cell(text, column).to_lowercase())),
             });
         }
         Ok(Worksheet { text: text.to_owned(), grades, unread_maximum, is_quiz: quiz_maximum.is_some() })
@@ -248,7 +257,7 @@ impl Worksheet {
     }
 
     /// Returns what becomes of the grade of each row. All attempts of a student at a quiz get that of the best one, because the
-    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points.
+    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points, but erases no grade.
     pub fn outcomes(&self, marks: &[Mark], points: Points, policy: &Policy) -> Vec<Outcome> {
         let rows = marks.iter().take(self.grades.len()).enumerate();
         let mut outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
@@ -258,7 +267,7 @@ impl Worksheet {
             *best = std::cmp::max_by_key(*best, outcome.own, |grade| (grade.unwrap_or(Points(0)), grade.is_none()));
         }
         for (cell, outcome) in self.grades.iter().zip(&mut outcomes) {
-            outcome.saved = best.get(cell.address.as_str()).copied().unwrap_or(outcome.own);
+            outcome.saved = best.get(cell.address.as_str()).copied().unwrap_or(outcome.own).or(outcome.given);
         }
         outcomes
     }
@@ -266,7 +275,8 @@ impl Worksheet {
     /// Returns what becomes of a row by itself. A grade that is there stays, unless a resubmission earns more or the lecturer
     /// wants it replaced.
     fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
-        let GradeCell { given, has_submission, is_resubmitted, .. } = self.grades[row];
+        let GradeCell { given, has_submission, resubmission, is_locked, .. } = self.grades[row];
+        let is_resubmitted = resubmission == Resubmission::Proven && !is_locked;
         let is_undecided = mark.is_undecided(&policy.accepted) || mark.status == Status::Missing && has_submission;
         let is_open = is_undecided && (given.is_none() || is_resubmitted || policy.regrade);
         let worth = points.earned_by(mark);
@@ -328,7 +338,12 @@ impl Worksheet {
         about(&|mark, outcome| is_new(outcome) && mark.status == Status::Missing, &words::nothing_handed_in);
         about(&|mark, outcome| is_new(outcome) && mark.is_foreign, &words::foreign_links);
         about(&|_, outcome| outcome.earned.is_some() && outcome.earned != outcome.own, &words::grades_kept);
-        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.own, &words::grades_replaced);
+        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
+        let mut unsure = self.grades.iter().zip(outcomes).filter_map(|(cell, outcome)| {
+            let is_unknown = cell.resubmission == Resubmission::Unknown && !self.is_quiz;
+            (is_unknown && outcome.earned > outcome.own).then_some(cell.name.as_str())
+        });
+        notices.extend(words::names(&mut unsure).map(|names| words::order_unknown(&names)));
         notices.extend(words::names(&mut self.with_equal_links(marks)).map(|names| words::equal_links(&names)));
         notices.extend(self.is_quiz.then(|| words::IMPORT_QUIZ.to_owned()));
         notices
@@ -364,6 +379,10 @@ struct Columns<'a> {
     maximum: Option<usize>,
     /// The maximum in the heading of a quiz's grades, as in "Grade/10.00".
     quiz_maximum: Option<&'a str>,
+    /// The column that can say that a grade cannot be changed. In any language, it follows the maximum.
+    changeable: Option<usize>,
+    /// The times at which the submission and the grade were last modified.
+    times: Option<[usize; 2]>,
 }
 
 /// Finds the columns by their headings, in any order. In an unknown language, the grades stand before their maximum.
@@ -391,5 +410,8 @@ fn columns<'a>(text: &'a str, heading: &Record) -> Option<Columns<'a>> {
     let maximum = maximum.or_else(|| find(&|column| matches!(&*headings[column], "max" | "maximum" | "max points")));
     // A scale has words for grades.
     let has_scale = maximum.is_none() && headings.iter().any(|heading| heading == "scale");
-    (!has_scale).then(|| Columns { grade, maximum, quiz_maximum: quiz_maximum(grade) })
+    let changeable = find(&|column| headings[column] == "grade can be changed")
+        .or_else(|| find(&|column| maximum.is_some_and(|maximum| column == maximum + 1)));
+    let times = resubmission::time_columns(&headings, grade);
+    (!has_scale).then(|| Columns { grade, maximum, quiz_maximum: quiz_maximum(grade), changeable, times })
 }
