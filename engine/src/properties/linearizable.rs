@@ -24,6 +24,7 @@ mod record;
 mod register;
 mod relevance;
 mod search;
+mod sources;
 mod stale;
 mod states;
 mod why;
@@ -74,9 +75,9 @@ pub struct Conflict {
     pub prefix: u32,
     /// The register.
     pub key: Option<String>,
-    /// The operations in conflict. If the outcome of any of them were unknown, the prefix would be linearizable. The
-    /// outcomes of all others do not matter. (There may be more operations than necessary, since the search for fewer
-    /// is bounded.)
+    /// The operations whose outcomes alone exclude a linearization of the prefix, and the writes whose values they have
+    /// seen, in ascending order. Such a write can be pending at the end of the prefix. (There may be more operations
+    /// than necessary, since the search for fewer is bounded.)
     pub operations: Vec<u32>,
     /// One sentence.
     pub why: String,

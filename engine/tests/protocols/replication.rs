@@ -220,7 +220,8 @@ fn broken_variants_are_caught() {
         let verdict = judged(session.world());
         assert_eq!(verdict.linearizable, Some(!violated), "{stem}: {:?}", verdict.witness);
         if let Witness::Conflict(conflict) = verdict.witness {
-            assert_eq!(conflict.operations.len(), 2, "{stem}: {conflict:?}");
+            // Two answers, and the write that they have seen.
+            assert!((2..=3).contains(&conflict.operations.len()), "{stem}: {conflict:?}");
             refuted += 1;
         }
     }

@@ -90,7 +90,10 @@ impl JudgedHistory {
         };
         let answers = match judge.linearizable() {
             Some(true) => Answers::Possible,
-            Some(false) => Answers::Impossible(Conflict::of(&told(core), told(order), &operations)),
+            Some(false) => {
+                let completed = conflict.as_ref().map(|(found, _)| judge.completed(found)).unwrap_or_default();
+                Answers::Impossible(Conflict::of(&told(&completed), told(order), &operations))
+            }
             None => Answers::TooHard,
         };
         let (all, unknown) = (history.len(), history.unknown());

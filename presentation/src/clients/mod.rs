@@ -281,7 +281,10 @@ fn conflict(world: &World) -> Option<Places> {
         let name = told.get(number as usize)?;
         Some(asked[own.iter().position(|own| own == name)?].0)
     };
-    Some((conflict.operations.into_iter().filter_map(place).collect(), order.into_iter().filter_map(place).collect()))
+    Some((
+        judge.completed(&conflict).into_iter().filter_map(place).collect(),
+        order.into_iter().filter_map(place).collect(),
+    ))
 }
 
 /// Numbers the operations of each client.

@@ -1,9 +1,10 @@
 //! The conventions on which a verdict rests. A file does not state them, and the system under test may have others.
 
-use super::history::{Action, End, History, NULL, Operation, ValueId};
+use super::history::{Action, Datum, End, History, NULL, Operation, ValueId};
 use super::register::{ExplanationBudget, RegisterHistory};
 use super::search::Found;
-use super::{Witness, why};
+use super::sources::{Source, observed};
+use super::{Conflict, Witness, why};
 use indexmap::IndexSet;
 
 /// The number of other first values that are tried for a conflict.
@@ -40,7 +41,7 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
             ),
         ],
         Witness::Conflict(conflict) => &[(
-            among(&conflict.operations, |operation| matches!(operation.end, End::Fail(_))),
+            rests_on_failure(history, conflict),
             "an operation that fails is assumed to have had no effect; one that timed out needs the type info",
         )],
         Witness::Unsettled { .. } => &[],
@@ -49,36 +50,83 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
     notes
 }
 
-/// Returns the end of the reason for a conflict in `part`, if another first value of the register would resolve it or may
-/// do so. `core` are the operations in conflict.
-pub(super) fn first_value(part: &RegisterHistory<'_>, core: &[u32], steps: &mut ExplanationBudget) -> Option<String> {
+/// Returns the completions of the operations of `conflict` on the last line of its prefix, as ascending (position, operation).
+pub(super) fn ends_on_last_line(history: &History, conflict: &Conflict) -> Vec<(u32, u32)> {
+    let end = |id: &u32| Some((history.operations.get(*id as usize)?.end.position()?, *id));
+    let mut ends: Vec<_> =
+        conflict.operations.iter().filter_map(end).filter(|(at, _)| history.line(*at) == conflict.prefix).collect();
+    ends.sort_unstable();
+    ends
+}
+
+/// Returns whether an operation of `conflict` fails within its prefix. A later failure has no part in it.
+fn rests_on_failure(history: &History, conflict: &Conflict) -> bool {
+    let until = ends_on_last_line(history, conflict).last().map_or(0, |(at, _)| *at);
+    let mut operations = conflict.operations.iter().filter_map(|id| history.operations.get(*id as usize));
+    operations.any(|operation| matches!(operation.end, End::Fail(at) if at <= until))
+}
+
+/// Returns the end of the reason for a conflict in `part`, if it rests on the first value of the registers or may do so.
+/// `registers` has the operations on each register, and `core` those in conflict. Another first value is suggested only if
+/// the rest of the history is not known to contradict it.
+pub(super) fn first_value(
+    part: &RegisterHistory<'_>,
+    registers: &[Vec<u32>],
+    core: &[u32],
+    sources: &[Source],
+    steps: &mut ExplanationBudget,
+) -> Option<String> {
     let history = part.history;
     let start = match history.initial {
         NULL => "registers are assumed to start empty".to_owned(),
         initial => format!("registers are assumed to start with {}", why::value(history, initial)),
     };
-    let actions = core.iter().map(|id| history.operations[*id as usize].action);
-    let mut values: IndexSet<ValueId> = actions.clone().filter_map(observed).collect();
-    values.shift_remove(&history.initial);
-    let mut may_matter =
-        actions.clone().any(|action| matches!(action, Action::Cas { old, took: false, .. } if old == history.initial))
-            && core.len() == 1;
-    for value in values.into_iter().take(FIRST_VALUES) {
+    let mut may_matter = matches!(core, [only] if matches!(history.operations[*only as usize].action,
+        Action::Cas { old, took: false, .. } if old == history.initial));
+    let mut refuted = None;
+    for value in plausible_first_values(part, core, sources).into_iter().take(FIRST_VALUES) {
         match part.search_from(value, &[], steps) {
-            Found::Order(_) => {
-                let value = why::value(history, value);
-                return Some(format!("; {start}, and a first value of {value} would explain the history up to there"));
+            Found::Order(_) => {}
+            Found::Unsettled => {
+                may_matter = true;
+                continue;
             }
-            Found::Unsettled => may_matter = true,
-            Found::Nothing { .. } => {}
+            Found::Nothing { .. } => continue,
+        }
+        let shown = why::value(history, value);
+        let mut is_linearizable = |until| {
+            let mut is_settled = true;
+            for members in registers {
+                match (RegisterHistory { history, members, until }).search_from(value, &[], steps) {
+                    Found::Order(_) => {}
+                    Found::Unsettled => is_settled = false,
+                    Found::Nothing { .. } => return Some(false),
+                }
+            }
+            is_settled.then_some(true)
+        };
+        match (is_linearizable(part.until), is_linearizable(u32::MAX)) {
+            (Some(false), _) | (_, Some(false)) => refuted = refuted.or(Some(shown)),
+            (None, None) => may_matter = true,
+            _ => return Some(format!("; {start}, and a first value of {shown} would explain the history up to there")),
         }
     }
-    may_matter.then(|| format!("; {start}"))
+    let futile =
+        refuted.map(|value| format!("; even if registers start with {value}, the history is not linearizable"));
+    may_matter.then(|| format!("; {start}")).or(futile)
 }
 
-fn observed(action: Action) -> Option<ValueId> {
-    match action {
-        Action::Read(value) | Action::ReadBlank(value) | Action::Cas { old: value, took: true, .. } => Some(value),
-        Action::Write(_) | Action::Append(_) | Action::Cas { .. } => None,
-    }
+/// Returns the values that `core` has seen and that a register may have had from the start: those that no write explains, and
+/// the usual defaults.
+fn plausible_first_values(part: &RegisterHistory<'_>, core: &[u32], sources: &[Source]) -> IndexSet<ValueId> {
+    let history = part.history;
+    let is_default = |value: ValueId| {
+        history.is_blank(value) || matches!(history.values[value as usize], Datum::Integer(0) | Datum::Flag(false))
+    };
+    let plausible = |id: &u32| {
+        let value = observed(history.operations[*id as usize].action)?;
+        let is_written = sources.iter().any(|source| source.reader == *id && !part.has_failed(source.write));
+        (value != history.initial && (!is_written || is_default(value))).then_some(value)
+    };
+    core.iter().filter_map(plausible).collect()
 }

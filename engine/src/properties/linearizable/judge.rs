@@ -3,7 +3,7 @@
 use super::history::History;
 use super::register::{ExplanationBudget, FIRST_WRITE, RegisterHistory};
 use super::search::{Found, RegisterSearch};
-use super::{Conflict, Verdict, Witness, conventions, why};
+use super::{Conflict, Verdict, Witness, conventions, sources, why};
 use std::borrow::Borrow;
 
 /// One search for an explanation may take this many times the steps in which the verdict was found, and at least
@@ -123,15 +123,30 @@ impl<H: Borrow<History>> Judge<H> {
     /// Returns the operations on the register of `conflict` in an order that explains all of them but the last one. The
     /// order is empty if the search for it takes too long.
     pub fn best_order(&self, conflict: &Conflict) -> Vec<u32> {
-        let operations = &self.history().operations;
-        let ends =
-            conflict.operations.iter().filter_map(|id| Some((operations.get(*id as usize)?.end.position()?, *id)));
-        let Some((position, last)) = ends.max() else { return Vec::new() };
-        let before = self.register(operations[last as usize].key as usize, position - 1);
+        let Some((part, last)) = self.prefix(conflict) else { return Vec::new() };
+        let before = RegisterHistory { until: part.until - 1, ..part };
         let Found::Order(mut order) = before.search(&[], &mut self.explanation_budget()) else { return Vec::new() };
         order.retain(|id| *id != last && *id != FIRST_WRITE);
         order.push(last);
         order
+    }
+
+    /// Returns the operations of `conflict` without those that are pending at the end of its prefix.
+    #[doc(hidden)]
+    pub fn completed(&self, conflict: &Conflict) -> Vec<u32> {
+        let Some((part, _)) = self.prefix(conflict) else { return Vec::new() };
+        conflict.operations.iter().copied().filter(|id| part.ends_at(*id).is_some()).collect()
+    }
+
+    /// Returns the register of `conflict` up to the end of its prefix, and the operation that completes there.
+    fn prefix(&self, conflict: &Conflict) -> Option<(RegisterHistory<'_>, u32)> {
+        let history = self.history();
+        let ends = conventions::ends_on_last_line(history, conflict);
+        let parts = ends.iter().map(|&(at, id)| (self.register(history.operations[id as usize].key as usize, at), id));
+        // Several entries can share a line.
+        let mut steps = self.explanation_budget();
+        let mut earlier = parts.clone().take(ends.len().saturating_sub(1));
+        earlier.find(|(part, _)| part.conflicts(&[], &mut steps)).or_else(|| parts.clone().next_back())
     }
 
     fn register(&self, key: usize, until: u32) -> RegisterHistory<'_> {
@@ -159,9 +174,13 @@ impl<H: Borrow<History>> Judge<H> {
         }
         let (history, part) = (self.history(), self.register(key, position));
         let stale = part.stale_read();
-        let operations = part.core(last, stale, &mut self.explanation_budget());
-        let mut why = why::conflict(&part, last, &operations, stale);
-        why.extend(conventions::first_value(&part, &operations, &mut self.explanation_budget()));
+        let core = part.core(last, stale, &mut self.explanation_budget());
+        let sources = sources::of(&part, last, &core, &mut self.explanation_budget());
+        let mut why = why::conflict(&part, last, &core, &sources, stale);
+        why.extend(conventions::first_value(&part, &self.members, &core, &sources, &mut self.explanation_budget()));
+        let mut operations: Vec<u32> = core.into_iter().chain(sources.iter().map(|source| source.write)).collect();
+        operations.sort_unstable();
+        operations.dedup();
         Conflict { prefix: history.line(position), key: history.keys[key].clone(), operations, why }
     }
 

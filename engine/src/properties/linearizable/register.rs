@@ -78,11 +78,17 @@ impl RegisterHistory<'_> {
     }
 
     /// Returns whether there is certainly no linearization if the outcomes of `relaxed` are unknown.
-    fn conflicts(&self, relaxed: &[u32], steps: &mut ExplanationBudget) -> bool {
+    pub fn conflicts(&self, relaxed: &[u32], steps: &mut ExplanationBudget) -> bool {
         matches!(self.search(relaxed, steps), Found::Nothing { .. })
     }
 
-    fn ends_at(&self, id: u32) -> Option<u32> {
+    /// Returns whether an operation is known to have failed.
+    pub fn has_failed(&self, id: u32) -> bool {
+        matches!(self.history.operations[id as usize].end, End::Fail(at) if at <= self.until)
+    }
+
+    /// Returns the position at which an operation completes, unless it is still pending.
+    pub fn ends_at(&self, id: u32) -> Option<u32> {
         self.history.operations[id as usize].end.position().filter(|at| *at <= self.until)
     }
 
@@ -156,7 +162,7 @@ impl RegisterHistory<'_> {
 }
 
 /// Returns the action without its result.
-fn reopened(action: Action) -> Action {
+pub(super) fn reopened(action: Action) -> Action {
     match action {
         Action::Cas { old, new, .. } => Action::Cas { old, new, took: true },
         Action::ReadBlank(_) => Action::Read(NULL),

@@ -1,8 +1,10 @@
 //! The sentences of a verdict. They name lines, processes and values as the file does.
 
 use super::history::{Action, Datum, End, History, Notation, Operation, ValueId};
-use super::register::RegisterHistory;
+use super::register::{RegisterHistory, reopened};
+use super::sources::{Source, observed};
 use super::stale::StaleRead;
+use indexmap::IndexSet;
 
 /// The number of other operations that a sentence names.
 const NAMED: usize = 3;
@@ -15,13 +17,27 @@ pub(super) fn unsettled(history: &History, key: usize, steps: u64) -> String {
     format!("inconclusive: not settled within {steps} steps; {register} has too many concurrent operations")
 }
 
-/// Says why no order of `part` explains the operation `last`. `core` are the operations in conflict.
-pub(super) fn conflict(part: &RegisterHistory<'_>, last: u32, core: &[u32], stale: Option<StaleRead>) -> String {
+/// Says why no order of `part` explains the operation `last`. `core` are the operations in conflict, and
+/// `sources` the writes that they have seen.
+pub(super) fn conflict(
+    part: &RegisterHistory<'_>,
+    last: u32,
+    core: &[u32],
+    sources: &[Source],
+    stale: Option<StaleRead>,
+) -> String {
     let words = Words(part.history);
     let operation = words.operation(last);
     let key = part.history.keys[operation.key as usize].as_ref();
     let on = key.map_or(String::new(), |key| format!(" on register {key:?}"));
     let others: Vec<u32> = core.iter().copied().filter(|id| *id != last).collect();
+    let head = format!("{}: {}{on}", part.history.location(part.until), words.did(operation));
+    if let Some((old, Source { reader, write })) = inversion(part.history, last, &others, sources) {
+        let (read, newer, older) = (words.told(reader), words.began(write), words.told(old));
+        return format!(
+            "{head}, but {read} before this operation began, and that value is newer: {newer} after {older}"
+        );
+    }
     let reason = match stale.filter(|stale| stale.reader == last) {
         Some(StaleRead { replaced_by: Some(other), .. }) => format!(
             "but {} before this operation began, and no write of {} can have taken effect in between",
@@ -39,7 +55,23 @@ pub(super) fn conflict(part: &RegisterHistory<'_>, last: u32, core: &[u32], stal
         }
         None => format!("and no order of the operations explains both this and that {}", words.listed(&others)),
     };
-    format!("{}: {}{on}, {reason}", part.history.location(part.until), words.did(operation))
+    let pending: IndexSet<u32> =
+        sources.iter().map(|source| source.write).filter(|write| part.ends_at(*write).is_none()).collect();
+    let pending: Vec<String> = pending.iter().take(NAMED).map(|write| words.began(*write)).collect();
+    let pending = if pending.is_empty() { String::new() } else { format!("; {}", pending.join(", and ")) };
+    format!("{head}, {reason}{pending}")
+}
+
+/// Finds the conflict in which `last` reads an old value after another read has returned a newer one, and `others` are that read
+/// and the old write. Returns the old write, and the earlier read with its write.
+fn inversion(history: &History, last: u32, others: &[u32], sources: &[Source]) -> Option<(u32, Source)> {
+    let operation = |id: u32| history.operations[id as usize];
+    let precedes = |one, other| matches!(operation(one).end, End::Ok(at) if at < operation(other).invoked);
+    let old = sources.iter().find(|source| source.reader == last)?.write;
+    let new = *sources.iter().find(|source| others == [old, source.reader] || others == [source.reader, old])?;
+    let Action::Read(value) = operation(new.reader).action else { return None };
+    let differs = observed(operation(last).action) != Some(value);
+    (differs && precedes(old, new.write) && precedes(new.reader, last)).then_some((old, new))
 }
 
 /// Returns the last operation that tried to write `value` and failed.
@@ -91,11 +123,24 @@ impl Words<'_> {
     }
 
     /// "process 2 read 1".
-    fn did(&self, Operation { process, action, end, .. }: Operation) -> String {
-        let verb = |past: &str, plain: &str| match end {
+    fn did(&self, operation: Operation) -> String {
+        self.clause(operation, |past, plain| match operation.end {
             End::Fail(_) => format!("failed to {plain}"),
             End::Ok(_) | End::Open => past.to_owned(),
-        };
+        })
+    }
+
+    /// "process 2 began to write 1 (line 5)".
+    fn began(&self, id: u32) -> String {
+        let operation = self.operation(id);
+        let clause = self.clause(Operation { action: reopened(operation.action), ..operation }, |_, plain| {
+            format!("began to {plain}")
+        });
+        format!("{clause} ({})", self.0.location(operation.invoked))
+    }
+
+    /// Says what a process did. `verb` gets the past tense and the infinitive.
+    fn clause(&self, Operation { process, action, .. }: Operation, verb: impl Fn(&str, &str) -> String) -> String {
         let what = match action {
             Action::Read(value) | Action::ReadBlank(value) => format!("read {}", self.value(value)),
             Action::Write(value) => format!("{} {}", verb("wrote", "write"), self.value(value)),

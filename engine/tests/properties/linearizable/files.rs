@@ -34,7 +34,7 @@ fn one_history_gets_one_verdict_in_every_notation() {
             "line {read}: process 0 read 10, but process 1 replaced 10 with 20 (line {cas}) before this operation began, \
              and no write of 10 can have taken effect in between"
         );
-        assert_eq!(conflict(&text), Conflict { prefix: read, key: None, operations: vec![1, 3], why });
+        assert_eq!(conflict(&text), Conflict { prefix: read, key: None, operations: vec![0, 1, 3], why });
     }
 }
 
@@ -112,12 +112,15 @@ fn a_lost_write_is_found_before_any_search() {
     let last_read = "{\"process\":999,\"type\":\"invoke\",\"f\":\"read\",\"key\":\"k0\"}\n\
                      {\"process\":999,\"type\":\"ok\",\"value\":null}\n";
     let many = generate::register(&Problem { operations: 5_000, processes: 10, unknown: 20, ..Problem::plain(1) });
-    for (text, operations) in [(sample("slow.jsonl"), 201), (many + last_read, 5_001)] {
+    for (text, operations, named) in [(sample("slow.jsonl"), 201, 2), (many + last_read, 5_001, 3)] {
         let judge = Judge::new(parse(&text).unwrap(), DEFAULT_STEPS);
         assert_eq!((judge.linearizable(), judge.progress().steps), (Some(false), 0));
         let verdict = judge.explain();
         let Witness::Conflict(conflict) = verdict.witness else { panic!("{verdict:?}") };
-        assert_eq!((verdict.operations, conflict.prefix, conflict.operations.len()), (operations, 2 * operations, 2));
+        assert_eq!(
+            (verdict.operations, conflict.prefix, conflict.operations.len()),
+            (operations, 2 * operations, named)
+        );
         assert!(conflict.why.contains("process 999 read null"), "{}", conflict.why);
     }
 }

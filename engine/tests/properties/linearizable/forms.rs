@@ -307,6 +307,24 @@ fn a_conflict_names_the_first_value_only_if_that_matters() {
 }
 
 #[test]
+fn a_first_value_that_the_history_contradicts_is_not_suggested() {
+    let read = |key: &str, value: &str| {
+        format!(
+            "{{:process 0 :type :invoke :f :read :key {key}}}\n{{:process 0 :type :ok :f :read :key {key} :value {value}}}\n"
+        )
+    };
+    for text in
+        [read("1", "nil") + &read("2", "5"), read("1", "5") + &read("1", "7"), read("1", "5") + &read("2", "nil")]
+    {
+        assert!(why(&text).ends_with("; even if registers start with 5, the history is not linearizable"), "{text}");
+    }
+    // A usual default is suggested although a write can explain it.
+    let text = "0 invoke write 0\n1 invoke read nil\n1 ok read 0\n1 invoke write 1\n1 ok write 1\n2 invoke read nil\n2 ok read 0";
+    assert!(why(text).contains("a first value of 0"), "{}", why(text));
+    assert!(!why(&text.replace("e 0", "e 7").replace("d 0", "d 7")).contains("first value"));
+}
+
+#[test]
 fn a_verdict_names_its_conventions() {
     for (text, note) in [
         ("0 invoke get nil\n0 ok get \"\"", "a get that returns \"\""),

@@ -6,7 +6,9 @@ mod fuzz;
 mod generate;
 mod reference;
 
-use consensus_engine::properties::linearizable::{Conflict, Verdict, Witness, check, check_within, parse};
+use consensus_engine::properties::linearizable::{
+    Conflict, Judge, Verdict, Witness, check, check_within, notes, parse,
+};
 use proptest::prelude::*;
 
 /// `process type f value [result]`, one line each; an optional `@key` goes behind the f.
@@ -87,6 +89,33 @@ fn a_read_that_follows_two_writes_does_not_return_the_first() {
 }
 
 #[test]
+fn a_conflict_has_the_pending_write_that_a_read_has_seen() {
+    for end in ["0 ok write", "0 fail write", "0 info write", ""] {
+        let text = format!(
+            "0 invoke write 1\n 1 invoke read\n 0 ok write\n 0 invoke write 2\n 1 ok read 2\n 2 invoke read\n 2 ok read 1\n {end}"
+        );
+        let conflict = conflicts(&text, 7, &[0, 1, 2, 3]);
+        let why = "line 7: process 2 read 1, but process 1 read 2 (line 5) before this operation began, and that value is \
+                   newer: process 0 began to write 2 (line 4) after process 0 wrote 1 (line 3)";
+        assert_eq!(conflict.why, why);
+        // A later completion of that write is no part of the conflict, even on the same line.
+        let array = format!("[{}]", history(&text).trim().replace('\n', ","));
+        for file in [history(&text), array] {
+            let mut judge = Judge::new(parse(&file).unwrap(), 10_000);
+            judge.run(10_000);
+            let Witness::Conflict(conflict) = judge.explain().witness else { panic!("{file}") };
+            assert_eq!((judge.best_order(&conflict), judge.completed(&conflict)), (vec![0, 2, 1, 3], vec![0, 1, 3]));
+        }
+        assert!(notes(&parse(&history(&text)).unwrap(), &Witness::Conflict(conflict)).is_empty());
+    }
+    for (write, value) in [("append \"a\"", "\"a\""), ("cas [null,1]", "1")] {
+        let text = format!("0 invoke {write}\n 1 invoke read\n 1 ok read {value}\n 1 invoke read\n 1 ok read null");
+        let why = conflicts(&text, 5, &[0, 1, 2]).why;
+        assert!(why.contains("; process 0 began to ") && why.ends_with("(line 1)"), "{why}");
+    }
+}
+
+#[test]
 fn two_reads_in_a_row_do_not_go_back_in_time() {
     // Herlihy and Wing's point against regularity: both reads overlap the write, the second sees the older value.
     conflicts(
@@ -97,7 +126,7 @@ fn two_reads_in_a_row_do_not_go_back_in_time() {
          1 ok read null
          0 ok write 1",
         5,
-        &[1, 2],
+        &[0, 1, 2],
     );
 }
 
@@ -144,7 +173,7 @@ fn an_unknown_outcome_takes_effect_once_and_not_before_it_was_asked_for() {
                  1 ok write 2
                  1 invoke read
                  1 ok read 1";
-    conflicts(twice, 8, &[1, 2, 3]);
+    conflicts(twice, 8, &[0, 1, 2, 3]);
     conflicts("1 invoke read\n 1 ok read 1\n 0 invoke write 1\n 0 info write 1", 2, &[0]);
 }
 

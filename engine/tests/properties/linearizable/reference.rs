@@ -128,7 +128,8 @@ fn audit_order(all: &[Operation], order: &[u32]) {
     }
 }
 
-/// The conflict stands on the outcomes of `core` and on each of them.
+/// The conflict stands on the outcomes of `core`: on each read, once the writes that were only seen are left out. Each value
+/// that a read has returned comes with a write of it, if there is one.
 fn audit_core(jsonl: &str, prefix: usize, core: &[u32]) {
     let with_known = |known: &dyn Fn(u32) -> bool| {
         let mut registers: BTreeMap<String, Vec<Operation>> = BTreeMap::new();
@@ -143,7 +144,32 @@ fn audit_core(jsonl: &str, prefix: usize, core: &[u32]) {
         registers.values().all(|operations| some_order(&Value::Null, operations))
     };
     assert!(!with_known(&|id| core.contains(&id)), "{core:?} do not conflict");
-    for &spared in core {
-        assert!(with_known(&|id| id != spared && core.contains(&id)), "{spared} has no part in {core:?}");
+    let all = operations(jsonl, prefix);
+    let subsets = (0..1u32 << core.len()).map(|bits| {
+        let places = (0..core.len()).filter(move |place| bits >> place & 1 == 1);
+        places.map(|place| core[place]).collect::<Vec<u32>>()
+    });
+    let mut with_all_reads =
+        subsets.filter(|own| core.iter().all(|id| own.contains(id) || all[*id as usize].f != "read"));
+    let is_minimal = |own: Vec<u32>| {
+        !with_known(&|id| own.contains(&id))
+            && own.iter().all(|spared| with_known(&|id| id != *spared && own.contains(&id)))
+    };
+    assert!(with_all_reads.any(is_minimal), "a read has no part in {core:?}");
+    for &id in core {
+        let Operation { f, key, completed: Some((returned, true, entry)), .. } = &all[id as usize] else { continue };
+        let is_source = |write: &Operation| {
+            let has_failed = write.completed.as_ref().is_some_and(|(_, ok, _)| !ok);
+            write.f == "write"
+                && write.key == *key
+                && write.value == entry["value"]
+                && write.invoked < *returned
+                && !has_failed
+        };
+        if f == "read" && !entry["value"].is_null() && all.iter().any(is_source) {
+            let has_source =
+                |other: &u32| is_source(&all[*other as usize]) || matches!(&*all[*other as usize].f, "cas" | "append");
+            assert!(core.iter().any(has_source), "{core:?} lacks the write that {id} has read");
+        }
     }
 }
