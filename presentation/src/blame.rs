@@ -1,15 +1,17 @@
 //! What a violation is blamed on: a missing rule, too many liars, or broken assumptions.
 //!
-//! A correct protocol within its model violates nothing, so a single suspect is the culprit. Among several, the run is replayed
-//! without some of them, to find a minimal set without which the violated properties hold.
+//! A correct protocol within its model violates nothing. Among several suspects, the run is replayed without some of them, to
+//! find a minimal set without which the violated properties hold. A missing rule stays in that set only if the correct protocol
+//! does better on the same scenario.
 
 mod replay;
 
 use crate::network::words::lapse_label;
+use crate::state::violation::BrokenGuarantee;
 use crate::state::{origin, safety};
 use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsTold, WithinItsRound};
-use consensus_engine::properties::Status;
-use consensus_engine::simulation::{TooManyLiars, World};
+use consensus_engine::properties::{Property, Status};
+use consensus_engine::simulation::{TimingBreach, TooManyLiars, World};
 
 /// A cause of a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,10 +22,12 @@ pub enum Culprit {
     Liars(TooManyLiars),
     /// The run breaks an assumption on which a violated property rests. The string names the fault.
     Broken(Assumption, String),
+    /// A variant makes no progress under times that stall the correct protocol, too.
+    Timing(TimingBreach),
 }
 
 impl Culprit {
-    /// Returns the causes of the violations in a run: without all of them, the violated properties hold.
+    /// Returns the causes of the violations in a run.
     pub fn all(world: &World) -> Vec<Culprit> {
         let is_violated = |status: &Status| matches!(status, Status::Violated { .. });
         let mut violated = world.properties(None);
@@ -48,7 +52,24 @@ impl Culprit {
                 blamed = others;
             }
         }
+        if let Some(place) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
+            let original = recording.unwrap_or_else(|| replay::recording(world));
+            if let Some(mut correct) = replay::start_without(&original, &blamed[place..=place])
+                && !does_better(&mut correct, world, &violated)
+            {
+                blamed.remove(place);
+                let stalls = violated.iter().any(|own| own.liveness);
+                blamed.extend(correct.timing_breaches().into_iter().next().filter(|_| stalls).map(Culprit::Timing));
+            }
+        }
         blamed
+    }
+
+    /// Returns the missing rule, if `event` has broken the guarantee that the page shows and the rule is a cause.
+    pub fn rule_behind(world: &World, event: u32) -> Option<&'static str> {
+        let rule = origin::missing_rule(world.scenario())?;
+        BrokenGuarantee::of(world).filter(|broken| broken.event == event)?;
+        Culprit::all(world).contains(&Culprit::MissingRule(rule)).then_some(rule)
     }
 
     /// Returns the broken assumption, as a report has it.
@@ -57,6 +78,7 @@ impl Culprit {
             Culprit::MissingRule(_) => None,
             Culprit::Liars(liars) => Some(liars.sentence),
             Culprit::Broken(assumption, _) => Some(assumption.sentence()),
+            Culprit::Timing(breach) => Some(breach.assumption.sentence()),
         }
     }
 
@@ -66,9 +88,28 @@ impl Culprit {
             Culprit::MissingRule(rule) => format!("of a variant that skips a rule. The correct rule is: {rule}"),
             Culprit::Liars(liars) => format!("in which {} ({})", liars.breach, liars.by),
             Culprit::Broken(assumption, by) => format!("that breaks the assumption “{}” ({by})", assumption.name()),
+            Culprit::Timing(TimingBreach { assumption, why, .. }) => {
+                format!("in which {} ({why}); the correct protocol does no better", assumption.breach())
+            }
         };
         format!("a property is violated in a run {run}")
     }
+}
+
+/// Plays the run of the `correct` protocol from its start. Returns whether it keeps one of the properties that are `violated`
+/// in `world` beyond the time of that violation.
+fn does_better(correct: &mut World, world: &World, violated: &[Property]) -> bool {
+    let time = |property: &Property| match property.status {
+        Status::Violated { event, .. } if !property.liveness => Some(world.trace().events.get(event as usize)?.at),
+        _ => None,
+    };
+    let mut violations: Vec<_> = violated.iter().map(|own| (time(own).unwrap_or(world.now()), own.name)).collect();
+    violations.sort_unstable();
+    violations.into_iter().any(|(until, name)| {
+        while correct.next_at().is_some_and(|at| at <= until) && correct.step() {}
+        let fails = |own: &Property| matches!(own.status, Status::Violated { .. }) || correct.is_excused_by_timing(own);
+        !correct.properties(None).iter().any(|own| own.name == name && fails(own))
+    })
 }
 
 /// Returns all that can have violated one of these safety properties. Of two that are each enough to end the violation, the

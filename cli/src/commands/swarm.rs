@@ -80,6 +80,13 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         let why = swarm::judge(&smallest)?.failure.map_or(failure.why, |failure| failure.why);
         let found = format!("seed {seed}: {} is violated: {why}\n{}", failure.property, smallest.to_json());
         progress.suspend(|| print(found))?;
+        if swarm::fails_with_the_rule(&smallest, &failure.property) {
+            progress.suspend(|| {
+                notice(format!(
+                    "seed {seed}: the correct protocol fails in the same way, so the variant is not the cause"
+                ))
+            });
+        }
         if failures == MOST_FAILURES {
             progress.suspend(|| print(format!("{MOST_FAILURES} seeds failed; the rest was not run")))?;
             break;

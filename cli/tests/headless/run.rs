@@ -144,3 +144,16 @@ fn a_violation_is_blamed_on_its_cause_and_not_on_the_first_fault() {
     let (broken, notice) = blame(&repository("engine/tests/testdata/verdicts/wiped-pbft.json"));
     assert!(broken.as_str().unwrap().contains("disk") && notice.contains("“stable storage”"), "{notice}");
 }
+
+#[test]
+fn a_variant_is_not_blamed_for_slow_disks() {
+    let path = repository("engine/tests/testdata/verdicts/slow-disk-variant.json");
+    let brief: Value = good(&["run", &path, "--brief"]).parse().unwrap();
+    assert!(brief["violated"].is_null() && brief["broken"].is_string(), "{brief}");
+
+    // A variant that breaks liveness owes progress under these times.
+    let other = std::fs::read_to_string(path).unwrap().replace("commit-older-term", "no-pre-vote");
+    let (_, _, notice) = outcome(&["run", &file("slow-disk-no-pre-vote.json", other), "--brief"]);
+    assert!(notice.contains("the correct protocol does no better") && !notice.contains("skips a rule"), "{notice}");
+    assert!(outcome(&["run", "raft-no-pre-vote", "--brief"]).2.contains("skips a rule"));
+}

@@ -38,3 +38,31 @@ fn an_inconclusive_seed_is_named_with_its_property() {
         assert_eq!(error.trim_end(), "seed 555080 is inconclusive: Validity is still pending when its run ends");
     }
 }
+
+#[test]
+fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
+    let manual = std::fs::read_to_string(repository("docs/model-checking.md")).unwrap();
+    let command = manual.lines().find_map(|line| line.strip_prefix("headless swarm ")).unwrap();
+    let ["--protocol", protocol, "--variant", variant, "--runs", runs] = command.split(' ').collect::<Vec<_>>()[..]
+    else {
+        panic!("{command}")
+    };
+    let info = registry::find(protocol).unwrap();
+    let variant = info.variants.iter().find(|own| own.id == variant).unwrap();
+    let fails = |seed| {
+        let scenario = consensus_engine::swarm::generate(info, variant.id, seed);
+        let failure = consensus_engine::swarm::judge(&scenario).unwrap().failure;
+        failure.is_some_and(|failure| failure.property == variant.breaks)
+    };
+    assert!((1..=runs.parse().unwrap()).any(fails));
+}
+
+#[test]
+fn a_stall_that_the_correct_protocol_shares_is_no_failure_of_a_variant() {
+    for variant in ["commit-older-term", "no-pre-vote"] {
+        let file =
+            std::fs::read_to_string(repository("engine/tests/testdata/verdicts/slow-disk-variant.json")).unwrap();
+        let scenario = Scenario { variant, ..Scenario::from_json(file).unwrap() };
+        assert_eq!(consensus_engine::swarm::judge(&scenario).unwrap().failure, None, "{variant}");
+    }
+}

@@ -1,15 +1,16 @@
 //! Reduces a failing scenario: removes steps, clients and settings as long as the same property fails.
 
-use super::judge;
+use super::{fails, fails_with_the_rule};
 use crate::checker::shrinker::{Pass, Shrinker, halvings};
 use crate::scenario::{Disk, Scenario};
 
-/// Returns a smaller scenario that still violates `property`.
+/// Returns a smaller scenario that still violates `property`. If only a broken variant does so, that stays true.
 pub fn minimize(scenario: &Scenario, property: &str) -> Scenario {
+    let is_shared = fails_with_the_rule(scenario, property);
     let mut minimizer = Minimizer::new(scenario.clone(), 0);
     while let Some(candidate) = minimizer.candidate() {
-        let failure = judge(&candidate).ok().and_then(|outcome| outcome.failure);
-        minimizer.record(failure.is_some_and(|failure| failure.property == property).then_some(candidate));
+        let fails_alike = fails(&candidate, property) && (is_shared || !fails_with_the_rule(&candidate, property));
+        minimizer.record(fails_alike.then_some(candidate));
     }
     minimizer.smallest
 }

@@ -55,7 +55,8 @@ pub struct Examination {
     pub inconclusive: Option<&'static str>,
 }
 
-/// Runs `scenario` to its end. Safety is always judged; progress is judged if the model promises it. Only [`examine`] tells a
+/// Runs `scenario` to its end. Safety is always judged; progress is judged if the model promises it. A broken
+/// variant does not fail by a stall that the scenario's times cause in the correct protocol, too. Only [`examine`] tells a
 /// run without a failure from an inconclusive one.
 pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
     Ok(examine(scenario)?.result)
@@ -63,10 +64,7 @@ pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
 
 /// Does the same as [`judge`], and says whether the run was inconclusive.
 pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
-    let scenario = Arc::new(scenario.clone());
-    let options = Options { trace: false, properties: true };
-    let mut world = World::new(scenario.clone(), Arc::default(), options).map_err(InputError::Refused)?;
-    while world.monitor().violated().is_none() && world.step() {}
+    let world = run(scenario.clone())?;
     if let Some(failure) = world.failure() {
         let failure =
             Failure { property: NO_FAILURE.to_owned(), event: Some(world.events() - 1), why: failure.sentence };
@@ -111,8 +109,39 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
         };
         Some(Failure { property: property.name.to_owned(), event, why })
     });
+    let failure = failure.filter(|failure| !stalls_with_the_rule(scenario, &failure.property));
     let inconclusive = if failure.is_none() { open } else { None };
     Ok(Examination { result: RunResult { events: world.events(), failure }, inconclusive })
+}
+
+/// Runs `scenario` to its first violation of safety, or to its end.
+fn run(scenario: Scenario) -> Result<World, InputError> {
+    let options = Options { trace: false, properties: true };
+    let mut world = World::new(Arc::new(scenario), Arc::default(), options).map_err(InputError::Refused)?;
+    while world.monitor().violated().is_none() && world.step() {}
+    Ok(world)
+}
+
+/// Returns the scenario of a broken variant with the correct protocol, or `None` if it has that already.
+fn with_the_rule(scenario: &Scenario) -> Option<Scenario> {
+    (scenario.variant != "correct").then(|| Scenario { variant: "correct", ..scenario.clone() })
+}
+
+/// Returns whether the times in the scenario of a broken variant keep the correct protocol from reaching `property`, too.
+fn stalls_with_the_rule(scenario: &Scenario, property: &str) -> bool {
+    let is_liveness = Name::of(property).is_some_and(|name| name.liveness(scenario.protocol.problem));
+    let Some(Ok(world)) = with_the_rule(scenario).filter(|_| is_liveness).map(run) else { return false };
+    world.owed_properties().iter().any(|own| own.name == property && world.is_excused_by_timing(own))
+}
+
+/// Returns whether the correct protocol violates `property`, too, in the scenario of a broken variant.
+#[doc(hidden)]
+pub fn fails_with_the_rule(scenario: &Scenario, property: &str) -> bool {
+    with_the_rule(scenario).is_some_and(|correct| fails(&correct, property))
+}
+
+fn fails(scenario: &Scenario, property: &str) -> bool {
+    judge(scenario).ok().and_then(|outcome| outcome.failure).is_some_and(|failure| failure.property == property)
 }
 
 /// Returns whether a randomised log has delivered something shortly before a limit ended its run.

@@ -23,6 +23,13 @@ pub(super) fn recording(world: &World) -> Recording {
 
 /// Returns the end of the run without the `culprits`, or `None` if the protocol refuses that scenario.
 pub(super) fn without(original: &Recording, culprits: &[Culprit]) -> Option<World> {
+    let mut world = start_without(original, culprits)?;
+    while world.step() {}
+    Some(world)
+}
+
+/// Returns the start of the run that [`without`] plays.
+pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Option<World> {
     let mut recording = original.clone();
     retain(&mut recording, |action| !matches!(action, Action::Step(Verb::Expect { .. })));
     for culprit in culprits {
@@ -30,11 +37,11 @@ pub(super) fn without(original: &Recording, culprits: &[Culprit]) -> Option<Worl
             Culprit::MissingRule(_) => recording.scenario.variant = "correct",
             Culprit::Liars(_) => limit_liars(&mut recording.scenario),
             Culprit::Broken(assumption, _) => restore(&mut recording, *assumption),
+            // It is found after the replays, and is never a suspect.
+            Culprit::Timing(_) => {}
         }
     }
-    let mut world = Session::start(recording).ok()?;
-    while world.step() {}
-    Some(world)
+    Session::start(recording).ok()
 }
 
 /// Leaves as many liars as the protocol tolerates.

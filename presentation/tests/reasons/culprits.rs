@@ -6,7 +6,7 @@ use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue, TimingModel};
 use consensus_engine::scenario::{Model, Network, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
+use consensus_engine::simulation::{Random, World};
 use consensus_engine::{registry, swarm};
 use consensus_presentation::internal::Culprit;
 use consensus_presentation::stage::violation::BrokenGuarantee;
@@ -44,7 +44,7 @@ fn meant_by(culprit: &Culprit) -> &'static [Harm] {
         Culprit::Broken(StepsWithinDelta, _) => &[Harm::Pause],
         Culprit::Broken(PerfectClocks | DriftWithinRho | LeaseClocks, _) => &[Harm::Skew],
         Culprit::Broken(DeltaIsTold | WithinItsRound, _) => TIMING,
-        Culprit::Broken(..) => &[],
+        Culprit::Broken(..) | Culprit::Timing(_) => &[],
     }
 }
 
@@ -124,6 +124,11 @@ fn a_random_run_does_not_violate_the_same_property_without_what_is_blamed() {
                 continue;
             }
             let case = format!("{} {seed} with {harms:?} violates {before:?}, and blames {culprits:?}", protocol.id);
+            // If a variant and a fault are each enough, only the fault is blamed.
+            let with_rule = violated(&run(&Scenario { variant: "correct", ..scenario.clone() }));
+            if !culprits.is_empty() && before.iter().all(|name| with_rule.contains(name)) {
+                harms.retain(|harm| *harm != Harm::Variant);
+            }
             harms.retain(|harm| !culprits.iter().any(|culprit| meant_by(culprit).contains(harm)));
             if violated(&run(&harmed(protocol, seed, &harms))).iter().any(|name| before.contains(name)) {
                 wrong.push(case);
@@ -193,6 +198,33 @@ fn lost_disks_are_blamed_and_not_the_crashes_the_clocks_or_a_rule_that_plays_no_
     let leases = wiped("raft", "correct", json!({ "lease_reads": true }));
     assert_eq!(blamed(&leases), [StableStorage]);
     assert_eq!(BrokenGuarantee::of(&run(&leases)).unwrap().outside, Some(StableStorage));
+}
+
+#[test]
+fn a_rule_is_blamed_only_if_the_correct_protocol_does_better() {
+    let mut blamed_rules = 0;
+    for protocol in registry::ALL {
+        for (scenario, _) in seeds(60).map(|seed| random(protocol, seed)).filter(|(own, _)| own.variant != "correct") {
+            let world = run(&scenario);
+            if Culprit::all(&world).iter().any(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
+                let correct = run(&Scenario { variant: "correct", ..scenario.clone() });
+                let outcome = |world: &World| (world.trace().hash(), violated(world));
+                assert_ne!(outcome(&world), outcome(&correct), "{}", scenario.to_json());
+                blamed_rules += 1;
+            }
+        }
+    }
+    assert!(blamed_rules > 0);
+}
+
+#[test]
+fn the_page_names_a_rule_only_behind_a_violation_that_it_causes() {
+    let names_rule = |scenario: &Scenario| {
+        let world = run(scenario);
+        Culprit::rule_behind(&world, BrokenGuarantee::of(&world).unwrap().event).is_some()
+    };
+    assert!(names_rule(&library::bug("raft", "commit-older-term").unwrap().scenario().unwrap()));
+    assert!(!names_rule(&wiped("raft", "commit-older-term", json!({}))));
 }
 
 #[test]

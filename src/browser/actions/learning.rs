@@ -310,7 +310,8 @@ impl Actions {
     /// Plays the steps that broke a protocol again, on the correct one.
     pub fn restore_rule(&self) {
         let recording = self.playback.read(|session, _| session.recording());
-        let outside = self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
+        let has_too_many_liars = self.playback.read(|session, _| session.world().too_many_liars().is_some());
+        let outside = has_too_many_liars || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
         match Challenge::on_correct_protocol(recording) {
             Ok(mut scenario) => {
                 scenario.title = headline::words::RESTORED.to_owned();

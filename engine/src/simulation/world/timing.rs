@@ -2,6 +2,7 @@
 //! follow from the scenario alone, so a run that breaks one does so from its start.
 
 use super::World;
+use crate::properties::{Name, Property, Status};
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{Deadline, SettingKind, SettingValue};
 use crate::scenario::Model;
@@ -98,10 +99,11 @@ impl World {
         // One clock can be fast while another one is slow.
         let needed_us = delays_us + delays_us * 2 * u64::from(config.drift_ppm) / 1_000_000;
         let (allowed, needed) = (if is_spread { high - low } else { low }, needed_us / 1000);
-        // A broken variant is excused only if its times leave it hardly a chance, since a tight fit can be what shows its flaw.
+        // A variant that breaks liveness is excused only if its times leave it hardly a chance, since a tight fit can be what
+        // shows its flaw.
         let has_chance =
             if is_spread { high > low } else { high * 1000 > needed_us && low * 1000 + writes * write_us > delays_us };
-        if allowed * 1000 > needed_us || has_chance && self.scenario.variant != "correct" {
+        if allowed * 1000 > needed_us || has_chance && self.variant_breaks_liveness() {
             return None;
         }
         let disks_matter = 4 * writes * write_us >= needed_us;
@@ -124,6 +126,20 @@ impl World {
             if disks_matter { format!(" with writes of {} ms", write_us.div_ceil(1000)) } else { String::new() };
         let why = format!("{setting} {given}, but {what} can take {needed} ms{disks}");
         Some(TimingBreach { assumption, by, why, enough: self.longer(setting, low.max(2 * needed)) })
+    }
+
+    /// Returns whether the run has a broken variant whose missing rule is one for progress.
+    fn variant_breaks_liveness(&self) -> bool {
+        let protocol = self.scenario.protocol;
+        let variant = protocol.variants.iter().find(|variant| variant.id == self.scenario.variant);
+        variant.and_then(|variant| Name::of(variant.breaks)).is_some_and(|name| name.liveness(protocol.problem))
+    }
+
+    /// Returns whether `property` still waits for progress that is not owed, because the run breaks an assumption about time.
+    #[doc(hidden)]
+    pub fn is_excused_by_timing(&self, property: &Property) -> bool {
+        let waits = matches!(property.status, Status::Pending { .. } | Status::Stalled { .. });
+        property.liveness && waits && !self.timing_breaches().is_empty()
     }
 
     /// Returns a value of a setting that is at least `ms` and varies by as much, if the protocol accepts it.

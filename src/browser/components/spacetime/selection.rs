@@ -5,6 +5,7 @@ use crate::canvas::{STEP, Viewport};
 use crate::playback::Playback;
 use consensus_engine::session::Session;
 use consensus_presentation::events::detail::EventDetail;
+use consensus_presentation::internal::Culprit;
 use consensus_presentation::internal::axis::Axis;
 use consensus_presentation::spacetime::Confirmation;
 use std::rc::Rc;
@@ -18,7 +19,7 @@ const OPENING_EVENTS: u64 = 400;
 pub struct Explained {
     pub detail: EventDetail,
     pub confirmation: Option<Confirmation>,
-    /// The rule that is missing in this run.
+    /// The missing rule, if it is a cause of the violation in this event.
     pub missing: Option<&'static str>,
 }
 
@@ -116,8 +117,6 @@ pub fn use_selection(
 fn explain(session: &Session, event: u32) -> Option<Explained> {
     let detail = EventDetail::of(session, event)?;
     let confirmation = Confirmation::of(session, &detail);
-    let scenario = session.scenario();
-    let missing =
-        scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant).map(|variant| variant.rule);
+    let missing = Culprit::rule_behind(session.world(), event);
     Some(Explained { detail, confirmation, missing })
 }
