@@ -64,3 +64,17 @@ fn advice_goes_to_standard_error() {
     assert!(output.status.success() && advice.starts_with("The last messages may still reveal"), "{advice}");
     assert!(svg.contains("Accept") && !svg.contains("outcome") && !svg.contains("Agreement"), "{svg}");
 }
+
+#[test]
+fn a_figure_ends_with_a_manual_script_unless_the_retries_are_asked_for() {
+    let scenario = std::fs::read_to_string(repository("engine/tests/testdata/verdicts/script-ends.json")).unwrap();
+    let path = file("long-retries.json", scenario.replace("1000", "20000"));
+    let (_, rows, advice) = outcome(&["export", &path]);
+    assert!(rows.contains("at 0.0") && advice.contains("\"retry\": false"), "{advice}");
+    for options in [&["--figure", "spacetime"][..], &["--from-ms", "0"], &["--format", "mermaid"]] {
+        let (_, figure, _) = outcome(&[&["export", &path], options].concat());
+        assert!(figure.contains("RequestVote") && figure.contains("fig") && figure.contains(" to 0.0"), "{figure}");
+    }
+    assert!(good(&["export", &path, "--at-ms", "5000"]).contains("at 5.000 s"));
+    assert!(outcome(&["export", &path, "--from-ms", "5000"]).1.contains("from 5.000 s"));
+}

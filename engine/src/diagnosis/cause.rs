@@ -66,6 +66,10 @@ pub enum Cause {
     NodeMissing,
     /// There are more liars than the protocol tolerates, or too few honest nodes beside them.
     Liars,
+    /// The leader has only entries of older epochs, which it commits together with one of its own.
+    OlderEntry,
+    /// The steps of a manual run have ended, and only its clients go on.
+    ClientRetries,
 }
 
 impl Cause {
@@ -102,6 +106,8 @@ impl Cause {
             Cause::RepeatedFaults => "repeated faults",
             Cause::LeaderChanges => "leaders keep changing",
             Cause::LongDelays => "long delays",
+            Cause::OlderEntry => "waiting for a newer entry",
+            Cause::ClientRetries => "retries after the script",
             Cause::NoProgress => "no progress",
         }
     }

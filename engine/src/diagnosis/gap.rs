@@ -1,13 +1,12 @@
 //! A gap in the log of a leader: no later entry is executed.
 
-use super::{Cause, Diagnosis, capitalized};
-use crate::protocol::{NodeId, NodeSet, Wait};
+use super::{Cause, Diagnosis, capitalized, newest_leader};
+use crate::protocol::{NodeSet, Wait};
 use crate::simulation::World;
 
 /// Finds a gap in the log of the leader of the highest epoch. No other node can fill it.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let leads = |node: NodeId| world.cluster().summary(node).filter(|view| view.leads).map(|view| (view.epoch, node));
-    let (epoch, leader) = world.running().iter().filter_map(leads).max()?;
+    let (epoch, leader) = newest_leader(world)?;
     let position = world.cluster().waits(leader).iter().find_map(|wait| match wait {
         Wait::Slot { position } => Some(*position),
         _ => None,

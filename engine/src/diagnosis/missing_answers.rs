@@ -81,7 +81,7 @@ fn participants(world: &World) -> NodeSet {
 }
 
 /// The reasons why `missing` do not answer `node`: "; n1 is down, n2 cannot be reached".
-fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
+pub fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
     let network = world.network();
     // A slow node delays even its messages to itself.
     let is_slow = |node: NodeId| network.slowness(node, node) > 0;

@@ -12,6 +12,8 @@ mod lost_disks;
 mod lost_proposal;
 mod manual_steps;
 mod missing_answers;
+mod older_entry;
+mod retries;
 mod rounds;
 mod stopped_broadcast;
 mod synchronization;
@@ -70,6 +72,11 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
     if world.events() < u32::from(world.scenario().nodes) {
         return None; // The nodes are being started: the first events of every run.
     }
+    retries::explain(world, obstacle(world))
+}
+
+/// Finds what stands in the way of progress.
+fn obstacle(world: &World) -> Option<Diagnosis> {
     // The other causes take each node at its word.
     if !world.lying().is_empty() && !world.can_progress() {
         return no_quorum(world).or_else(|| liars::find(world)).or_else(|| long_wait::find(world));
@@ -111,7 +118,16 @@ fn particular(world: &World) -> Option<Diagnosis> {
     let soon = world.network().manual() || idle(world) < patience(world);
     let answer = || missing_answers::find(world).map(|missing| long_wait::explain(world, missing));
     let missing = || if soon { None } else { answer().or_else(|| duel::outranked(world)) };
-    manual_steps::next(world).or_else(|| manual_steps::held(world)).or_else(missing)
+    // A script that has shown a violation has no more to do.
+    let rests = world.network().manual() && world.only_manual_steps_left() && world.monitor().violated().is_none();
+    let older = || if soon && !rests { None } else { older_entry::find(world) };
+    manual_steps::next(world).or_else(|| manual_steps::held(world)).or_else(older).or_else(missing)
+}
+
+/// Returns the highest epoch that a running node leads, and that node.
+fn newest_leader(world: &World) -> Option<(u64, NodeId)> {
+    let leads = |node: NodeId| world.cluster().summary(node).filter(|view| view.leads).map(|view| (view.epoch, node));
+    world.running().iter().filter_map(leads).max()
 }
 
 /// Whether a node of a replicated log believes that it leads.

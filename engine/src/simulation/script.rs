@@ -46,6 +46,15 @@ pub(super) enum FollowUp {
     Boot { node: NodeId, cause: u32 },
 }
 
+/// The requests that clients have sent again under the manual scheduler since the last step or answer.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Retries {
+    pub first_event: u32,
+    pub count: u32,
+    /// Whether the client of a `propose` step is among them.
+    pub of_proposal: bool,
+}
+
 /// The progress of the script.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Script {
@@ -66,6 +75,7 @@ pub(super) struct Script {
     pub follow_ups: VecDeque<FollowUp>,
     /// The step that has ended the run.
     pub failure: Option<StepFailure>,
+    pub retries: Option<Retries>,
 }
 
 impl Script {

@@ -76,7 +76,9 @@ fn a_duel_is_pending_and_ends_when_one_steps_aside() {
         (
             "duelling ballots",
             "n0 and n1 preempt each other: they led the last 20 ballots in turn, and each new ballot interrupted the \
-             one before it."
+             one before it. The script has ended, and the manual scheduler delivers no message and fires no timer by itself. \
+             Only the clients go on: they have retried 68 times since event 359. To send a command only once, add \
+             \"retry\": false to its propose step."
         )
     );
     assert!(!diagnosis.stuck, "chance may end it");

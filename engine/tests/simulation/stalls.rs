@@ -1,9 +1,9 @@
 //! A violation is the protocol's fault, and a stall has a reason.
 
-use super::{partially, run};
+use super::{manual_network, partially, run};
 use consensus_engine::diagnosis::{Cause, diagnose};
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel};
+use consensus_engine::protocol::{NodeId, Problem, TimingModel, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::report::Report;
 use consensus_engine::scenario::{Disk, Model, Recording, Scenario};
@@ -295,4 +295,47 @@ fn a_missing_answer_comes_with_the_reason_why_it_is_missing() {
     let late = json!({ "at_ms": 0, "do": "destabilize", "share": 1, "min_ms": 50_000, "max_ms": 60_000 });
     let (cause, why) = stall(&run("raft", partially(), json!([late, propose(1500, 1)]), json!({})));
     assert!(cause == Cause::SilentQuorum && why.ends_with("Before GST, messages can be late or lost."), "{why}");
+}
+
+#[test]
+fn an_entry_of_an_older_term_waits_for_a_newer_one_and_not_for_acknowledgements() {
+    let file = include_str!("../testdata/verdicts/old-term-entry.json");
+    let session = case(file);
+    let why = "Index 1 is of the older term 1, and waits for an entry of the leader's own: n0 leads term 2, and commits it \
+               only together with a new command. n0 and n2 are a quorum that has it.";
+    assert_eq!(stall(&session), (Cause::OlderEntry, why.to_owned()));
+    assert_eq!(session.world().cluster().waits(NodeId(0)), []);
+
+    let command = r#""at_ms": 1501}, {"do": "propose", "node": "leader", "value": "jam", "at_ms": 9000}"#;
+    assert_eq!(case(&file.replace(r#""at_ms": 1501}"#, command)).world().frontier(), 2);
+}
+
+#[test]
+fn an_acceptor_waits_for_a_distinguished_learner_and_not_for_acceptances() {
+    let script = json!([
+        { "do": "propose", "node": 0, "value": "a", "retry": false },
+        { "do": "deliver", "match": { "kind": "Prepare", "to": 1 } },
+        { "do": "deliver", "match": { "kind": "Promise", "from": 1 } },
+        { "do": "deliver", "match": { "kind": "Accept", "to": 1 } }
+    ]);
+    let session = run("paxos", manual_network(), script, json!({ "settings": { "distinguished_learner": true } }));
+    assert_eq!(session.world().cluster().waits(NodeId(1)), [Wait::Node { what: "the decision", node: NodeId(0) }]);
+}
+
+#[test]
+fn retries_after_a_manual_script_are_named_and_change_no_run() {
+    let file = include_str!("../testdata/verdicts/script-ends.json");
+    let session = case(file);
+    let (cause, why) = stall(&session);
+    assert!(cause == Cause::ClientRetries && why.contains("654 times") && why.contains(r#""retry": false"#), "{why}");
+    assert_eq!(session.report().trace_hash, "a8c51a6043e15528");
+    assert_eq!(case(&file.replace(r#""fig""#, r#""fig", "retry": false"#)).diagnosis(), None);
+
+    for protocol in LOGS.into_iter().chain(["paxos"]) {
+        let crash = |node: u8| json!({ "do": "crash", "node": node });
+        for script in [json!([propose(0, 0)]), json!([propose(0, 0), crash(1), crash(2)])] {
+            let (_, why) = stall(&run(protocol, manual_network(), script, json!({})));
+            assert!(why.contains(r#"add "retry": false"#), "{protocol}: {why}");
+        }
+    }
 }

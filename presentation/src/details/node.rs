@@ -121,6 +121,8 @@ impl NodeDetail {
         // The state machine is in the memory: a node that is down has none.
         let state =
             if view.is_some() { name_commands(&application.state(world.values()), world) } else { String::new() };
+        let next = view.as_ref().and_then(|view| world.cluster().holders(id, view.committed + 1));
+        let needs_own_entry = next.is_some_and(|quorum| !quorum.suffices);
         NodeDetail {
             id,
             not_up: view.is_none().then(|| details::words::not_up(world.started(id))),
@@ -136,6 +138,7 @@ impl NodeDetail {
                 .waits(id)
                 .iter()
                 .map(|wait| node_words::wait(wait, protocol.position_word))
+                .chain(needs_own_entry.then(|| node_words::own_entry(protocol.epoch_word())))
                 .collect(),
             state,
             newest: newest.map(|(position, (name, colour))| (name, colour, position <= committed)).collect(),

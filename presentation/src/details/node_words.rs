@@ -40,3 +40,8 @@ pub fn wait(wait: &Wait, position_word: &str) -> String {
         Wait::Slot { position } => format!("{position_word} {position}, which is empty"),
     }
 }
+
+/// Says what a leader waits for that has only entries of older epochs. `epoch_word` is what its protocol calls an epoch.
+pub(super) fn own_entry(epoch_word: &str) -> String {
+    format!("a new command, because it commits older entries only together with one of its own {epoch_word}")
+}

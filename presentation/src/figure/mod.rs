@@ -95,7 +95,8 @@ pub struct Request {
     pub kind: Option<Kind>,
     /// The beginning of the range. By default, the range is a scenario's point, or the last few beats.
     pub from: Option<Moment>,
-    /// The end of the range, and the moment of the rows. By default the cursor.
+    /// The end of the range, and the moment of the rows. By default the cursor, or the end of a manual script if the
+    /// run has ended with nothing but retries of clients.
     pub to: Option<Moment>,
     /// Whether the axis gives each event the space that it needs. By default it shows [rounds](Options::rounds), or else
     /// does so unless an axis of time is as legible.
@@ -132,6 +133,8 @@ pub struct Figure<'a> {
     options: Options,
     /// Whether it names the rule that a broken variant skips.
     pub(crate) names_rule: bool,
+    /// Whether the end in `request` is [that of the script](end_of_script), and not the author's choice.
+    ends_with_script: bool,
     /// The indices of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
@@ -158,7 +161,8 @@ impl<'a> Figure<'a> {
     /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
     pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
         let kind = request.kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
-        let request = Request { kind, ..request.clone() };
+        let script_end = end_of_script(session.world(), request);
+        let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
         if request.kind() == Kind::Rows && options.ask_for_spacetime() {
             return Err(words::ROWS_HAVE_NO_OPTIONS.to_owned());
         }
@@ -179,8 +183,18 @@ impl<'a> Figure<'a> {
         let untraced = world.trace().events.len() < world.events() as usize;
         let (Request { from, to, .. }, options) = (request.clone(), options.clone());
         let (range, drawn) = Default::default();
-        let mut figure =
-            Figure { given: session, replayed: None, shown, request, options, names_rule: true, kinds, range, drawn };
+        let mut figure = Figure {
+            given: session,
+            replayed: None,
+            shown,
+            request,
+            options,
+            names_rule: true,
+            ends_with_script: script_end.is_some(),
+            kinds,
+            range,
+            drawn,
+        };
         if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
             (figure.replayed, figure.shown) = (Some(replayed), shown);
@@ -207,12 +221,15 @@ impl<'a> Figure<'a> {
     fn drawn(&self) -> &(Document, Vec<String>) {
         self.drawn.get_or_init(|| {
             let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
-            let (mut sheet, advice) = match self.request.kind() {
+            let (mut sheet, mut advice) = match self.request.kind() {
                 Kind::Rows => {
                     (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), self.advice_on_rows())
                 }
                 Kind::Spacetime => self.spacetime(),
             };
+            if self.ends_with_script && (self.request.kind() == Kind::Rows || self.point().is_none()) {
+                advice.push(words::ENDS_WITH_SCRIPT.to_owned());
+            }
             sheet.bare = self.options.bare;
             let title = match self.opening_elsewhere() {
                 Some(_) => words::moment_of(session.world(), self.shown, self.title()),
@@ -303,10 +320,12 @@ impl<'a> Figure<'a> {
     /// chosen a moment or changed the run.
     fn point(&self) -> Option<Range<u32>> {
         let (session, world) = (self.session(), self.session().world());
-        let chosen = self.request.from.is_some() || self.request.to.is_some() || !session.interventions().is_empty();
+        let is_end_chosen = self.request.to.is_some() && !self.ends_with_script;
+        let chosen = self.request.from.is_some() || is_end_chosen || !session.interventions().is_empty();
         let point = (!chosen && session.scenario().opens_at_us.is_some()).then(|| beats::point(session))?;
         let until = if self.options.whole_point { point.end } else { point.start };
-        (!point.is_empty() && (world.events() <= until || world.ended().is_some())).then_some(point)
+        (!point.is_empty() && (world.events() <= until || world.ended().is_some() || self.ends_with_script))
+            .then_some(point)
     }
 
     fn range(&self) -> &DiagramRange {
@@ -336,6 +355,17 @@ impl<'a> Figure<'a> {
         let (world, _) = excerpt.close(session, &extent.beats, &filter, self.request.to.is_none());
         write(&world, &excerpt)
     }
+}
+
+/// Returns the end of a manual script, if only retries of clients follow it and `request` does not ask for them.
+fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
+    let end = world.events_before_final_retries().filter(|_| request.to.is_none())?;
+    let begins_earlier = match request.from {
+        Some(Moment::Event(from)) => from < end,
+        Some(Moment::Time(from)) => from <= world.trace().events.get(end as usize - 1).map_or(0, |last| last.at),
+        None => true,
+    };
+    begins_earlier.then_some(Moment::Event(end))
 }
 
 /// Plays the run of `session` again up to `to`, or to its end if that is earlier. Returns it with its time, µs.

@@ -63,6 +63,7 @@ pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
 pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter interval, or fewer kinds of message.";
 pub(super) const MESSAGES_TELL: &str = "The last messages may still reveal the outcome. If they do, end the interval earlier, or choose fewer kinds of message.";
+pub(super) const ENDS_WITH_SCRIPT: &str = "The figure ends with the script, because only retries of clients follow. To see them, choose a later end. To avoid them, add \"retry\": false to the propose steps.";
 pub(super) const ARROW_ORDER: &str = "Each arrow is drawn where its message arrived or was lost.";
 
 /// Names a run, as in "Raft, five nodes, seed 1".

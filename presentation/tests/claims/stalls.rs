@@ -1,8 +1,10 @@
 //! The page gives the reason of a stall that the picture does not show, and never takes unknown for yes.
 
 use crate::claims::known_cases::{assert_says, view};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
+use consensus_presentation::details::node::{NodeDetail, WorldBefore};
 use serde_json::{Value, json};
 
 fn run(file: &str) -> Session {
@@ -22,6 +24,12 @@ fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
     assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &unsaid);
     assert_says(&mut case("deaf-primary"), &["known gap of VR"], &unsaid);
     assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &unsaid);
+}
+
+#[test]
+fn a_leader_with_only_older_entries_waits_for_a_new_command() {
+    let waits = NodeDetail::of(&case("old-term-entry"), NodeId(0), &mut WorldBefore::default()).waits;
+    assert_eq!(waits, ["a new command, because it commits older entries only together with one of its own term"]);
 }
 
 #[test]

@@ -340,6 +340,11 @@ impl Inspect for Paxos {
             Phase::Accepting { proposal } => Some(proposal),
             _ => self.disk.accepted,
         };
+        // Only a distinguished learner hears of acceptances.
+        let learner = awaited.filter(|_| config.distinguished_learner).map(|proposal| proposal.ballot.owner(self.n));
+        if let Some(node) = learner.filter(|node| *node != self.me) {
+            return vec![Wait::Node { what: "the decision", node }];
+        }
         Vec::from_iter(awaited.map(|proposal| quorum("acceptances", proposal.ballot, self.acceptors_of(proposal))))
     }
 

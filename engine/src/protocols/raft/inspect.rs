@@ -107,8 +107,9 @@ impl Inspect for Raft {
         fields
     }
 
-    /// A candidate waits for votes, a leader with entries that are not committed for acknowledgements.
-    fn waits(&self, _: &Config) -> Vec<Wait> {
+    /// A candidate waits for votes, a leader with entries that are not committed for acknowledgements. No
+    /// acknowledgement helps a leader that has only entries of older terms; [`Inspect::holders`] tells that.
+    fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum = |what, epoch: u32, have: NodeSet| {
             vec![Wait::Quorum { what, epoch: epoch.into(), have, need: self.majority() }]
         };
@@ -116,10 +117,13 @@ impl Inspect for Raft {
             Role::Follower => Vec::new(),
             Role::PreCandidate { votes } => quorum("pre-votes", self.current_term + 1, *votes),
             Role::Candidate { votes } => quorum(VOTES, self.current_term, *votes),
-            Role::Leader(_) if self.commit_index >= self.log.last_index() => Vec::new(),
             Role::Leader(leadership) => {
                 // The first uncommitted entry of the leader's own term commits next.
-                let next = (self.commit_index + 1).max(leadership.term_start);
+                let open = self.commit_index + 1;
+                let next = if leadership.counts(config, open) { open } else { leadership.term_start };
+                if next > self.log.last_index() {
+                    return Vec::new();
+                }
                 quorum("acknowledgements", self.current_term, self.members_with(leadership, next))
             }
         }

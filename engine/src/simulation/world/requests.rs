@@ -64,6 +64,7 @@ impl World {
         if self.clients.tries_other_nodes() && tries > 0 {
             self.clients.turn_to_next_node(id);
         }
+        self.note_retry(id);
         self.ask(id);
     }
 
@@ -205,6 +206,7 @@ impl World {
     fn answered(&mut self, id: u32, index: u32, reply: Reply) {
         let command = self.clients.complete(id, index, (self.now, self.events.saturating_sub(1), reply));
         self.notes.note_answered(command);
+        self.script.retries = None;
         self.observe(&Observation::Returned { client: ClientId(id), serial: command.serial, reply });
         if id < FIRST_ONE_SHOT {
             let think = self.clients.draw_think_time();

@@ -42,6 +42,7 @@ impl World {
 
     /// Executes the next step of the script, or a part of one.
     pub(super) fn script_step(&mut self) {
+        self.script.retries = None;
         if let Some((id, slot)) = self.script.delivering.pop_front() {
             if self.traffic.contains(id, slot) {
                 self.deliver_now(slot);
@@ -88,6 +89,7 @@ impl World {
 
     /// Executes an intervention. An impossible one has no effect.
     pub(super) fn intervene(&mut self, action: &Action) {
+        self.script.retries = None;
         self.scheduler.discard_plan();
         match *action {
             Action::Step(Verb::Settle) if self.traffic.oldest_held().is_none() => {}
