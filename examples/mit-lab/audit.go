@@ -102,8 +102,10 @@ func (rf *Raft) auditCrash() {
 func (life auditLife) forward(applied, service reflect.Value) {
 	defer service.Close()
 	for message, open := applied.Recv(); open; message, open = applied.Recv() {
-		if message.FieldByName("CommandValid").Bool() {
-			life.log(`"kind":"commit","node":%d,"index":%d`, life.node, message.FieldByName("CommandIndex").Int())
+		// Labs before 2018 lack these fields, and get no commit lines.
+		valid, index := message.FieldByName("CommandValid"), message.FieldByName("CommandIndex")
+		if valid.IsValid() && index.IsValid() && valid.Bool() {
+			life.log(`"kind":"commit","node":%d,"index":%d`, life.node, index.Int())
 		}
 		service.Send(message)
 	}

@@ -8,12 +8,13 @@ const PROGRESS_MS = 200;
 const LINES = 100;
 
 /**
- * Returns the numbered steps, with a mark before the wrong one. A long run is folded: it loses the steps that repeat an earlier
+ * Returns the numbered steps and their times, with a mark before the wrong one. A long run is folded: it loses the steps that repeat an earlier
  * one word for word, as heartbeats do, and then its middle.
  * @param {string[]} steps
  * @param {number} [wrongStep]
+ * @param {number[]} [timesMs]
  */
-function stepLines(steps, wrongStep) {
+function stepLines(steps, wrongStep, timesMs) {
   const seen = new Set();
   let numbers = steps.map((_, i) => i + 1);
   if (steps.length > LINES) {
@@ -21,7 +22,9 @@ function stepLines(steps, wrongStep) {
     numbers = numbers.filter((number) => isNew(number) || number === wrongStep || number === steps.length);
     numbers = numbers.filter((number, i, all) => i < 0.7 * LINES || i >= all.length - 0.3 * LINES || number === wrongStep);
   }
-  const lines = numbers.map((number) => `${number === wrongStep ? "✕" : " "}${String(number).padStart(4)}. ${steps[number - 1]}`);
+  const time = (/** @type {number} */ number) => (timesMs ? `${String(timesMs[number - 1]).padStart(5)} ms  ` : "");
+  const mark = (/** @type {number} */ number) => (number === wrongStep ? "✕" : " ");
+  const lines = numbers.map((number) => `${mark(number)}${String(number).padStart(4)}. ${time(number)}${steps[number - 1]}`);
   if (numbers.length < steps.length) lines.push(`${steps.length - numbers.length} steps are left out, repeated ones first; --json lists all.`);
   if (wrongStep) lines.push(`Things go wrong in step ${wrongStep} (✕).`);
   return lines;
@@ -49,10 +52,10 @@ export function runTrial(workbench, code, options, json) {
   let verdict;
   while (!(verdict = trial.advance(PROGRESS_MS))) showProgress(trial.progress.sentence);
   showProgress("");
-  const { passed, incomplete, checked, steps = [], wrongStep, link } = verdict;
+  const { passed, checked, steps = [], wrongStep, timesMs, link } = verdict;
   const lines = passed
-    ? ["Passed.", ...(incomplete ? ["Not every test ran to its end."] : []), ...checked.map((/** @type {string} */ it) => `  ${it}`)]
-    : [`Failed. ${verdict.sentence}`, ...stepLines(steps, wrongStep)];
+    ? ["Passed.", "These tests found no failure, which does not prove that there is none:", ...checked.map((/** @type {string} */ it) => `  ${it}`)]
+    : [`Failed. ${verdict.sentence}`, ...stepLines(steps, wrongStep, timesMs)];
   if (link) lines.push("To see this run, append this link to the address of the playground:", link);
   console.log(json ? JSON.stringify(verdict, null, 2) : lines.map(workbench.printable).join("\n"));
   return passed ? 0 : 3;

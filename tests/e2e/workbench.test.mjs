@@ -249,10 +249,10 @@ test("an exercise has its own draft, a check can be stopped, and a pass is kept 
   await headline(page, /stopped/);
   await button(page, "Check").click();
   await headline(page, /exercise is passed/);
-  await says(page.locator(".checked"), /seeds/i);
+  await says(page.locator(".checked"), /Random runs/);
   await page.reload();
   await page.getByText("You have passed this exercise").click();
-  await says(page.locator(".checked"), /You have passed this exercise[^]*seeds/i);
+  await says(page.locator(".checked"), /You have passed this exercise[^]*Random runs/);
 
   // A lecturer's exercise, as a file and by its address.
   const lab = JSON.stringify({ ...JSON.parse(text(first.file)), title: "Lab <b>1</b>", starter: "// begin here" });

@@ -9,7 +9,7 @@ function measure(what, code, options, goalSeconds) {
   const verdict = verdictOf(`${code}// ${what}`, options);
   const seconds = (performance.now() - start) / 1000;
   const goal = goalSeconds ? `goal ${goalSeconds} s${seconds > goalSeconds ? ": MISSED" : ""}` : "";
-  const effort = `${verdict.runs} runs, ${verdict.states} states, ${verdict.walks} walks`;
+  const effort = `${verdict.runs} runs, ${verdict.states} states`;
   console.log(`${what.padEnd(72)}${seconds.toFixed(2).padStart(7)} s  ${effort.padEnd(38)}${goal}`.trimEnd());
   return verdict;
 }
@@ -18,7 +18,7 @@ for (const { id, file } of INDEX.exercises) {
   const exercise = exerciseFile(file);
   if (!measure(`${id}: grade of the reference solution`, solution(id), { exercise }, 20).passed) throw new Error("It has failed.");
   for (const mistake of MISTAKES[id]) {
-    const { link } = measure(`${id}: ${mistake.name}`, wrongSolution(id, mistake), { exercise }, id === "raft-log" ? 0 : 10);
+    const { link } = measure(`${id}: ${mistake.name}`, wrongSolution(id, mistake), { exercise }, 3);
     if (!link) throw new Error("It has no counterexample.");
   }
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { install } from "../e2e/npm.mjs";
-import { engine, exerciseFile, verdictOf } from "./engine.mjs";
+import { engine, exerciseFile, verdictOf, withFewSeeds } from "./engine.mjs";
 import { blocks } from "./guide.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 
@@ -18,9 +18,9 @@ const exercise = exerciseFile("broadcast.json");
 write("right.js", RIGHT);
 write("wrong.js", WRONG);
 
-test("a pass states its seeds and bounds", () => {
+test("a pass says what was tried", () => {
   const { status, stdout } = command("exercise", "broadcast", "right.js");
-  assert.match(stdout, /^Passed\.\n {2}Fixed runs: \d+\.\n {2}Random runs: seeds 1 to \d+.*\n {2}Search.*crashes: 0/);
+  assert.match(stdout, /^Passed\.\n.*does not prove.*\n {2}Fixed runs: \d+\.\n {2}Random runs: \d+ on 3 to 5 nodes.*\n {2}Search.*crashes: 0/);
   assert.equal(status, 0);
 });
 
@@ -38,18 +38,18 @@ test("a failure is printed with its steps, and the wrong one is marked", () => {
   assert.match(stdout, /^✕ +(\d+)\. n\d receives Data from n\d \{command: [^}]+\}; n\d delivers .*\nThings go wrong in step \1 /m);
 });
 
-test("a long run is printed without its repeated steps", () => {
+test("a long run is printed with its times, and without its repeated steps", () => {
   write("idle.js", wrongSolution("raft-log", MISTAKES["raft-log"].find(({ name }) => name.startsWith("never commits"))));
   const { stdout } = command("exercise", "raft-log", "idle.js");
-  assert.match(stdout, /^ +\d+\. n2 restarts$[^]*^\d+ steps are left out/m);
+  assert.match(stdout, /^ +\d+\. +\d+ ms {2}n\d (crashes|restarts)[^]*^\d+ steps are left out/m);
   assert.ok(stdout.split("\n").length < 110);
 });
 
-test("a pass whose search gave up says so", () => {
-  const lab = JSON.parse(exercise);
+test("a pass says how far a search came", () => {
+  const lab = withFewSeeds(exercise);
   lab.searches[0].bounds.states = 5;
   write("short.json", JSON.stringify(lab));
-  assert.match(command("exercise", "short.json", "right.js").stdout, /^Passed\.\nNot every test ran to its end\.\n[^]*cut short/);
+  assert.match(command("exercise", "short.json", "right.js").stdout, /^Passed\.\n[^]*the first 5 states/);
 });
 
 test("`run` plays a scenario file to its end, and tells a failing handler", () => {
@@ -88,7 +88,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   const csv = command("exercise", "broadcast", "--submissions", "class", "--csv").stdout.split("\r\n");
   assert.equal(csv[0], '\ufeff"Name","Solved","Verdict","Notes","Failing run"');
   assert.match(csv[1], /^"'=cmd\.js","no",".*line 1: Error: .*2J""\./);
-  assert.match(csv[2], /^"Ada","yes","Passed\..*seeds 1 to/);
+  assert.match(csv[2], /^"Ada","yes","Passed\..*Random runs/);
   assert.match(csv[4], /,"#v2\.[\w-]+"$/);
 });
 

@@ -16,6 +16,12 @@ engine.useInterpreter(await createInterpreter(read("interpreter.wasm")));
 export const exerciseFile = (name) => read(`exercises/${name}`).toString();
 export const INDEX = JSON.parse(exerciseFile("index.json"));
 
+/** Returns an exercise with a tenth of its random runs, for tests that are not about how much they find. */
+export function withFewSeeds(text) {
+  const exercise = JSON.parse(text);
+  return { ...exercise, random: { ...exercise.random, seeds: Math.ceil(exercise.random.seeds / 10) } };
+}
+
 /** Runs a trial to its end, and returns the verdict. */
 export function verdictOf(code, options) {
   const trial = new engine.Trial(code, options);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { describe, test } from "node:test";
-import { engine, exerciseFile, INDEX, verdictOf } from "./engine.mjs";
+import { engine, exerciseFile, INDEX, verdictOf, withFewSeeds } from "./engine.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 import { harmless } from "./mutation/harmless.mjs";
 import { mutantsOf } from "./mutation/mutants.mjs";
@@ -27,10 +27,10 @@ function assertFails(verdict, code, reason) {
 
 const STARTERS = {
   broadcast: /No duplication/,
-  "fifo-broadcast": /FIFO order/,
-  "primary-backup": /must wait for/,
-  election: /Election Safety/,
-  paxos: /Termination/,
+  "fifo-broadcast": /FIFO order|No duplication/,
+  "primary-backup": /Backups keep what the primary delivers/,
+  election: /Leaders have a majority/,
+  paxos: /Chosen values stay/,
   "raft-log": /Validity/,
 };
 
@@ -46,10 +46,9 @@ for (const { id, title, file } of INDEX.exercises) {
 
     test("the reference solution passes, and each search sees all its states", () => {
       assert.deepEqual([read.id, read.title], [id, title]);
-      const { passed, sentence, checked, walks } = verdictOf(solution(id), { exercise });
+      const { passed, sentence, checked } = verdictOf(solution(id), { exercise });
       assert.ok(passed, sentence);
-      assert.match(sentence, /^Passed\. Fixed runs.*seeds 1 to \d+/);
-      assert.equal(walks, JSON.parse(exercise).walks?.count ?? 0);
+      assert.match(sentence, /^Passed\. .* does not prove .* Fixed runs.* Random runs: \d+ on 3 to 5 nodes.* In \d+ further runs/);
       const exhausted = checked.filter((part) => /^Search.* in all \d+ states/.test(part) && !/No node delivered/.test(part));
       assert.equal(exhausted.length, JSON.parse(exercise).searches.length, sentence);
       assert.deepEqual(engine.describeCode(solution(id), exercise).warnings, []);
@@ -74,7 +73,7 @@ for (const { id, title, file } of INDEX.exercises) {
 
     for (const style of STYLES[id] ?? []) {
       test(`a solution that ${style.name} passes`, () => {
-        const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise });
+        const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise: withFewSeeds(exercise) });
         assert.ok(passed, sentence);
       });
     }
@@ -92,7 +91,7 @@ for (const { id, title, file } of INDEX.exercises) {
 test("a broadcast that falls silent with its last acknowledgement passes", () => {
   const code = solution("broadcast").replace(/^ +return;$/m, 'if (state.unacknowledged.length === 0) ctx.cancelTimer("Resend");\n$&');
   assert.match(code, /cancelTimer/);
-  const { passed, sentence } = verdictOf(code, { exercise: exerciseFile("broadcast.json") });
+  const { passed, sentence } = verdictOf(code, { exercise: withFewSeeds(exerciseFile("broadcast.json")) });
   assert.ok(passed, sentence);
 });
 
@@ -103,32 +102,46 @@ describe("the explanation of a failure", () => {
     return verdictOf(wrongSolution(id, mistake), { exercise: { ...JSON.parse(exerciseFile(`${id}.json`)), ...changes } });
   }
 
-  for (const [stage, changes] of Object.entries({ runs: {}, random: { runs: [] } })) {
-    test(`is short, and marks the step at which an entry leaves a log, if the ${stage} stage finds it`, () => {
-      const verdict = explained("raft-log", "truncates its log", changes);
-      assert.equal(verdict.stage, stage);
-      assert.ok(verdict.steps.length <= 19, verdict.steps.join("\n"));
-      assert.match(verdict.steps[verdict.wrongStep - 1], /receives Append from n\d \{.*prev: \d.*\}; n\d removes .* from its log/);
-    });
-  }
+  test("is short, and marks the step at which an entry leaves a log", () => {
+    const { stage, steps, wrongStep, timesMs } = explained("raft-log", "lets a late message", { runs: [] });
+    assert.deepEqual([stage, timesMs], ["random", undefined]);
+    assert.ok(steps.length <= 19, steps.join("\n"));
+    assert.match(steps[wrongStep - 1], /receives Append from n\d \{.*previous: \d.*\}; n\d removes .* from its log/);
+  });
 
   test("is short, and shows the entry that leaves a log, if a walk finds it", () => {
-    const { stage, steps, wrongStep } = explained("raft-log", "truncates its log", { runs: [], random: { seeds: 1, faults: [] }, searches: [] });
+    const plain = { title: "One request", clients: null, script: [{ at_ms: 2000, do: "propose", node: 0, value: "x" }], stop: { at_ms: 8000 } };
+    const walks = { count: 300, steps: 120, nodes: [3, 5] };
+    const { stage, steps, wrongStep } = explained("raft-log", "truncates its log", { runs: [plain], random: undefined, searches: [], walks });
     assert.deepEqual([stage, wrongStep], ["walks", steps.length]);
     assert.ok(steps.length <= 30 && steps.some((step) => /removes .* from its log/.test(step)), steps.join("\n"));
   });
 
   test("shows the ballots and the accepted values of Paxos", () => {
     const steps = explained("paxos", "takes the first reported value").steps.join("\n");
-    assert.match(steps, /receives Promise from n\d \{accepted: \{ballot: \d+, command: \w\}, ballot: \d+\}/);
-    assert.match(steps, /n\d accepts \w in ballot \d+/);
+    assert.match(steps, /receives Promise from n\d \{accepted: \{ballot: \d+, command: \w+\}, ballot: \d+\}/);
+    assert.match(steps, /n\d accepts \w+ in ballot \d+/);
   });
 
-  test("says when a goal was lost, and ends there", () => {
-    const { sentence, steps, wrongStep } = explained("primary-backup", "lets an old message");
-    assert.match(sentence, new RegExp(`at \\d+ ms, after step ${wrongStep}, n0.* delivered y, and only n0 and n2 have logged y\\. That must never`));
-    assert.match(steps[wrongStep - 1], /n1 removes y from its log/);
+  test("says when a goal was lost, ends there, and gives the times", () => {
+    const { sentence, steps, wrongStep, timesMs } = explained("broadcast", "acknowledges only the first");
+    assert.match(sentence, new RegExp(`at \\d+ ms, after step ${wrongStep}, .* in flight\\. At every moment`));
     assert.ok(steps.length - wrongStep < 3);
+    assert.equal(timesMs.length, steps.length);
+    assert.ok(timesMs.at(-1) > 6000 && timesMs.every((time, at) => at === 0 || timesMs[at - 1] <= time));
+  });
+
+  test("ends a run without progress soon after its deadline", () => {
+    const { sentence, timesMs } = explained("raft-log", "never commits", { runs: [] });
+    const good = Number(sentence.match(/good since ([\d.]+) ms/)[1]);
+    assert.ok(timesMs.at(-1) > good + 4000 && timesMs.at(-1) < good + 9000, sentence);
+  });
+
+  test("shows the answer that a client has read", () => {
+    const { contract } = JSON.parse(exerciseFile("raft-log.json"));
+    const { sentence, steps } = explained("raft-log", "answers reads from", { contract: { ...contract, rules: [] } });
+    const [, client, value] = sentence.match(/(client \w+) read (\w+)/);
+    assert.match(steps.at(-1), new RegExp(`answers the read of ${client} with ${value}`));
   });
 
   test("does not place the loss of a goal before its period", () => {

@@ -36,7 +36,7 @@ export const MISTAKES = {
     },
     {
       name: "acknowledges only the first copy",
-      reason: /fall silent/,
+      reason: /no message is in flight/,
       edits: [['ctx.send(from, { type: "Ack"', 'if (!state.delivered.includes(command)) ctx.send(from, { type: "Ack"']],
     },
   ],
@@ -56,7 +56,7 @@ export const MISTAKES = {
         ["ctx.deliver(command);", "ctx.deliver(command);\n  state.seen.push(command);"],
       ],
     },
-    { name: "gives up after five seconds", reason: /Agreement/, edits: GIVES_UP },
+    { name: "gives up after five seconds", reason: /Validity/, edits: GIVES_UP },
     {
       name: "relays only once",
       reason: /Agreement/,
@@ -66,23 +66,23 @@ export const MISTAKES = {
   "primary-backup": [
     {
       name: "sends before it persists",
-      reason: /Total order/,
+      reason: /Backups keep what the primary delivers/,
       edits: [[PERSIST_THEN_SYNC, "sync(state, ctx);\n      ctx.persist({ log: state.log });"]],
     },
     {
       name: "lets an old message shorten a backup's log",
-      reason: /old message/,
+      reason: /Backups keep what the primary delivers/,
       edits: [["message.log.length > state.log.length", "message.log.length !== state.log.length"]],
     },
     {
       name: "keeps a backup's log in memory only",
-      reason: /backup restarts/,
+      reason: /Backups keep what the primary delivers/,
       edits: [["message.log;\n        ctx.persist({ log: state.log });", "message.log;"]],
     },
     { name: "ignores a repeated request", reason: /lost answer/, edits: [["ctx.reply(command);", ""]] },
     {
       name: "answers before the backups have the command",
-      reason: /wait for/,
+      reason: /Backups keep what the primary delivers/,
       edits: [[PERSIST_THEN_SYNC, `${PERSIST_THEN_SYNC}\n      deliverUpTo(state, state.log.length, ctx);`]],
     },
   ],
@@ -92,10 +92,10 @@ export const MISTAKES = {
       reason: /Election Safety/,
       edits: [["votedFor: disk.votedFor ?? null", "votedFor: null"]],
     },
-    { name: "counts a vote twice", reason: /Election Safety/, edits: [[" && !state.votes.includes(from)", ""]] },
+    { name: "counts a vote twice", reason: /Leaders have a majority/, edits: [[" && !state.votes.includes(from)", ""]] },
     {
       name: "counts the votes of an earlier term",
-      reason: /Election Safety/,
+      reason: /Leaders have a majority/,
       edits: [["if (message.term < state.term) return;", 'if (message.term < state.term && message.type !== "Vote") return;']],
     },
     { name: "has no random timeout", reason: /A leader is elected.*goal is not met/, edits: [['"Election", 400, 800', '"Election", 400']] },
@@ -104,7 +104,7 @@ export const MISTAKES = {
     {
       name: "proposes the value that most promises report",
       base: PHASES,
-      reason: /Two promises report an older value.*Agreement/,
+      reason: /Chosen values stay/,
       edits: [
         ["if (m.accepted && (!state.best || m.accepted.ballot > state.best.ballot)) state.best = m.accepted;", "if (m.accepted) (state.best ??= []).push(m.accepted);"],
         [
@@ -117,7 +117,7 @@ export const MISTAKES = {
     {
       name: "does not write the later ballot of a value that it has accepted before",
       base: PHASES,
-      reason: /accepts its value again.*Agreement/,
+      reason: /Chosen values stay/,
       edits: [
         ["state.accepted = { ballot: m.ballot", "const isNew = state.accepted?.command !== m.command;\n      state.accepted = { ballot: m.ballot"],
         ["accepted: state.accepted });\n      ctx.observe", "...(isNew && { accepted: state.accepted }) });\n      ctx.observe"],
@@ -125,17 +125,17 @@ export const MISTAKES = {
     },
     {
       name: "ignores an accepted value",
-      reason: /Agreement/,
+      reason: /Chosen values stay/,
       edits: [["if (message.accepted?.ballot > round.best.ballot) round.best = message.accepted;", ""]],
     },
     {
       name: "forgets an accepted value at a restart",
-      reason: /Agreement/,
+      reason: /Chosen values stay/,
       edits: [[PERSIST_ACCEPTED, "ctx.persist({ promised: ballot });"]],
     },
     {
       name: "accepts despite its promise",
-      reason: /Agreement/,
+      reason: /Chosen values stay/,
       edits: [['type === "Accept" && ballot >= state.promised', 'type === "Accept"']],
     },
     {
@@ -147,22 +147,22 @@ export const MISTAKES = {
         ["ctx.persist({ promised: ballot });\n  ctx.send(ctx.nodes", "ctx.send(ctx.nodes"],
       ],
     },
-    { name: "takes the first reported value", reason: /Agreement/, edits: [[HIGHEST, "message.accepted && round.best.ballot === 0"]] },
-    { name: "takes the last reported value", reason: /Agreement/, edits: [[HIGHEST, "message.accepted"]] },
-    { name: "counts a promise twice", reason: /promise arrives twice/, edits: [["if (round.answered.includes(from)) return false;", ""]] },
+    { name: "takes the first reported value", reason: /Chosen values stay/, edits: [[HIGHEST, "message.accepted && round.best.ballot === 0"]] },
+    { name: "takes the last reported value", reason: /Chosen values stay/, edits: [[HIGHEST, "message.accepted"]] },
+    { name: "counts a promise twice", reason: /Decisions are chosen/, edits: [["if (round.answered.includes(from)) return false;", ""]] },
     {
       name: "counts an acceptance twice",
-      reason: /acceptance arrives twice/,
+      reason: /Decisions are chosen/,
       edits: [["completesMajority(state.round, from, ctx)", "state.round.answered.push(from) === ctx.majority"]],
     },
     {
       name: "counts a promise for an earlier ballot",
-      reason: /earlier ballot.*Agreement/,
+      reason: /Chosen values stay/,
       edits: [["state.round?.ballot === ballot && state.round.phase === 1) {", "state.round?.phase === 1) {\nconst { ballot } = state.round;"]],
     },
     {
       name: "accepts without raising its promise",
-      reason: /late Accept.*Agreement/,
+      reason: /Chosen values stay/,
       edits: [
         ["{ promised: ballot, accepted: { ballot, command } }", "{ accepted: { ballot, command } }"],
         [PERSIST_ACCEPTED, "ctx.persist({ accepted: state.accepted });"],
@@ -170,7 +170,7 @@ export const MISTAKES = {
     },
     {
       name: "answers before it persists",
-      reason: /during its write.*Agreement/,
+      reason: /Agreement/,
       edits: [
         [SEND_ACCEPTED, ""],
         [PERSIST_ACCEPTED, SEND_ACCEPTED + PERSIST_ACCEPTED],
@@ -179,7 +179,7 @@ export const MISTAKES = {
     {
       name: "takes half of the nodes for a majority",
       base: PHASES,
-      reason: /half of four nodes.*Agreement/,
+      reason: /Agreement/,
       edits: ["promises", "acks"].map((list) => [`${list}.length >= ctx.majority`, `${list}.length >= ctx.nodes.length / 2`]),
     },
     {
@@ -191,7 +191,7 @@ export const MISTAKES = {
     {
       name: "keeps the promises of an earlier ballot",
       base: PHASES,
-      reason: /Agreement/,
+      reason: /Chosen values stay/,
       edits: [
         [" || state.promises.includes(from)) return;\n      state", ") return;\n      if (!state.promises.includes(from)) state"],
         ["  state.promises = [];\n", ""],
@@ -208,7 +208,7 @@ export const MISTAKES = {
     { name: "votes for a stale log", reason: /Leader Completeness/, edits: [["!upToDate || ", ""]] },
     {
       name: "lets a late message shorten the log",
-      reason: /overtakes an earlier one.*Committed entries stay/,
+      reason: /Committed entries stay/,
       edits: [["if (differs) {", "if (differs || previous + entries.length < state.log.length) {"]],
     },
     {
@@ -218,7 +218,7 @@ export const MISTAKES = {
     },
     {
       name: "ignores the term of the previous entry",
-      reason: /longer log/,
+      reason: /Commits are confirmed/,
       edits: [["termAt(state, previous) !== previousTerm", "previous > state.log.length"]],
     },
     {
@@ -236,7 +236,7 @@ export const MISTAKES = {
     {
       name: "obeys a leader of an earlier term",
       base: REFUSALS,
-      reason: /deposed leader.*removes/,
+      reason: /Committed entries stay/,
       edits: [["if (m.term < state.term) return ctx.send(from, refusal);", ""]],
     },
     {
@@ -248,7 +248,7 @@ export const MISTAKES = {
     {
       name: "counts a vote of an earlier term",
       base: REFUSALS,
-      reason: /earlier term.*Election Safety/,
+      reason: /Leaders have a majority/,
       edits: [['"candidate" || m.term !== state.term', '"candidate"']],
     },
     {
@@ -272,13 +272,13 @@ export const MISTAKES = {
     {
       name: "answers reads from the leader's own state",
       base: REFUSALS,
-      reason: /reads at a deposed leader.*Linearizability/,
+      reason: /Reads are confirmed/,
       edits: [["  onTimer(", '  onRead: (state, command, ctx) => (state.role === "leader" ? ctx.answer(command) : ctx.redirect(command)),\n  onTimer(']],
     },
     {
       name: "commits beyond the entries that a short Append covers",
       base: REFUSALS,
-      reason: /stale entry.*Commits are confirmed/,
+      reason: /Commits are confirmed/,
       edits: [...BATCHES, ["Math.min(m.commit, match)", "Math.min(m.commit, state.log.length)"]],
     },
     {
@@ -313,7 +313,7 @@ export const MISTAKES = {
     {
       name: "acknowledges its whole log after a heartbeat without entries",
       base: REFUSALS,
-      reason: /One message of a new leader.*Commits are durable/,
+      reason: /Commits are durable/,
       edits: [...EMPTY_HEARTBEATS, ["term: state.term, match }", "term: state.term, match: state.log.length }"]],
     },
     {
@@ -324,13 +324,13 @@ export const MISTAKES = {
     {
       name: "confirms a read by an answer to an earlier one",
       base: REFUSALS,
-      reason: /before an election.*Linearizability/,
+      reason: /Reads are confirmed/,
       edits: [...READS, ["read.round <= m.round && ", ""]],
     },
     {
       name: "confirms a read by two answers of one follower",
       base: REFUSALS,
-      reason: /one follower still answers.*Linearizability/,
+      reason: /Reads are confirmed/,
       edits: [...READS, [" && !read.pongs.includes(from)", ""]],
     },
     {
@@ -353,7 +353,7 @@ export const MISTAKES = {
     {
       name: "truncates its log at every Append",
       base: REFUSALS,
-      reason: /Committed entries stay.*removes/,
+      reason: /Commits are durable/,
       edits: [["let changed = false;", "let changed = true;\n  state.log.length = m.prev;"]],
     },
   ],

@@ -3,8 +3,8 @@
 //! | failure | how it is shortened | the marked step |
 //! |---|---|---|
 //! | a violation of safety, a broken rule, a failing handler | The run is played again under the manual scheduler, and steps are removed while it fails in the same way. If it needs its times or a client's retry, a random run only loses faults and clients. | the last one |
-//! | a lack of progress | A random run loses the faults and clients that it does not need. | none |
-//! | a goal with `never` or `always` | The run ends where the goal is lost. | the one that loses it |
+//! | a lack of progress | A random run loses the faults and clients that it does not need. The run ends soon after its deadline. | none |
+//! | a goal with `never` or `always` | The run ends where the goal is lost. For the goal `stays`, it also loses faults and clients. | the one that loses it |
 //! | any other goal | It is not shortened. | none |
 
 use crate::description::names;

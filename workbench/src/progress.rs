@@ -11,7 +11,10 @@ const COMMAND_MS: u64 = 500;
 
 /// Returns the time after the last fault of a random run within which progress is due.
 pub fn deadline_ms(world: &World) -> u64 {
-    let commands = world.clients().history().len() as u64;
+    // A log can also have an entry for each repeated request.
+    let members = Nodes::of(world).into_iter().flat_map(|nodes| &nodes.members);
+    let entries = members.filter_map(|member| Some(member.last_state()?.view.log.len())).max().unwrap_or(0);
+    let commands = world.clients().history().len().max(entries) as u64;
     world.scenario().protocol.liveness_bound.0 + COMMAND_MS * commands.saturating_sub(FREE_COMMANDS)
 }
 

@@ -3,6 +3,7 @@
 //! A run that violates safety needs no times, so single steps are removed from it. A run that lacks progress needs its times,
 //! so a random one only loses faults and clients, round after round. A run that misses a goal ends where the goal is lost.
 
+use crate::adversary::Ending;
 use crate::attempt::{Attempt, Finding, GOAL, Kind, Violation, is_unsafe, violation};
 use crate::cluster::Nodes;
 use crate::description::AnyRule;
@@ -48,10 +49,10 @@ fn fine_passes() -> impl Iterator<Item = Pass<()>> {
 }
 
 impl Shrinking {
-    /// Begins with the failure of the run `world`. If that is a random run, the last `kept` steps of its script end its faults.
-    pub fn new(finding: Finding, world: &World, kept: Option<usize>, events: u64) -> Shrinking {
+    /// Begins with the failure of the run `world`, which has an `ending` if it is a random run.
+    pub fn new(finding: Finding, world: &World, ending: Option<Ending>, events: u64) -> Shrinking {
         let (method, stable_since) = (Method::Done, world.stable_since());
-        let mut shrinking = Shrinking { finding, method, events, kept: kept.unwrap_or(0), stable_since };
+        let mut shrinking = Shrinking { finding, method, events, kept: ending.unwrap_or_default().kept, stable_since };
         // A flood of messages takes seconds, and the bound would allow only a few candidates.
         if Nodes::of(world).is_some_and(|nodes| nodes.fuel > WORK / 8) {
             return shrinking;
@@ -61,7 +62,7 @@ impl Shrinking {
         if let Some(moves) = moves.and_then(|moves| shrinking.try_moves(&moves, usize::MAX)) {
             let coarse = halvings(moves.len() / 2).filter(|width| *width > FINE).map(|width| Pass::forward((), width));
             shrinking.method = Method::Moves(moves, Shrinker::new(coarse.chain(fine_passes())));
-        } else if kept.is_some() && (kind != Kind::Other || lost_at(world).is_some()) {
+        } else if ending.is_some_and(|it| kind != Kind::Other || it.has_general_goals && lost_at(world).is_some()) {
             shrinking.method = shrinking.begin_round();
         }
         shrinking

@@ -1,7 +1,7 @@
 //! The stages of a trial, step by step: the run that failed last time, the fixed runs, the random runs, the searches and the
 //! random walks. A failure is shrunk before it becomes the verdict.
 
-use crate::adversary::{Adversary, Suspect, Turn};
+use crate::adversary::{Adversary, Ending, Suspect, Turn};
 use crate::attempt::{Attempt, EFFORT, Finding, SCRIPT};
 use crate::call;
 use crate::exploration::Exploration;
@@ -12,7 +12,7 @@ use crate::verdict::{Failure, Stage, Verdict};
 use consensus_engine::checker::cluster::Counterexample;
 use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
-use consensus_engine::scenario::{Recording, bounds, link};
+use consensus_engine::scenario::{Recording, link};
 
 /// The parts of a plan that a trial runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -89,8 +89,8 @@ pub struct Running {
     /// The fuel of the fixed runs so far, of the present random run, of the shrinking, of the present search, or of the walks.
     work: u64,
     adversary: Option<Adversary>,
-    /// The number of steps that end the faults of the present random run.
-    kept: usize,
+    /// The ending of the present random run.
+    ending: Ending,
 }
 
 impl Running {
@@ -102,7 +102,7 @@ impl Running {
             Scope::Check => (plan.runs, plan.random) = (Vec::new(), None),
         }
         let (adversary, task) = (plan.random.take().map(Adversary::new), first.map(Task::run));
-        Running { plan, scope, stage: Stage::First, begun: 0, task, work: 0, adversary, kept: 0 }
+        Running { plan, scope, stage: Stage::First, begun: 0, task, work: 0, adversary, ending: Ending::default() }
     }
 
     /// Returns the number of distinct states of the present search.
@@ -182,9 +182,9 @@ impl Running {
         match turn {
             Turn::Continues => {}
             Turn::Suspects(suspect) => {
-                let Suspect { scenario, kept, events } = *suspect;
-                (self.task, self.kept) = (Some(Task::run(Attempt::new(Recording::new(scenario), events, None)?)), kept);
-                self.work = 0;
+                let Suspect { scenario, ending, events } = *suspect;
+                self.task = Some(Task::run(Attempt::new(Recording::new(scenario), events, None)?));
+                (self.ending, self.work) = (ending, 0);
             }
             Turn::Ends => return Ok(self.end_stage(verdict)),
         }
@@ -272,13 +272,9 @@ impl Running {
     }
 
     fn shrink(&mut self, finding: Finding, attempt: &Attempt) {
-        let kept = (self.stage == Stage::Random).then_some(self.kept);
-        let shrinking = Shrinking::new(
-            finding,
-            &attempt.world,
-            kept,
-            attempt.most_events.max(self.plan.events).min(bounds::EVENTS),
-        );
+        let ending = (self.stage == Stage::Random).then_some(self.ending);
+        let events = if ending.is_some() { attempt.most_events } else { self.plan.events };
+        let shrinking = Shrinking::new(finding, &attempt.world, ending, events);
         (self.task, self.work) = (Some(Task::Shrink(self.stage, Box::new(shrinking))), 0);
         self.enter(Stage::Minimize);
     }

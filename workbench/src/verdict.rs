@@ -61,7 +61,7 @@ pub struct Verdict {
     pub failure: Option<Failure>,
     /// The result in words.
     pub sentence: String,
-    /// What the program has passed, with seeds and bounds; one sentence for each part.
+    /// What the program has passed, with the numbers of runs and the bounds; one sentence for each part.
     pub checked: Vec<String>,
     /// The number of runs.
     pub runs: u64,

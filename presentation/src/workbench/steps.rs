@@ -12,6 +12,7 @@ use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_workbench::internal::answers_to_reads;
 use consensus_workbench::{broken_rule, event_that_lost_goal, is_step};
 
 /// A run of at most this many events is listed in full.
@@ -48,6 +49,8 @@ pub struct StepDetail {
     pub message: Vec<String>,
     /// What the node has reported or lost, as a sentence.
     pub changes: Option<String>,
+    /// The time of a numbered step. Under the manual scheduler, times mean nothing.
+    pub time: Option<String>,
 }
 
 /// The steps around the cursor.
@@ -114,14 +117,25 @@ impl Step {
     ) -> Option<(Step, StepDetail)> {
         let TraceEvent { event, number, .. } = *traced;
         let activity = consensus_workbench::activity(world);
-        let detail = activity.as_ref().map_or_else(StepDetail::default, |call| StepDetail {
-            message: call.message.clone(),
-            changes: (!call.changes.is_empty()).then(|| format!("{} {}.", call.node, call.changes.join(" and "))),
-        });
+        let counted = is_step(&event);
+        let (message, changes) = activity.clone().map(|call| (call.message, call.changes)).unwrap_or_default();
+        let answers = answers_to_reads(world);
+        let has_answered = !answers.is_empty();
+        let changes = [changes, answers].concat();
+        let detail = StepDetail {
+            message,
+            changes: (!changes.is_empty()).then(|| format!("{} {}.", event.node, changes.join(" and "))),
+            time: (counted && !world.network().manual()).then(|| format!("{} ms", event.at / 1000)),
+        };
         let (handler, logs) = activity.map_or((None, Vec::new()), |call| (Some(call.handler.to_string()), call.logs));
         let (effect, commands) = effect(world, traced);
-        let counted = is_step(&event);
-        if !(counted || fails || event.kind == EventKind::Arrive || !effect.is_empty() || !logs.is_empty()) {
+        if !(counted
+            || fails
+            || has_answered
+            || event.kind == EventKind::Arrive
+            || !effect.is_empty()
+            || !logs.is_empty())
+        {
             return None;
         }
         *taken += u32::from(counted);

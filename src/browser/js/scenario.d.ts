@@ -34,8 +34,8 @@ export interface Scenario {
     promises?: Field<readonly Field<"Agreement" | "Causal order" | "Election Safety" | "FIFO order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Linearizability" | "Log Matching" | "No creation" | "No duplication" | "One value per ballot" | "P2c" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">[]>;
     /** Whether crashed nodes restart. By default they do, except in broadcast. */
     restarts?: Field<boolean>;
-    /** Local rules, which fail at the faulty step. Runs and random walks judge them until a node loses its disk; a search does not. They read `show` and `ctx.observe`, so messages can have any fields. Name a rule only if your task demands it. */
-    rules?: Field<readonly Field<"Commits are confirmed" | "Commits are durable" | "Commits are of the leader's term" | "Commits have a majority" | "Committed entries stay" | "Decisions are chosen">[]>;
+    /** Local rules, which fail at the faulty step. Runs judge them until a node loses its disk, and random walks judge the first six; a search does not. They read `show` and `ctx.observe`, so messages can have any fields. Name a rule only if your task demands it. */
+    rules?: Field<readonly Field<"Backups keep what the primary delivers" | "Chosen values stay" | "Commits are confirmed" | "Commits are durable" | "Commits are of the leader's term" | "Commits have a majority" | "Committed entries stay" | "Decisions are chosen" | "Leaders have a majority" | "Reads are confirmed">[]>;
   }>;
   /** The duration of a disk write. All data that is waiting when a write starts is written together. If only one bound is given, the default of the other is adjusted to fit it. */
   disk?: Fields<{

@@ -8,7 +8,7 @@ use super::words::count;
 pub struct Summary {
     pub title: String,
     pub lead: String,
-    /// Smaller lines, such as the seeds and bounds of a pass.
+    /// Smaller lines, such as what a pass has tried.
     pub notes: Vec<String>,
     /// The first one stands out.
     pub offers: Vec<Offer>,

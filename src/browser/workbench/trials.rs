@@ -286,7 +286,7 @@ impl Actions {
             Work::update(&bench.task.key, |work| work.pass = Some(pass));
         }
         let [title, lead, earlier] = words::passed(scope);
-        let summary = Summary::new(title, if verdict.incomplete { words::INCOMPLETE } else { lead });
+        let summary = Summary::new(title, lead);
         let offers = if solves { Vec::from_iter(bench.task.next().map(Offer::Next)) } else { Vec::new() };
         self.announce(Summary { notes: verdict.checked, offers, ..summary }.about(code, earlier));
         if self.running().as_deref() != Some(code) {

@@ -1,4 +1,4 @@
-//! The words of the workbench. The sentences about a failure and about seeds and bounds come from the engine.
+//! The words of the workbench. The sentences about a failure and about what was tried come from the engine.
 
 use consensus_presentation::english::{thousands, upper};
 use consensus_workbench::Scope;
@@ -95,8 +95,6 @@ pub const MENDED: (&str, &str) = (
 );
 pub const MENDED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
 pub const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
-/// Replaces the lead of a pass if a search or the walks gave up.
-pub const INCOMPLETE: &str = "No run failed, but not every test ran to its end. The notes say how far each one got.";
 pub const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
 pub const TRIED_FIRST: &str = "The run that failed before your edit was tried first, and led to this failure.";
 pub const NONE_SHORTER: &str = "The checker found no shorter run. It does not check progress.";
@@ -123,7 +121,7 @@ pub fn passed(scope: Scope) -> [&'static str; 3] {
         ],
         _ => [
             "The exercise is passed.",
-            "No run failed within these seeds and bounds.",
+            "These tests found no failure, which does not prove that there is none.",
             "An earlier version passed the exercise.",
         ],
     }

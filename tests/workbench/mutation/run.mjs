@@ -1,5 +1,5 @@
 // Mutation testing of the exercises, with the built site: `node tests/workbench/mutation/run.mjs [EXERCISE …]`.
-// It grades every mutant of each reference solution, and fails unless exactly those in harmless.json pass.
+// It grades every mutant of each reference solution, and fails unless exactly those in harmless.json pass, as do all styles.
 // Verdicts are kept in target/mutants/ for as long as site, exercise and mutant stay the same, so a run can be resumed.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -8,7 +8,8 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { DIST } from "../../e2e/server.mjs";
 import { exerciseFile, INDEX, verdictOf } from "../engine.mjs";
-import { solution } from "../mistakes.mjs";
+import { solution, wrongSolution } from "../mistakes.mjs";
+import { STYLES } from "../styles.mjs";
 import { harmless } from "./harmless.mjs";
 import { mutantsOf } from "./mutants.mjs";
 
@@ -44,6 +45,10 @@ function measure({ id, file }) {
   // If the solution failed, every mutant would seem to be caught.
   if (!grade(solution(id), exercise).passed) return [`${id}: the reference solution fails`];
   const faults = listed.filter((name) => !mutants.some((mutant) => mutant.name === name)).map((name) => `${id}: is listed, but is no mutant: ${name}`);
+  for (const style of STYLES[id] ?? []) {
+    const { passed, sentence } = grade(wrongSolution(id, style), exercise);
+    if (!passed) faults.push(`${id}: a correct solution fails that ${style.name}\n  ${sentence}`);
+  }
   /** @type {Record<string, number>} */
   const stages = {};
   let passes = 0;

@@ -45,10 +45,18 @@ const WORK_PER_STORM: u64 = 5 * WORK_PER_SEED;
 /// A run that may fail.
 pub struct Suspect {
     pub scenario: Scenario,
-    /// The number of steps at the end of its script that end the faults.
-    pub kept: usize,
+    pub ending: Ending,
     /// The bound on its events.
     pub events: u64,
+}
+
+/// What must be known to shorten a random run.
+#[derive(Clone, Copy, Default)]
+pub struct Ending {
+    /// The number of steps at the end of its script that end the faults, or state its goals.
+    pub kept: usize,
+    /// Whether its goals are still owed if other steps are removed.
+    pub has_general_goals: bool,
 }
 
 /// The result of a step of the adversary.

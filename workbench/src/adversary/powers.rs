@@ -19,7 +19,7 @@ use serde_json::Value;
 const FIELDS: &[&str] =
     &["seeds", "scenario", "nodes", "faults", "most_faults", "until_ms", "requests", "down", "goal", "stays"];
 
-/// The end of the faults in an exercise that names times, unless it gives `until_ms`.
+/// The default end of the faults.
 const UNTIL_MS: u64 = 2_000;
 const MOST_REQUESTS: u64 = 100;
 
@@ -71,12 +71,14 @@ pub struct Powers {
     pub most_faults: u64,
     /// The bound on the events of a usual run.
     pub events: u64,
-    /// The time at which all faults end. Without it, the adversary chooses.
-    pub until_ms: Option<u64>,
+    /// The time by which all faults end.
+    pub until_ms: u64,
     /// The most commands in addition to those of the scenario.
     pub requests: u64,
     /// The most nodes that stay crashed.
     down: u64,
+    /// Whether the exercise has a goal or an `expect` step, which holds only for its own times, nodes and commands.
+    pub is_exact: bool,
     /// What must hold at the end of a timed run.
     pub goal: Option<Condition>,
     /// What must hold at every moment after the deadline.
@@ -112,7 +114,6 @@ impl Powers {
             condition.transpose().map_err(|sentence| object.says(field, sentence))
         };
         let (goal, stays) = (condition("goal")?, condition("stays")?);
-        // A goal or an `expect` step was written for the times, the nodes and the commands of its scenario.
         let is_exact = goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
         let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.checked();
         let mut sizes: Vec<u8> = match given {
@@ -136,12 +137,12 @@ impl Powers {
             events: plan.events,
             description: program.description(),
             most_faults: object.integer("most_faults", "a number", 1, 100)?.unwrap_or(100),
-            until_ms: (object.integer("until_ms", "a number of milliseconds", 1, 600_000)?)
-                .or(is_exact.then_some(UNTIL_MS)),
+            until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(UNTIL_MS),
             requests: object.integer("requests", "a number", 0, MOST_REQUESTS)?.unwrap_or(0),
             down: object.integer("down", "a number of nodes", 0, u64::from(sizes[sizes.len() - 1]) - 1)?.unwrap_or(0),
             ignores_time: has_no_clock && network.model != Model::Synchronous && network.links == Links::AnyOrder,
             has_reads: is_linearizable && !is_exact && answers_reads(program, scenario.nodes),
+            is_exact,
             sizes,
             faults,
             goal,
@@ -223,9 +224,13 @@ impl Powers {
         }
     }
 
-    /// Names the faults in parentheses after a space, if there are any.
+    /// Returns a clause about the faults, if there are any.
     pub fn faults_in_words(&self) -> String {
         let names: Vec<&str> = self.faults.iter().map(|fault| FAULTS[*fault as usize].0).collect();
-        if names.is_empty() { String::new() } else { format!(" (faults: {})", list(&names)) }
+        if names.is_empty() {
+            String::new()
+        } else {
+            format!(", and with faults in the first {} ms ({})", self.until_ms, list(&names))
+        }
     }
 }

@@ -1,9 +1,9 @@
 //! A world whose script is written while it is played.
 
-use super::Suspect;
 use super::draw::Odds;
 use super::moment::Moment;
 use super::powers::{Fault, Powers};
+use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
 use consensus_engine::internal::append_step;
@@ -226,7 +226,7 @@ impl Run {
         let events = at_us.is_none().then_some(bounds::EVENTS);
         let scenario =
             Scenario { stop: Stop { at_us, events, quiescent: false }, ..Scenario::clone(self.world.scenario()) };
-        Suspect { scenario, kept: 0, events: self.most_events(powers) }
+        Suspect { scenario, ending: Ending::default(), events: self.most_events(powers) }
     }
 
     /// Returns the number of events at which the run counts as a flood of messages.

@@ -29,14 +29,16 @@ fn replayed(verdict: &Verdict) -> Session {
 }
 
 #[test]
-fn a_pass_states_its_seeds_and_bounds() {
+fn a_pass_says_what_was_tried() {
     fake::set_up();
     let verdict = graded(&dictator_with("none"), &exercise(), Scope::Grade);
     assert!(verdict.passed(), "{}", verdict.sentence);
-    assert_eq!(verdict.runs, 101);
+    assert!(verdict.runs > 100, "{}", verdict.runs);
     for part in [
         "Fixed runs: 1.",
-        "seeds 1 to 100",
+        "does not prove",
+        "on 3 nodes with up to 2 commands, and with faults in the first 2000 ms (crash, partition, drop)",
+        "further runs, timers fired at any moment",
         "200 random walks of up to 100 steps on 3 nodes",
         "crashes: 1 · Ask timeouts of a node: 0",
         &format!("all {} states", verdict.states),
@@ -47,7 +49,7 @@ fn a_pass_states_its_seeds_and_bounds() {
     file["searches"][0]["bounds"]["states"] = json!(10);
     let cut_short = graded(&dictator_with("none"), &file, Scope::Grade);
     assert_eq!((verdict.incomplete, cut_short.incomplete), (false, true));
-    assert!(cut_short.sentence.starts_with("Passed. Not every test ran to its end."), "{}", cut_short.sentence);
+    assert!(cut_short.passed() && !cut_short.sentence.contains("Not every"), "{}", cut_short.sentence);
     assert!(cut_short.sentence.contains("in the first 10 states"));
 }
 

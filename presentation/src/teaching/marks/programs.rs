@@ -15,7 +15,7 @@ const NAME_CHARS: usize = 40;
 pub struct ProgramMark {
     name: String,
     status: Status,
-    /// The failure, or the seeds and bounds of a pass.
+    /// The failure, or what a pass has tried.
     reason: String,
     notes: Vec<String>,
     verdict: Option<Verdict>,
@@ -43,10 +43,7 @@ impl ProgramMark {
     }
 
     fn remarks(&self) -> String {
-        let first = match &self.verdict {
-            Some(verdict) if verdict.passed() => verdict.incomplete.then_some("not every test ran to its end"),
-            _ => Some(self.reason.as_str()),
-        };
+        let first = (!self.verdict.as_ref().is_some_and(Verdict::passed)).then_some(self.reason.as_str());
         first.into_iter().chain(self.notes.iter().map(String::as_str)).collect::<Vec<_>>().join("; ")
     }
 }
@@ -68,7 +65,7 @@ pub fn mark(
     }
     let [passed, unreadable] =
         [Status::Met, Status::Unreadable].map(|status| marks.iter().filter(|mark| mark.status == status).count());
-    let hint = if passed > 0 { "--json and --csv give the seeds and bounds of each pass.\n" } else { "" };
+    let hint = if passed > 0 { "--json and --csv say what was tried for each pass.\n" } else { "" };
     print(format!("{passed} of {} passed, {unreadable} unreadable\n{hint}", marks.len()), marks.len());
     Ok(marks)
 }

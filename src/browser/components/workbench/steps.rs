@@ -47,6 +47,7 @@ pub fn StepList(properties: &StepListProps) -> Html {
                         }
                     </span>
                     <code translate="no">{ step.handler.as_deref() }</code>
+                    <span class="time">{ detail.time.as_deref() }</span>
                 </button>
                 if !detail.message.is_empty() {
                     <p class="message" translate="no"><i>{ words::MESSAGE }</i>{ detail.message.join(", ") }</p>

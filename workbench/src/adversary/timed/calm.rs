@@ -4,10 +4,10 @@
 //! in one of hundreds of runs.
 
 use super::storm::Storm;
-use crate::adversary::Suspect;
 use crate::adversary::draw::{Odds, any_of};
 use crate::adversary::powers::{Fault, Powers};
 use crate::adversary::run::{MS, Run};
+use crate::adversary::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::progress::{deadline_ms, missing_progress};
 use consensus_engine::evaluation::holds;
@@ -64,7 +64,7 @@ impl Calm {
             .chain(last_proposal(&mut run, lasting, powers, &mut random))
             .collect();
         let last_us = run.last_planned_us().unwrap_or(0).max(run.now() + 1);
-        let calm_us = last_us.next_multiple_of(MS).max(powers.until_ms.unwrap_or(0) * MS);
+        let calm_us = last_us.next_multiple_of(MS).max(if powers.is_exact { powers.until_ms * MS } else { 0 });
         let kept = ends.len();
         run.add_planned(calm_us);
         let crash = victim.map(|node| Verb::Crash { node });
@@ -116,7 +116,8 @@ impl Calm {
 
     /// Returns the whole run with its goals.
     pub fn suspect(&self, powers: &Powers) -> Suspect {
-        let mut suspect = Suspect { kept: self.kept, ..self.run.suspect(powers) };
+        let ending = Ending { kept: self.kept, has_general_goals: !powers.is_exact };
+        let mut suspect = Suspect { ending, ..self.run.suspect(powers) };
         let stays = powers.stays.clone().map(|condition| Condition::Over {
             time: Time::Always,
             condition: Box::new(condition),
@@ -129,7 +130,7 @@ impl Calm {
                 verb: Verb::Expect { condition },
                 optional: false,
             });
-            suspect.kept += usize::from(step.is_some());
+            suspect.ending.kept += usize::from(step.is_some());
             suspect.scenario.script.extend(step);
         }
         suspect.scenario.stop = Stop { at_us: Some(self.end_us), events: None, quiescent: false };

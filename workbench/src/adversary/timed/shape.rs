@@ -10,6 +10,9 @@ use consensus_engine::simulation::Random;
 /// Runs with more commands than these have neither a long absence nor a quiet ending, which would take too long.
 pub const FEW_COMMANDS: u64 = 8;
 
+/// The shortest long absence.
+pub const LONG_MS: u64 = 4_000;
+
 /// The habits of the adversary in one run, or in one branch of it.
 #[derive(Clone)]
 pub struct Shape {
@@ -56,7 +59,7 @@ impl Shape {
             choices,
             commands: commands.min(powers.requests),
             sender: Odds(5).hit(random).then(|| NodeId(random.below(nodes.into()) as u8)),
-            has_long_absence: is_light && powers.until_ms.is_none() && Odds(2).hit(random),
+            has_long_absence: is_light && powers.until_ms > LONG_MS && Odds(2).hit(random),
             has_quiet_ending: is_light && Odds(if powers.stays.is_some() { 4 } else { 1 }).hit(random),
             torn_handlers: Odds::among(random, powers.allows(Fault::Crash), &[0, 0, 4]),
             troubled,

@@ -2,7 +2,7 @@
 
 use super::moves::Move;
 use super::noise::Noise;
-use super::shape::Shape;
+use super::shape::{LONG_MS, Shape};
 use crate::adversary::draw::{Odds, one_of};
 use crate::adversary::moment::{Moment, Weight};
 use crate::adversary::powers::Powers;
@@ -13,6 +13,8 @@ use consensus_engine::simulation::Random;
 /// The longest wait for a moment, and the time without a change that counts as a lull.
 const PATIENCE_MS: u64 = 1_500;
 const LULL_MS: u64 = 900;
+/// The longest of the short waits.
+const SOON_MS: u64 = 150;
 
 /// What ends the wait for the next move before its time.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,7 +72,7 @@ impl Storm {
             paused: NodeSet::default(),
             has_cut: false,
         };
-        storm.draw_wait();
+        storm.draw_wait(powers);
         Ok(storm)
     }
 
@@ -84,7 +86,7 @@ impl Storm {
 
     /// Executes one event, or makes one decision. Returns `false` if the storm is over.
     pub fn step(&mut self, powers: &Powers) -> bool {
-        let end_us = powers.until_ms.map_or(u64::MAX, |ms| ms * MS - 1);
+        let end_us = powers.until_ms * MS - 1;
         let has_time = self.run.now() + 2 < end_us && !self.run.is_long();
         let goes_on = self.run.finish_instant() || has_time && self.act(powers, end_us);
         if let Some(moment) = self.run.moment {
@@ -106,7 +108,7 @@ impl Storm {
             self.moves += 1;
             let next = one_of(&mut self.random, &self.shape.choices);
             self.make(next, powers);
-            self.draw_wait();
+            self.draw_wait(powers);
         } else if self.run.commands < self.shape.commands.div_ceil(2) {
             self.make(Move::Request, powers);
         } else {
@@ -133,20 +135,21 @@ impl Storm {
         }
     }
 
-    fn draw_wait(&mut self) {
+    fn draw_wait(&mut self, powers: &Powers) {
+        let patience_ms = PATIENCE_MS.min(powers.until_ms / 4).max(SOON_MS);
         let (random, now) = (&mut self.random, self.run.now());
         let is_absent = self.cut_off.is_some() || self.run.world.up().len() < self.run.size().into();
         let (cue, ms) = match random.below(16) {
             _ if self.shape.has_long_absence && is_absent && self.run.commands >= self.shape.commands.min(1) => {
                 self.shape.has_long_absence = false;
-                (Cue::None, random.within(4_000, 8_000) << random.below(4))
+                (Cue::None, random.within(LONG_MS, 2 * LONG_MS) << random.below(4))
             }
             0..=2 => (Cue::None, 0),
             // A second fault is worst while the nodes recover from the first.
-            3..=8 => (Cue::Moment(self.recovering.filter(|_| random.below(2) == 0)), PATIENCE_MS),
-            9..=10 => (Cue::None, random.within(1, 150)),
-            11..=13 => (Cue::None, random.within(150, PATIENCE_MS)),
-            _ => (Cue::Lull, 2 * PATIENCE_MS),
+            3..=8 => (Cue::Moment(self.recovering.filter(|_| random.below(2) == 0)), patience_ms),
+            9..=10 => (Cue::None, random.within(1, SOON_MS)),
+            11..=13 => (Cue::None, random.within(SOON_MS, patience_ms)),
+            _ => (Cue::Lull, 2 * patience_ms),
         };
         (self.wait, self.quiet_since) = (Some((cue, now + ms * MS)), now);
     }

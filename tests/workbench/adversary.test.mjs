@@ -1,0 +1,82 @@
+// The adversary alone, without fixed runs and searches: it finds mistakes for which no run was written, and accuses no
+// program of what its task does not demand.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, test } from "node:test";
+import { engine, exerciseFile, verdictOf } from "./engine.mjs";
+import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
+
+const STUDENTS = new URL("students/", import.meta.url);
+
+/** Returns a shipped exercise with only its random runs. `changes` replace fields of `random`. */
+function randomRuns(id, changes = {}) {
+  const exercise = JSON.parse(exerciseFile(`${id}.json`));
+  return { ...exercise, runs: [], searches: [], random: { ...exercise.random, ...changes } };
+}
+
+const mistake = (id, start) => wrongSolution(id, MISTAKES[id].find(({ name }) => name.startsWith(start)));
+
+describe("a student's program with one mistake fails", () => {
+  for (const file of readdirSync(STUDENTS)) {
+    test(file, () => {
+      const code = readFileSync(new URL(file, STUDENTS), "utf8");
+      const { passed, stage, link } = verdictOf(code, { exercise: randomRuns(file.split(".")[0]) });
+      assert.deepEqual([passed, stage, engine.codeOf(link)], [false, "random", code]);
+    });
+  }
+});
+
+test("a long absence comes only if the exercise allows it", () => {
+  const code = mistake("broadcast", "gives up after five seconds");
+  assert.equal(verdictOf(code, { exercise: randomRuns("broadcast", { seeds: 5 }) }).property, "Validity");
+  const { passed, sentence } = verdictOf(code, { exercise: randomRuns("broadcast", { seeds: 5, until_ms: 300 }) });
+  assert.ok(passed, sentence);
+});
+
+test("the cluster has only the sizes that the exercise allows", () => {
+  const code = solution("election").replace("ctx.majority", "2");
+  assert.equal(verdictOf(code, { exercise: randomRuns("election", { seeds: 5 }) }).property, "Leaders have a majority");
+  const { passed, sentence } = verdictOf(code, { exercise: randomRuns("election", { seeds: 5, nodes: [3, 3], down: 1 }) });
+  assert.ok(passed, sentence);
+});
+
+test("no node crashes unless the exercise names that fault", () => {
+  const code = mistake("election", "forgets its vote");
+  const { passed, sentence } = verdictOf(code, { exercise: randomRuns("election", { seeds: 15, faults: ["pause", "drop"] }) });
+  assert.ok(passed, sentence);
+});
+
+test("an exercise whose safety may depend on time has no untimed runs", () => {
+  const { sentence } = verdictOf(solution("election"), { exercise: randomRuns("election", { seeds: 2, faults: ["crash"] }) });
+  assert.match(sentence, /^Passed.*after the last fault\.$/);
+});
+
+test("consensus is not owed once restarts have erased every proposal", () => {
+  const steps = [{ at_ms: 10, do: "partition", groups: [[0]] }, { at_ms: 100, do: "propose", node: 0, value: "x", retry: false }];
+  const restart = [{ at_ms: 200, do: "crash", node: 0 }, { do: "restart", node: 0 }, { do: "heal" }];
+  const exercise = { ...randomRuns("paxos"), random: undefined, runs: [{}, { script: [...steps, ...restart] }] };
+  const { passed, sentence } = verdictOf(solution("paxos"), { exercise });
+  assert.ok(passed, sentence);
+});
+
+test("a follower whose write a crash cancels does not make the commit of a later leader look wrong", () => {
+  const only = (from, to) => ({ do: "deliver", match: { from, to }, count: "all", optional: true });
+  const elect = (node, voter) => [{ do: "fire", node, timer: "Election" }, only(node, voter), only(voter, node)];
+  const script = [
+    { do: "fire", node: 2, timer: "Election" },
+    ...[only(2, 0), only(2, 1), only(1, 2)],
+    { ...only(2, 0), at_ms: 100 },
+    { do: "crash", node: 0, at_ms: 101 },
+    { do: "restart", node: 0 },
+    only(0, 2),
+    { do: "partition", groups: [[2]] },
+    ...elect(0, 1),
+    { do: "settle" },
+    { do: "fire", node: 0, timer: "Heartbeat" },
+    { do: "settle" },
+  ];
+  const manual = { network: { model: "asynchronous", scheduler: "manual" }, disk: { min_us: 4000, max_us: 4000 }, clients: null };
+  const exercise = { ...randomRuns("raft-log"), random: undefined, runs: [{}, { ...manual, script, stop: { events: 500 } }] };
+  const { passed, sentence } = verdictOf(solution("raft-log"), { exercise });
+  assert.ok(passed, sentence);
+});
