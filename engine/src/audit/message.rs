@@ -1,21 +1,15 @@
-//! A message of a log: its fields under any usual spelling, and what they mean in Raft.
+//! A message of a log, and what it means in Raft.
 
-use super::count;
-use serde_json::Value as Json;
+use super::fields::{self, Fields, SEPARATOR};
+use super::json::{Json, Member, UNBOUNDED, plain};
+use super::names::{Field, Names, UnknownName};
+use crate::properties::local_rules::raft::EntryId;
 
-/// The members of a JSON object.
-pub(super) type Object = serde_json::Map<String, Json>;
-
-/// The bound on the magnitude of indices and terms. The sum of two such numbers cannot overflow.
-pub(super) const UNBOUNDED: i64 = 1 << 60;
-
-/// Separates the type, the names and the values in [`Message::text`].
-const SEPARATOR: char = '\0';
-const MOST_FIELDS: usize = 12;
-const MOST_LETTERS: usize = 40;
+/// The maximum number of unknown names in a report.
+const MOST_UNKNOWN: usize = 24;
 
 /// What a message is in Raft.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Class {
     PreVote,
     PreVoteReply,
@@ -28,7 +22,7 @@ pub(super) enum Class {
     /// A leader's message that names no index of the log.
     Heartbeat,
     HeartbeatReply,
-    /// A message with a term and an unknown type, which may tell its receiver anything.
+    /// A message that seems to have a term, but is not understood. It may tell its receiver anything.
     Unknown,
     /// A message that Raft's rules do not cover.
     Other,
@@ -41,6 +35,15 @@ impl Class {
 
     pub fn is_request(self) -> bool {
         self.is_from_leader() || matches!(self, Class::PreVote | Class::Vote)
+    }
+
+    /// Returns whether it is a request that its sender makes in its own term.
+    pub fn is_binding(self) -> bool {
+        self.is_from_leader() || self == Class::Vote
+    }
+
+    pub fn is_raft(self) -> bool {
+        !matches!(self, Class::Unknown | Class::Other)
     }
 
     pub fn is_election(self) -> bool {
@@ -70,6 +73,9 @@ pub(super) struct Message {
     pub agrees: Option<bool>,
     /// Whether it lacks all fields that are specific to requests. It may then be a reply under the name of its request.
     pub is_bare: bool,
+    pub has_unknown_fields: bool,
+    /// Whether it has a list, which may be the entries under an unknown name.
+    pub has_list: bool,
     /// Whether one of its entries seems to change the members.
     pub changes_members: bool,
     /// The term, or 0 if the message has none.
@@ -83,77 +89,120 @@ pub(super) struct Message {
     pub entries: Option<u32>,
     /// For each term among the entries: the number of entries up to its last one, and the term. Empty if the terms are unknown.
     pub entry_terms: Box<[(u32, i64)]>,
+    /// A hash of each entry's command. Empty if the commands are unknown.
+    pub commands: Box<[u32]>,
 }
 
 impl Message {
-    pub fn new(from: u16, to: u16, type_name: &str, fields: &Object) -> Message {
-        let name = plain(type_name);
-        let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
-        let number = |names: &[&str]| field(fields, names).and_then(integer);
-        let flag = |names: &[&str]| field(fields, names).and_then(Json::as_bool);
+    /// Reads a message, and adds the names that may hide a missing part of it to `unknown`.
+    pub fn new(
+        (from, to): (u16, u16),
+        type_name: &str,
+        members: &[Member<'_>],
+        names: &Names,
+        unknown: &mut Vec<UnknownName>,
+    ) -> Message {
+        let (meaning, fields) = (names.of_type(type_name), Fields::new(members, names));
+        let name = plain(meaning.unwrap_or(type_name));
         // etcd and its ports use one structure for all messages.
         let is_etcd = name.starts_with("msg");
-        let etcd = |name: &str| number(&[name]).filter(|_| is_etcd);
-
-        let answer = flag(&["votegranted", "granted", "success"]);
-        let is_reply = answer.is_some() || has(&["reply", "resp", "result"]) || name.ends_with("ack");
-        let last = number(&["lastlogindex", "lastindex", "lastlogidx"]);
-        let previous = number(&["prevlogindex", "previndex", "prevlogidx"]);
-        let included = number(&["lastincludedindex", "snapshotindex"]);
-        let commit = number(&["leadercommit", "leadercommitindex", "commitindex", "commit"]);
-        let has_sender = is_etcd || field(fields, &["leaderid", "leader", "candidateid", "candidate"]).is_some();
-        let term = number(&["term", "currentterm"]);
-        let either = |request, reply| if is_reply { reply } else { request };
-        let class = match () {
-            _ if term.is_none() && answer.is_none() => Class::Other,
-            _ if has(&["prevote"]) || has(&["vote"]) && fields.iter().any(marks_pre_vote) => {
-                either(Class::PreVote, Class::PreVoteReply)
-            }
-            _ if has(&["vote"]) => either(Class::Vote, Class::VoteReply),
-            _ if has(&["snap"]) && (is_reply || fields.len() == 1) => Class::SnapshotReply,
-            _ if has(&["snap"]) && (has_sender || included.or(last).is_some()) => Class::Snapshot,
-            _ if has(&["append", "msgapp"]) || has(&["heartbeat"]) && (previous.is_some() || answer.is_some()) => {
-                either(Class::Append, Class::AppendReply)
-            }
-            _ if has(&["heartbeat"]) && (is_reply || !has_sender && commit.is_none()) => Class::HeartbeatReply,
-            _ if has(&["heartbeat"]) => Class::Heartbeat,
-            _ if term.is_none() || has(&["timeoutnow", "prop", "client", "transfer"]) => Class::Other,
-            _ => Class::Unknown,
+        let etcd_index = fields.number(Field::Index).filter(|_| is_etcd);
+        let named = if meaning == Some("other") { Some(Class::Other) } else { class(&name, members, &fields) };
+        let has_term = fields.number(Field::Term).is_some();
+        let may_have_term = || has_term || fields.unknown.iter().any(|name| plain(name).contains("term"));
+        let class = match named {
+            Some(class) if has_term || fields.answer().is_some() || class == Class::Other => class,
+            _ if may_have_term() => Class::Unknown,
+            _ => Class::Other,
         };
+        let (last, previous) = (fields.number(Field::LastLogIndex), fields.number(Field::PrevLogIndex));
         let index = match class {
-            Class::Vote => last.or(etcd("index")),
-            Class::Append => previous.or(etcd("index")),
-            Class::Snapshot => included.or(last),
-            Class::SnapshotReply => included,
+            Class::Vote => last.or(etcd_index),
+            Class::Append => previous.or(etcd_index),
+            Class::Snapshot => fields.number(Field::LastIncludedIndex).or(last),
+            Class::SnapshotReply => fields.number(Field::LastIncludedIndex).filter(|index| *index > 0),
             // A field that a program never sets is 0.
-            Class::AppendReply => number(&["matchindex"]).or(etcd("index")).filter(|index| *index > 0),
+            Class::AppendReply => fields.number(Field::MatchIndex).or(etcd_index).filter(|index| *index > 0),
             _ => None,
         };
-        let mut agrees = answer.or(flag(&["reject"]).map(|reject| !reject));
+        let mut agrees = fields.answer().or(fields.get(Field::Reject).and_then(fields::flag).map(|reject| !reject));
         if class == Class::AppendReply && is_etcd && index.is_none() {
             // This is how etcd tells an old leader the new term.
             agrees = agrees.filter(|agrees| !agrees);
         }
-        let entries = field(fields, &["entries", "logentries"]).filter(|_| class == Class::Append);
-        let list = entries.and_then(Json::as_array).map_or(&[][..], Vec::as_slice);
-        Message {
+        let log_term = if class == Class::Append { Field::PrevLogTerm } else { Field::LastLogTerm };
+        let (entries, commit) = (fields.get(Field::Entries), fields.number(Field::LeaderCommit));
+        let has_sender = is_etcd || fields.get(Field::Sender).is_some();
+        let mut message = Message {
             from,
             to,
-            text: text(type_name, fields),
+            text: fields::text(type_name, members),
             class,
             agrees,
             is_bare: !has_sender && last.or(previous).or(commit).is_none() && entries.is_none(),
-            changes_members: list.iter().any(names_members),
-            term: term.unwrap_or(0),
+            has_unknown_fields: !fields.unknown.is_empty(),
+            has_list: members.iter().any(|(_, value)| value.list().is_some()),
+            changes_members: false,
+            term: fields.number(Field::Term).unwrap_or(0),
             index,
-            log_term: number(&["lastlogterm", "lastterm", "prevlogterm", "prevterm", "logterm"])
-                .map(|term| term.max(0)),
+            log_term: fields.number(log_term).or(fields.number(Field::LogTerm)).map(|term| term.max(0)),
             commit,
-            entries: entries.and_then(|entries| match entries {
-                Json::Array(_) | Json::Null => Some(list.len() as u32),
-                _ => integer(entries)?.try_into().ok(),
-            }),
-            entry_terms: entry_terms(list).unwrap_or_default().into(),
+            entries: None,
+            entry_terms: Box::default(),
+            commands: Box::default(),
+        };
+        if let Some(entries) = entries.filter(|_| class == Class::Append) {
+            let in_entries = message.read_entries(entries, names);
+            note(unknown, in_entries.iter().map(String::as_str), Some(type_name));
+        }
+        if named.is_none() {
+            note(unknown, [type_name], None);
+        }
+        if named != Some(Class::Other) && (!has_term && class != Class::Other || message.lacks_fields())
+            || named.is_some_and(Class::is_raft) && class == Class::Other
+        {
+            note(unknown, fields.unknown.iter().map(String::as_str), Some(type_name));
+        }
+        message
+    }
+
+    /// Reads the entries, or their number. Returns the unknown names in an entry that has no term.
+    fn read_entries(&mut self, entries: &Json<'_>, names: &Names) -> Vec<String> {
+        let Some(list) = entries.list() else {
+            self.entries = if entries.is_empty() { Some(0) } else { entries.integer().and_then(|n| n.try_into().ok()) };
+            return Vec::new();
+        };
+        self.entries = Some(list.len() as u32);
+        self.changes_members = list.iter().any(fields::names_members);
+        let (mut terms, mut commands) = (Vec::<(u32, i64)>::new(), Vec::with_capacity(list.len()));
+        for (nth, entry) in (1..).zip(list) {
+            let fields = Fields::new(entry.object().unwrap_or_default(), names);
+            let Some(term) = fields.number(Field::Term) else { return fields.unknown };
+            let own_index = fields.number(Field::Index).filter(|index| *index > 0);
+            if own_index.zip(self.index).is_some_and(|(own, previous)| own != previous + i64::from(nth)) {
+                // The entries do not begin where the paper says.
+                self.entries = None;
+                return Vec::new();
+            }
+            terms.pop_if(|(_, last)| *last == term);
+            terms.push((nth, term));
+            commands.extend(fields.get(Field::Command).map(|command| command.fingerprint(0) as u32));
+        }
+        self.entry_terms = terms.as_slice().into();
+        if commands.len() == list.len() {
+            self.commands = commands.into();
+        }
+        Vec::new()
+    }
+
+    /// Returns whether it lacks a field that Figure 2 gives it.
+    pub fn lacks_fields(&self) -> bool {
+        match self.class {
+            Class::Vote => self.entry_id().is_none(),
+            Class::Append => self.entry_id().is_none() || self.entries.is_none() || self.commit.is_none(),
+            Class::Snapshot => self.index.is_none(),
+            Class::VoteReply | Class::AppendReply => self.agrees.is_none(),
+            _ => false,
         }
     }
 
@@ -180,99 +229,64 @@ impl Message {
             nth => self.entry_terms.iter().find(|(last, _)| nth <= i64::from(*last)).map(|(_, term)| *term),
         }
     }
-}
 
-/// Returns a name in lower case and without punctuation: `PrevLogIndex` and `prev_log_index` become one.
-pub(super) fn plain(name: &str) -> String {
-    letters(name).map(char::from).collect()
-}
-
-fn letters(name: &str) -> impl Iterator<Item = u8> {
-    name.bytes().filter(u8::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase())
-}
-
-/// Returns whether `key` is a spelling of `name`, which is plain.
-pub(super) fn spells(key: &str, name: &str) -> bool {
-    key.len() >= name.len() && letters(key).eq(name.bytes())
-}
-
-/// Returns the member with the first of these plain names that `object` has.
-pub(super) fn field<'a>(object: &'a Object, names: &[&str]) -> Option<&'a Json> {
-    names.iter().find_map(|name| object.iter().find(|(key, _)| spells(key, name))).map(|(_, value)| value)
-}
-
-/// Reads an integer. The JSON of Protocol Buffers writes it as a string.
-pub(super) fn integer(value: &Json) -> Option<i64> {
-    value.as_i64().or_else(|| value.as_str()?.parse().ok()).filter(|number| (-UNBOUNDED..UNBOUNDED).contains(number))
-}
-
-fn entry_terms(entries: &[Json]) -> Option<Vec<(u32, i64)>> {
-    let mut terms: Vec<(u32, i64)> = Vec::new();
-    for (nth, entry) in (1..).zip(entries) {
-        let term = integer(field(entry.as_object()?, &["term"])?)?;
-        terms.pop_if(|(_, last)| *last == term);
-        terms.push((nth, term));
+    /// Returns a candidate's last entry, or the entry before a leader's entries.
+    pub fn entry_id(&self) -> Option<EntryId> {
+        Some(EntryId { term: self.log_term?, index: self.index? })
     }
-    Some(terms)
+
+    /// Returns a lower bound of the last entry that an AppendEntries covers.
+    pub fn last(&self) -> Option<EntryId> {
+        let previous = self.entry_id().filter(|_| self.class == Class::Append)?;
+        let index = previous.index + i64::from(self.entries.unwrap_or(0));
+        Some(EntryId { term: self.term_at(index).unwrap_or(previous.term), index })
+    }
+
+    /// Returns whether a node that accepts this message may get `entry` from it.
+    pub fn may_bring(&self, entry: EntryId) -> bool {
+        let has_index =
+            self.index < Some(entry.index) && self.term_at(entry.index).is_none_or(|term| term == entry.term);
+        entry.index <= self.end() && (self.class == Class::Snapshot || self.class == Class::Append && has_index)
+    }
 }
 
-/// Returns whether a field of a vote, such as `IsPreElection: true` or `phase: "pre-vote"`, says that the vote is a trial.
-fn marks_pre_vote((name, value): (&String, &Json)) -> bool {
-    let word = plain(if *value == true { name } else { value.as_str().unwrap_or_default() });
-    ["pre", "dry", "trial", "probe"].iter().any(|start| word.trim_start_matches("is").starts_with(start))
-}
-
-/// Returns whether an entry has a word with which programs name a change of the members.
-pub(super) fn names_members(entry: &Json) -> bool {
-    const WORDS: [&str; 8] =
-        ["confchange", "config", "member", "voter", "addn", "removen", "addserver", "removeserver"];
-    let is_named = |text: &str| {
-        let text = plain(text);
-        WORDS.iter().any(|word| text.contains(word))
-    };
-    match entry {
-        Json::String(text) => text.len() <= MOST_LETTERS && is_named(text),
-        Json::Object(members) => {
-            members.iter().any(|(key, value)| !is_empty(value) && is_named(key) || names_members(value))
+/// Returns the class that the plain name of a type stands for, if the audit knows a word in it.
+fn class(name: &str, members: &[Member<'_>], fields: &Fields<'_>) -> Option<Class> {
+    let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
+    let is_given = |field| fields.get(field).is_some();
+    let has_answer = fields.answer().is_some();
+    let is_reply =
+        has_answer || has(&["reply", "resp", "result"]) || ["ack", "res", "ok"].iter().any(|end| name.ends_with(end));
+    let has_sender = name.starts_with("msg") || is_given(Field::Sender);
+    let either = |request, reply| if is_reply { reply } else { request };
+    Some(match () {
+        _ if has(&["prevote"]) || has(&["vote"]) && members.iter().any(fields::marks_pre_vote) => {
+            either(Class::PreVote, Class::PreVoteReply)
         }
-        _ => false,
-    }
-}
-
-/// Returns whether a value is one that encodings omit or exchange for another, as Go's does with `nil` and `[]`.
-pub(super) fn is_empty(value: &Json) -> bool {
-    value.is_null() || value.as_array().is_some_and(Vec::is_empty)
-}
-
-fn text(type_name: &str, fields: &Object) -> Box<str> {
-    let mut text = String::with_capacity(128);
-    let mut add = |part: &str| {
-        let mut letters = part.chars().map(|letter| if letter.is_control() { ' ' } else { letter });
-        text.extend(letters.by_ref().take(MOST_LETTERS));
-        text.extend(letters.next().map(|_| '…'));
-        text.push(SEPARATOR);
-    };
-    add(type_name);
-    for is_term in [true, false] {
-        for (name, value) in fields.iter().filter(|(name, _)| spells(name, "term") == is_term).take(MOST_FIELDS) {
-            add(name);
-            match value {
-                Json::String(text) => add(text),
-                Json::Array(items) => add(&(count(items.len(), "entry", "entries") + &of_terms(items))),
-                Json::Null => add("none"),
-                _ => add(&value.to_string()),
-            }
+        _ if has(&["vote"]) => either(Class::Vote, Class::VoteReply),
+        _ if has(&["snap"]) && (is_reply || members.len() == 1) => Class::SnapshotReply,
+        _ if has(&["snap"]) && (has_sender || is_given(Field::LastIncludedIndex) || is_given(Field::LastLogIndex)) => {
+            Class::Snapshot
         }
-    }
-    text.pop();
-    text.as_str().into()
+        _ if has(&["append", "msgapp"]) || has(&["heartbeat"]) && (is_given(Field::PrevLogIndex) || has_answer) => {
+            either(Class::Append, Class::AppendReply)
+        }
+        _ if has(&["heartbeat"]) && (is_reply || !has_sender && !is_given(Field::LeaderCommit)) => {
+            Class::HeartbeatReply
+        }
+        _ if has(&["heartbeat"]) => Class::Heartbeat,
+        _ if has(&["timeoutnow", "prop", "client", "transfer"]) => Class::Other,
+        _ => return None,
+    })
 }
 
-/// Returns " of term 2" or " of terms 1 to 3", if the items are entries with terms.
-fn of_terms(items: &[Json]) -> String {
-    match entry_terms(items).as_deref() {
-        Some([(_, term)]) => format!(" of term {term}"),
-        Some([(_, first), .., (_, last)]) => format!(" of terms {first} to {last}"),
-        _ => String::new(),
+fn note<'a>(unknown: &mut Vec<UnknownName>, names: impl IntoIterator<Item = &'a str>, field_of: Option<&str>) {
+    for name in names {
+        let is_same = |other: &UnknownName| other.name == name && other.field_of.is_some() == field_of.is_some();
+        let is_printable = || fields::short(name).eq(name.chars());
+        if unknown.len() < MOST_UNKNOWN && !unknown.iter().any(is_same) && is_printable() {
+            let field_of = field_of.map(|type_name| fields::short(type_name).collect());
+            unknown.push(UnknownName { name: name.to_owned(), field_of });
+        }
     }
 }

@@ -1,34 +1,35 @@
 //! Reads the message log of another program, and finds the first event in it that breaks a rule of Raft.
 //! `docs/histories.md` describes the format and what a log can prove.
 //!
-//! - `reader` finds the JSON in the lines of files, and `record` finds the events in that JSON;
-//! - `message` reads the fields of a message, and what they mean in Raft;
-//! - `order` matches receipts with sendings, and puts all events into a causal order;
-//! - `raft` finds the acts that the [local rules](crate::properties::local_rules::raft) judge.
-//!
-//! If a log has several interpretations, the audit chooses one that breaks no rule:
-//!
-//! | the log … | the audit … |
-//! |---|---|
-//! | has replies that do not name their requests | tries every pending request. A `matchIndex` in the reply makes it exact. |
-//! | has a request long after it was made, from another thread | does not count that as a decreasing term |
-//! | has a sending that no node receives, just before a restart or at any time after it | ignores it, because a stopped process can still print. Without lines of the kinds `start` or `restart`, that can be anywhere. |
-//! | has a sending in a later run that no node receives | ignores it, because a thread of the earlier run can still print |
-//! | begins in the middle, or has a damaged line | judges replies, and what a node has *not* received, only from the next election on |
-//! | numbers its entries from 0 | does not judge the commit of index 0 |
-//! | has a leader that stops sending to a node for eight rounds | does not count that node, which may have been removed |
-//! | does not give the size of the cluster | counts the nodes that a candidate asks for votes |
-//! | changes the members, in a line or in an entry with a word such as `config` or `member` | checks no majority and no commit from that line on, or from the first message of that entry's leader |
+//! - `reader` finds the `json` in the lines of files and the `damage` among them, and `record` finds the events in that JSON;
+//! - `names`, `fields` and `message` say what a message means in Raft, and `conventions` how its program counts;
+//! - `runs` separates the runs of clusters, and `order` puts the events of each into a causal order;
+//! - `raft` judges the events, and `report` holds the result.
 
+mod conventions;
+mod damage;
+mod fields;
+mod json;
 mod message;
+mod names;
 mod order;
 mod raft;
 mod reader;
 mod record;
+mod report;
+mod runs;
 
+pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownName};
 pub use reader::{MOST_BYTES, MOST_EVENTS, MOST_NODES, Reader};
+pub use report::{Fact, Report, Suspicion};
 
-use message::Message;
+use conventions::Conventions;
+use damage::Gap;
+use message::{Class, Message};
+use runs::Run;
+
+/// Stands for a number that a [`Line`] lacks. An `Option` would take twice the memory.
+const NONE: u32 = u32::MAX;
 
 /// What happens in an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,23 +92,37 @@ enum Detail {
 struct Line {
     kind: Kind,
     detail: Detail,
-    /// Whether a damaged line precedes it in its file.
-    follows_gap: bool,
+    /// What the damaged lines before it in its file may have held, and how many events.
+    gap: Gap,
+    lost: u8,
     /// Whether the members of the cluster may change from here on.
     changes_members: bool,
+    /// Whether its message has an identity, which tells it from equal ones.
+    has_id: bool,
     node: u16,
     file: u32,
     number: u32,
-    /// Which run of a cluster it belongs to, if the log has several.
+    /// The run of a cluster in which it is printed.
     run: u32,
-    /// Whether another run precedes that one in its file, so that the threads of the earlier one may still print.
-    follows_run: bool,
-    message: Option<u32>,
-    partner: Option<u32>,
-    /// The index of a commit. In other events, the last index of the node's log, if it is given.
-    index: Option<i64>,
+    message: u32,
+    /// The number that it shares with the sendings and receipts that cannot be told from its own.
+    copy: u32,
+    /// The number that a request shares with its reply.
+    call: u32,
+    /// The life of the node that prints it.
+    life: u32,
+    partner: u32,
+    /// See [`Line::index`].
+    index: i64,
     /// A number that grows with the event's time, or 0.
     time: u64,
+}
+
+impl Line {
+    /// Returns the index of a commit. In other events, returns the last index of the node's log, if it is given.
+    fn index(&self) -> Option<i64> {
+        Some(self.index).filter(|index| *index != i64::MIN)
+    }
 }
 
 /// The events of all files in a causal order: a sending precedes its receipt, and each node's own order is kept.
@@ -118,7 +133,15 @@ pub struct Log {
     lines: Vec<Line>,
     /// Messages with the same ends, type and fields are stored once.
     messages: Vec<Message>,
+    /// The numbers of different values of [`Line::copy`] and [`Line::call`].
+    copies: usize,
+    calls: usize,
+    runs: Vec<Run>,
+    conventions: Conventions,
+    unknown_names: Vec<UnknownName>,
     notices: Vec<String>,
+    /// Whether the log has the output of a test runner. It may then be a part of a longer one.
+    has_tests: bool,
     /// Whether the files of one cluster have different numbers of runs, so that it is unknown which belong together.
     has_uneven_runs: bool,
 }
@@ -149,7 +172,7 @@ impl Log {
     pub fn event(&self, index: usize) -> Event {
         let line = &self.lines[index];
         let peer = self.message(index).map(|message| if line.kind == Kind::Send { message.to } else { message.from });
-        let partner = line.partner.map(|partner| partner as usize);
+        let partner = (line.partner != NONE).then_some(line.partner as usize);
         Event { kind: line.kind, node: line.node.into(), peer: peer.map(usize::from), partner }
     }
 
@@ -162,7 +185,7 @@ impl Log {
     pub fn fields(&self, index: usize) -> String {
         match (self.message(index), self.lines[index]) {
             (Some(message), _) => message.fields(),
-            (_, Line { kind: Kind::Commit, index: Some(index), .. }) => format!("index: {index}"),
+            (_, Line { kind: Kind::Commit, index, .. }) => format!("index: {index}"),
             _ => String::new(),
         }
     }
@@ -182,6 +205,12 @@ impl Log {
         format!("{} {predicate}", self.name(event.node))
     }
 
+    /// Describes an event, with its fields.
+    pub fn describe_fully(&self, index: usize) -> String {
+        let (what, fields) = (self.describe(index), self.fields(index));
+        if fields.is_empty() { what } else { format!("{what} ({fields})") }
+    }
+
     /// Returns the file of an event, and its line number, counted from 1.
     pub fn file_and_line(&self, index: usize) -> (&str, u32) {
         let line = &self.lines[index];
@@ -199,13 +228,29 @@ impl Log {
         self.notices.clone()
     }
 
-    /// Checks the rules of Raft.
+    /// Checks the rules of Raft, and returns only what the log proves.
     pub fn audit(&self) -> Audit {
-        raft::audit(self)
+        self.report().audit
+    }
+
+    /// Checks the rules of Raft.
+    pub fn report(&self) -> Report {
+        let report = if self.is_raft() { raft::report(self) } else { Report::default() };
+        Report { unknown_names: self.unknown_names.clone(), ..report }
+    }
+
+    fn is_raft(&self) -> bool {
+        self.messages.iter().any(|message| matches!(message.class, Class::PreVote | Class::Vote | Class::Append))
+    }
+
+    /// Returns whether each kind of request in the log has replies, and each kind of reply has requests.
+    fn has_replies(&self) -> bool {
+        let has = |class| self.messages.iter().any(|message| message.class == class);
+        has(Class::Vote) == has(Class::VoteReply) && has(Class::Append) == has(Class::AppendReply)
     }
 
     fn message(&self, index: usize) -> Option<&Message> {
-        self.lines[index].message.map(|message| &self.messages[message as usize])
+        self.messages.get(self.lines[index].message as usize)
     }
 }
 

@@ -1,11 +1,14 @@
 //! Reads the files of a log line by line, and finds the JSON among other output.
 
-use super::message::{Class, Message, Object, is_empty};
-use super::record::{self, Record};
-use super::{Detail, Kind, Line, Log, count, order};
+use super::damage::{self, Damage, Gap};
+use super::json::{Json, Member, fingerprint_of_members, mix};
+use super::message::{Class, Message};
+use super::names::Names;
+use super::record::{self, Call, Record, Records, Sent};
+use super::runs::Runs;
+use super::{Detail, Kind, Line, Log, NONE, conventions, count, order};
 use crate::input;
-use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use indexmap::IndexSet;
 use std::io::{BufRead, BufReader, Read};
 
 /// The maximum size in bytes of all files together, once they are unpacked.
@@ -15,25 +18,22 @@ pub const MOST_EVENTS: usize = 5_000_000;
 /// The maximum number of nodes, including clients.
 pub const MOST_NODES: usize = 1000;
 
-/// The lines with which `go test` and the usual course's tester begin a test, which has a cluster of its own.
-const TEST_HEADINGS: [&str; 3] = ["=== RUN", "Test (", "Test: "];
-
 /// Reads the files of one log.
 #[derive(Debug, Default)]
 pub struct Reader {
     log: Log,
+    names: Names,
     bytes: u64,
-    /// The number of each message and each node, by its fingerprint.
-    messages: BTreeMap<u64, u32>,
-    nodes: BTreeMap<u64, u32>,
-    /// The file and the run of each node's latest event.
-    latest: Vec<Option<(u32, u32)>>,
-    /// The run in which a file begins, and the last run of any file.
-    first_run: u32,
-    last_run: u32,
-    /// The first and the last run of the latest file with events.
-    latest_runs: Option<(u32, u32)>,
+    /// The fingerprints of all that a [`Line`] refers to by a number.
+    nodes: IndexSet<u64>,
+    messages: IndexSet<u64>,
+    copies: IndexSet<u64>,
+    calls: IndexSet<u64>,
+    lives: IndexSet<u64>,
+    runs: Runs,
     other_lines: usize,
+    /// Whether a message in Maelstrom's form was skipped, because its line does not say who printed it.
+    has_bare_envelopes: bool,
     file: File,
 }
 
@@ -41,16 +41,26 @@ pub struct Reader {
 #[derive(Debug, Default)]
 struct File {
     line: u32,
-    run: u32,
     events: usize,
-    /// The number of damaged lines, and the first one.
-    damaged: usize,
-    first_damaged: u32,
-    follows_gap: bool,
+    damage: Damage,
     changes_members: bool,
+    unfinished: Option<Unfinished>,
+}
+
+/// An object that is spread over several indented lines.
+#[derive(Debug)]
+struct Unfinished {
+    first_line: u32,
+    indentation: usize,
+    text: String,
 }
 
 impl Reader {
+    /// Returns a reader that also understands `names`.
+    pub fn with_names(names: Names) -> Reader {
+        Reader { names, ..Reader::default() }
+    }
+
     /// Reads one whole file. An error is one sentence.
     pub fn read(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), String> {
         let named = |sentence: String| format!("{file_name}: {sentence}");
@@ -64,6 +74,7 @@ impl Reader {
     /// Reads one file piece by piece, so that it need not fit into memory.
     pub fn read_from(&mut self, file_name: &str, source: impl Read) -> Result<(), String> {
         let failed = |error: std::io::Error| format!("{file_name}: {error}");
+        let named = |sentence: String| format!("{file_name}: {sentence}");
         let mut source = BufReader::new(source.take(MOST_BYTES + 1));
         let mut piece = Vec::new();
         source.by_ref().take(512).read_to_end(&mut piece).map_err(failed)?;
@@ -73,33 +84,41 @@ impl Reader {
         }
         self.begin(file_name);
         while source.read_until(b'\n', &mut piece).map_err(failed)? > 0 || !piece.is_empty() {
-            self.lines(&piece).map_err(|sentence| format!("{file_name}: {sentence}"))?;
+            self.lines(&piece).map_err(named)?;
             piece.clear();
         }
-        self.end();
-        Ok(())
+        self.end().map_err(named)
     }
 
     /// Puts the events of all files into order. An error is one sentence.
     pub fn finish(self) -> Result<Log, String> {
-        let Reader { mut log, messages, other_lines, last_run, .. } = self;
-        drop(messages);
+        let Reader { mut log, messages, copies, calls, runs, other_lines, has_bare_envelopes, .. } = self;
+        (log.copies, log.calls) = (copies.len(), calls.len());
+        drop((messages, copies, calls));
         if log.messages.is_empty() {
             let example = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote","fields":{"term":1}}"#;
             let name = if let [file] = &log.files[..] { file } else { "the log" };
-            return Err(format!("{name} has no message; print each one as a line such as {example}"));
+            return Err(if has_bare_envelopes {
+                format!(
+                    r#"{name} does not say whether a message is sent or received; add "kind":"send" or "kind":"receive""#
+                )
+            } else {
+                format!("{name} has no message; print each one as a line such as {example}")
+            });
         }
         if other_lines > 0 {
             log.notices.push(format!("Skipped {} of other output.", count(other_lines, "line", "lines")));
         }
-        if last_run > 0 {
-            log.notices.push(format!(
-                "The log has {} runs, which are checked separately: a test begins, a node starts again, or a node is in two files. \
-                 A node that keeps its disk must log restart, not start.",
-                last_run + 1
-            ));
+        if runs.all.len() > 1 {
+            let advice = if runs.has_tests { "" } else { " A node that keeps its disk must log restart, not start." };
+            log.notices.push(format!("The log has {} runs, which are checked separately.{advice}", runs.all.len()));
         }
-        complete(&mut log.messages);
+        (log.runs, log.has_tests, log.has_uneven_runs) = (runs.all, runs.has_tests, runs.are_uneven);
+        log.conventions = conventions::learn(&mut log);
+        // Clients and other layers have types of their own.
+        if log.is_raft() && log.messages.iter().all(|message| message.class != Class::Unknown) && log.has_replies() {
+            log.unknown_names.retain(|unknown| unknown.field_of.is_some());
+        }
         order::arrange(&mut log);
         Ok(log)
     }
@@ -111,25 +130,24 @@ impl Reader {
         } else {
             self.lines(input::text(bytes)?.as_bytes())?;
         }
-        self.end();
-        Ok(())
+        self.end()
     }
 
     fn begin(&mut self, file_name: &str) {
         self.log.files.push(file_name.to_owned());
-        self.file = File { run: self.first_run, ..File::default() };
+        self.runs.begin_file();
+        self.file = File::default();
     }
 
-    fn end(&mut self) {
-        let File { line, events, damaged, first_damaged, .. } = self.file;
+    fn end(&mut self) -> Result<(), String> {
+        self.finish_object()?;
+        let File { line, events, damage: Damage { lines: damaged, first: first_damaged, .. }, .. } = self.file;
         if let Some(last) = self.log.lines.last().filter(|_| events > 0) {
-            let earlier = self.latest_runs.replace((self.first_run, last.run));
-            self.log.has_uneven_runs |=
-                earlier.is_some_and(|(first, other)| first == self.first_run && other != last.run);
+            self.runs.end_file(last.run);
         }
         let name = self.log.files.last().map_or("", String::as_str);
         self.log.notices.push(match damaged {
-            0 if events > 0 => return,
+            0 if events > 0 => return Ok(()),
             0 => format!("{name} has no events."),
             1 if first_damaged == line => format!("The last line of {name} is cut off."),
             _ => format!(
@@ -137,6 +155,7 @@ impl Reader {
                 count(damaged, "damaged or incomplete line", "damaged or incomplete lines")
             ),
         });
+        Ok(())
     }
 
     fn lines(&mut self, bytes: &[u8]) -> Result<(), String> {
@@ -149,200 +168,178 @@ impl Reader {
             let text = decoded.unwrap_or_else(|_| String::from_utf8_lossy(line));
             for line in text.trim_end().split('\r') {
                 self.file.line += 1;
-                if !self.scan(line, 0)? && !line.is_empty() {
-                    self.other_lines += 1;
-                }
+                self.line(line)?;
             }
+        }
+        Ok(())
+    }
+
+    fn line(&mut self, line: &str) -> Result<(), String> {
+        let content = line.trim_start();
+        let indentation = line.len() - content.len();
+        if let Some(object) = &mut self.file.unfinished {
+            let is_inside = indentation > object.indentation;
+            if is_inside || content.starts_with('}') {
+                object.text.extend(["\n", line]);
+                return if is_inside { Ok(()) } else { self.finish_object() };
+            }
+            self.finish_object()?;
+        }
+        match content {
+            "{" | "[{" => {
+                self.file.unfinished = Some(Unfinished { first_line: self.file.line, indentation, text: line.into() });
+            }
+            "" | "[" | "]" => {}
+            _ => self.other_lines += usize::from(!self.scan(line, 0)?),
+        }
+        Ok(())
+    }
+
+    fn finish_object(&mut self) -> Result<(), String> {
+        let Some(Unfinished { first_line, text, .. }) = self.file.unfinished.take() else { return Ok(()) };
+        let line = std::mem::replace(&mut self.file.line, first_line);
+        if !self.scan(&text, 0)? {
+            self.other_lines += text.lines().count();
+        }
+        self.file.line = line;
+        // As in `}, {`, the next object can begin in the same line.
+        if let Some((_, last)) = text.rsplit_once('\n').filter(|(_, last)| last.ends_with('{')) {
+            let indentation = last.len() - last.trim_start().len();
+            self.file.unfinished = Some(Unfinished { first_line: line, indentation, text: "{".into() });
         }
         Ok(())
     }
 
     /// Reads all objects in `text`, and returns whether one belongs to the log. `time` is that of an enclosing object.
-    fn scan(&mut self, mut text: &str, time: u64) -> Result<bool, String> {
-        if TEST_HEADINGS.iter().any(|heading| text.starts_with(heading)) {
-            self.next_run();
-        }
-        let (mut found, mut is_examined) = (false, false);
-        while let Some(start) = text.find('{') {
-            text = &text[start..];
-            let mut values = serde_json::Deserializer::from_str(text).into_iter();
+    fn scan(&mut self, text: &str, time: u64) -> Result<bool, String> {
+        self.runs.read_output(text);
+        // The text from `rest` on is not part of an object so far.
+        let (mut found, mut rest, mut next, mut gap) = (false, 0, 0, None);
+        while let Some(start) = text[next..].find('{').map(|start| next + start) {
+            let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
+            next = start + 1;
             if let Some(Ok(Json::Object(object))) = values.next() {
-                found |= self.object(&object, time)?;
-                text = &text[values.byte_offset()..];
-            } else {
-                if !is_examined && text.starts_with("{\"") {
-                    is_examined = true;
-                    if may_be_event(text) {
-                        found = true;
-                        self.skip_damaged();
-                    }
+                gap = gap.max(damage::remains(&text[rest..start]));
+                // The remains of one line can precede the event of another.
+                if let Some(gap) = gap.take_if(|_| record::records(&object, "").is_some()) {
+                    self.file.damage.add(self.file.line, gap, false);
                 }
-                text = &text[1..];
+                found |= self.object(&object, &text[rest..start], time)?;
+                rest = start + values.byte_offset();
+                next = rest;
             }
+        }
+        if let Some(gap) = gap.max(damage::remains(&text[rest..])) {
+            self.file.damage.add(self.file.line, gap, damage::is_second_half(text));
+            found = true;
         }
         Ok(found)
     }
 
-    fn object(&mut self, object: &Object, time: u64) -> Result<bool, String> {
+    fn object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, String> {
         let time = record::time(object).unwrap_or(time);
-        let Some(records) = record::records(object) else {
+        let Some(mut records) = record::records(object, before) else {
+            self.has_bare_envelopes |= record::is_envelope(object);
             // A logging library or a container has wrapped the line.
-            let mut found = false;
-            for value in object.values() {
-                found |= match value {
-                    Json::Object(inner) => self.object(inner, time)?,
-                    Json::String(text) => self.scan(text, time)?,
-                    _ => false,
-                };
-            }
-            return Ok(found);
+            return object.iter().try_fold(false, |found, (_, value)| Ok(self.wrapped(value, time)? || found));
         };
         if records.begins_run {
-            self.next_run();
+            self.runs.begin_run();
         }
         if records.is_incomplete {
-            self.skip_damaged();
+            self.file.damage.add(self.file.line, Gap::Any, false);
         }
         self.file.changes_members |= records.changes_members;
-        for record in records.events {
-            self.add(record, time)?;
+        for record in std::mem::take(&mut records.events) {
+            self.add(record, &records, time)?;
         }
         Ok(true)
     }
 
-    fn skip_damaged(&mut self) {
-        if self.file.damaged == 0 {
-            self.file.first_damaged = self.file.line;
-        }
-        self.file.damaged += 1;
-        self.file.follows_gap = true;
-    }
-
-    /// Begins another run, unless the present one has no message yet.
-    fn next_run(&mut self) {
-        let this = (self.log.files.len() as u32 - 1, self.file.run);
-        let mut lines = self.log.lines.iter().rev().take(MOST_NODES).take_while(|line| (line.file, line.run) == this);
-        if lines.any(|line| line.message.is_some()) {
-            self.file.run += 1;
+    fn wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, String> {
+        match value {
+            Json::Object(inner) => self.object(inner, "", time),
+            Json::Text(text) => self.scan(text, time),
+            Json::List(items) => items.iter().try_fold(false, |found, item| Ok(self.wrapped(item, time)? || found)),
+            _ => Ok(false),
         }
     }
 
-    fn add(&mut self, mut record: Record<'_>, time: u64) -> Result<(), String> {
+    fn add(&mut self, record: Record<'_>, records: &Records<'_>, time: u64) -> Result<(), String> {
         if self.log.lines.len() == MOST_EVENTS {
             return Err(format!("the log has more than {MOST_EVENTS} events; audit one run at a time"));
         }
-        let (node, file) = (self.node(&record.node)?, self.log.files.len() as u32 - 1);
-        match self.latest[usize::from(node)] {
-            // The order of two files of one node is unknown, and they may be of different clusters.
-            Some((other, run)) if other != file && run >= self.file.run => {
-                self.first_run = self.last_run + 1;
-                self.file.run = self.first_run;
-            }
-            Some(latest) if latest == (file, self.file.run) && record.detail == Detail::FirstStart => {
-                self.next_run();
-                if self.file.run == latest.1 {
-                    record.detail = Detail::None;
-                }
-            }
-            _ => {}
-        }
-        let run = self.file.run;
-        self.latest[usize::from(node)] = Some((file, run));
-        self.last_run = self.last_run.max(run);
-
-        let mut message = None;
-        if let Some(sent) = record.message {
-            let peer = self.node(&sent.peer)?;
-            let (from, to) = if record.kind == Kind::Send { (node, peer) } else { (peer, node) };
-            let ends = u64::from(run) << 32 | u64::from(from) << 16 | u64::from(to);
-            let envelope = mix(mix(0, &ends.to_le_bytes()), sent.type_name.as_bytes());
-            let key = fingerprint_of_members(sent.id.map_or(envelope, |id| fingerprint(envelope, id)), &sent.fields);
-            let messages = &mut self.log.messages;
-            message = Some(*self.messages.entry(key).or_insert(messages.len() as u32));
-            if message == Some(messages.len() as u32) {
-                messages.push(Message::new(from, to, sent.type_name, &sent.fields));
-            }
-        }
         let Record { kind, detail, index, .. } = record;
-        let File { line: number, follows_gap, changes_members, .. } = self.file;
-        let (partner, follows_run) = (None, run > self.first_run);
-        let line = Line {
+        let (node, file) = (self.node(&record.node)?, self.log.files.len() as u32 - 1);
+        let life = records.life.map(|life| life.fingerprint(node.into()));
+        let run = match records.cluster {
+            Some(cluster) => self.runs.of_cluster(cluster.fingerprint(0), life.filter(|_| kind == Kind::Restart)),
+            None => self.runs.of_node(node, file, detail == Detail::FirstStart, record.message.is_some()),
+        };
+        let (gap, lost) = self.file.damage.take(records.cluster.map(|_| run));
+        let mut line = Line {
             kind,
             detail,
-            follows_gap,
-            changes_members,
+            gap,
+            lost,
+            changes_members: std::mem::take(&mut self.file.changes_members),
+            has_id: false,
             node,
             file,
-            number,
+            number: self.file.line,
             run,
-            follows_run,
-            message,
-            partner,
-            index,
+            message: NONE,
+            copy: NONE,
+            call: NONE,
+            life: life.map_or(NONE, |life| number(&mut self.lives, life)),
+            partner: NONE,
+            index: index.unwrap_or(i64::MIN),
             time,
         };
+        if let Some(sent) = &record.message {
+            self.add_message(sent, &mut line)?;
+        }
         self.log.lines.push(line);
-        self.file = File { events: self.file.events + 1, follows_gap: false, changes_members: false, ..self.file };
+        self.file.events += 1;
+        Ok(())
+    }
+
+    fn add_message(&mut self, sent: &Sent<'_>, line: &mut Line) -> Result<(), String> {
+        let peer = self.node(&sent.peer)?;
+        let (from, to) = if line.kind == Kind::Send { (line.node, peer) } else { (peer, line.node) };
+        let ends = |first: u16, second: u16| mix(first.into(), &second.to_le_bytes());
+        let key = fingerprint_of_members(mix(ends(from, to), sent.type_name.as_bytes()), &sent.fields);
+        line.message = number(&mut self.messages, key);
+        let Log { messages, unknown_names, .. } = &mut self.log;
+        if line.message as usize == messages.len() {
+            messages.push(Message::new((from, to), &sent.type_name, &sent.fields, &self.names, unknown_names));
+        }
+        let is_request = messages[line.message as usize].class.is_request();
+        let call = match sent.call {
+            Some(Call::Shared(call)) => Some(call),
+            Some(Call::OfRequest(call)) => Some(call).filter(|_| is_request),
+            None => None,
+        };
+        let caller_first = if is_request { ends(from, to) } else { ends(to, from) };
+        line.call = call.map_or(NONE, |call| number(&mut self.calls, call.fingerprint(caller_first)));
+        line.has_id = sent.id.or(call).is_some();
+        line.copy = number(&mut self.copies, sent.id.or(call).map_or(key, |id| id.fingerprint(key)));
         Ok(())
     }
 
     fn node(&mut self, name: &str) -> Result<u16, String> {
-        let nodes = &mut self.log.nodes;
-        let number = *self.nodes.entry(mix(0, name.as_bytes())).or_insert(nodes.len() as u32) as usize;
-        if number == MOST_NODES {
+        let node = number(&mut self.nodes, mix(0, name.as_bytes())) as usize;
+        if node == MOST_NODES {
             return Err(format!("the log has more than {MOST_NODES} nodes; give each node one name in all lines"));
         }
-        if number == nodes.len() {
-            nodes.push(name.replace(char::is_control, " "));
-            self.latest.push(None);
+        if node == self.log.nodes.len() {
+            self.log.nodes.push(name.replace(char::is_control, " "));
         }
-        Ok(number as u16)
+        Ok(node as u16)
     }
 }
 
-/// Returns whether `text`, which is not JSON, may be the remains of an event.
-fn may_be_event(text: &str) -> bool {
-    const KEYS: [&str; 5] = ["\"kind\"", "\"fields\"", "\"event\"", "\"from\"", "\"index\""];
-    !text.contains(',') || KEYS.iter().any(|key| text.contains(key))
-}
-
-/// Completes the messages whose encoding omits empty fields, from others that have those fields.
-fn complete(messages: &mut [Message]) {
-    let has_entries = messages.iter().any(|message| message.entries > Some(0));
-    for (request, reply) in [(Class::Vote, Class::VoteReply), (Class::Append, Class::AppendReply)] {
-        let name = messages.iter().find(|message| message.class == reply).map(|reply| reply.type_name().to_owned());
-        for message in messages.iter_mut().filter(|message| message.class == request) {
-            if message.is_bare && name.as_deref() == Some(message.type_name()) {
-                message.class = reply;
-            } else if has_entries {
-                message.entries.get_or_insert(0);
-            }
-        }
-    }
-}
-
-/// Continues the FNV-1a hash `state` with `bytes`, and spreads its bits.
-fn mix(state: u64, bytes: &[u8]) -> u64 {
-    let start = state ^ 0xcbf2_9ce4_8422_2325;
-    let hash = bytes.iter().fold(start, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3));
-    (hash ^ hash >> 32).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29)
-}
-
-/// Returns a hash that ignores the order of members and those that are empty.
-fn fingerprint(state: u64, value: &Json) -> u64 {
-    match value {
-        Json::Object(members) => fingerprint_of_members(state, members),
-        Json::Array(items) => items.iter().fold(state, fingerprint),
-        Json::String(text) => mix(state, text.as_bytes()),
-        Json::Number(number) => {
-            let bits = number.as_u64().or(number.as_f64().map(|number| number.to_bits()));
-            mix(state, &bits.unwrap_or(0).to_le_bytes())
-        }
-        _ => mix(state, &[u8::from(*value == true)]),
-    }
-}
-
-fn fingerprint_of_members(state: u64, members: &Object) -> u64 {
-    let given = members.iter().filter(|(_, value)| !is_empty(value));
-    given.fold(state, |sum, (key, value)| sum.wrapping_add(fingerprint(mix(state, key.as_bytes()), value)))
+/// Returns the number of a fingerprint. A new one gets the next number.
+fn number(known: &mut IndexSet<u64>, fingerprint: u64) -> u32 {
+    known.insert_full(fingerprint).0 as u32
 }

@@ -1,30 +1,14 @@
-//! Finds the events in one JSON object: a line of the manual's format, of `headless trace`, or of etcd's trace.
+//! Finds the events in one JSON object: a line of the manual's format, of Maelstrom, of `headless trace`, or of etcd's trace.
 
-use super::message::{Object, field, integer, names_members, plain, spells};
+use super::fields::names_members;
+use super::json::{Json, Member, field, plain, spells};
+use super::names::without_package;
 use super::{Detail, Kind};
-use serde_json::Value as Json;
 use std::borrow::Cow;
 
 /// The members of a line or a message that are not among the message's fields.
-const ENVELOPE: [&str; 17] = [
-    "kind",
-    "event",
-    "node",
-    "peer",
-    "from",
-    "to",
-    "type",
-    "id",
-    "copyof",
-    "time",
-    "timeus",
-    "timems",
-    "timens",
-    "timestamp",
-    "ts",
-    "level",
-    "msg",
-];
+const ENVELOPE: &str = "kind event node peer from to src dest type id copyof call life cluster time timeus timems timens \
+                        timestamp ts level msg";
 
 /// An event as a line states it.
 pub(super) struct Record<'a> {
@@ -38,15 +22,28 @@ pub(super) struct Record<'a> {
 /// A message as a line states it.
 pub(super) struct Sent<'a> {
     pub peer: Cow<'a, str>,
-    pub type_name: &'a str,
-    pub id: Option<&'a Json>,
-    pub fields: Cow<'a, Object>,
+    pub type_name: Cow<'a, str>,
+    /// What tells this message from equal ones.
+    pub id: Option<&'a Json<'a>>,
+    pub call: Option<Call<'a>>,
+    pub fields: Cow<'a, [Member<'a>]>,
+}
+
+/// The identity of a call.
+#[derive(Clone, Copy)]
+pub(super) enum Call<'a> {
+    /// The request and the reply have this value.
+    Shared(&'a Json<'a>),
+    /// The message has this number of its own. If it is a request, its reply may name that number.
+    OfRequest(&'a Json<'a>),
 }
 
 /// What an object says.
 #[derive(Default)]
 pub(super) struct Records<'a> {
     pub events: Vec<Record<'a>>,
+    pub life: Option<&'a Json<'a>>,
+    pub cluster: Option<&'a Json<'a>>,
     pub changes_members: bool,
     /// Whether it begins the trace of another run.
     pub begins_run: bool,
@@ -54,19 +51,23 @@ pub(super) struct Records<'a> {
     pub is_incomplete: bool,
 }
 
-/// Returns what `line` says, or `None` if it is other output.
-pub(super) fn records(line: &Object) -> Option<Records<'_>> {
-    if line.contains_key("trace") && line.contains_key("protocol") {
+/// Returns what `line` says, or `None` if it is other output. `before` is the text that precedes it.
+pub(super) fn records<'a>(line: &'a [Member<'a>], before: &str) -> Option<Records<'a>> {
+    let get = |name: &str| line.iter().find(|(key, _)| key == name).map(|(_, value)| value);
+    if get("trace").is_some() && get("protocol").is_some() {
         return Some(Records { begins_run: true, ..Records::default() });
     }
-    let is_etcd = line.contains_key("nid");
-    let kind = plain(field(line, if is_etcd { &["name"] } else { &["kind", "event"] })?.as_str()?);
+    let is_etcd = get("nid").is_some();
+    let kind = match field(line, if is_etcd { &["name"] } else { &["kind", "event"] }) {
+        None if is_envelope(line) => direction(before)?.to_owned(),
+        kind => plain(kind?.text()?),
+    };
     let node = field(line, &["node", "nid"]);
-    let state = |name| integer(line.get("state")?.get(name)?);
-    let list = |name| line.get(name).and_then(Json::as_array).into_iter().flatten();
+    let state = |name| get("state")?.get(name)?.integer();
+    let list = |name| get(name).and_then(Json::list).unwrap_or_default();
     let local = |kind, detail, index| Some(Record { kind, detail, node: name(node?)?, message: None, index });
-    let message = field(line, &["message", "msg"]).and_then(Json::as_object).unwrap_or(line);
-    let transfer = |kind, message| transfer(kind, message, node, line.get("peer"));
+    let message = field(line, &["message", "msg"]).and_then(Json::object).unwrap_or(line);
+    let transfer = |kind, message| transfer(kind, message, node, get("peer"), get("call"));
 
     let mut events = Vec::new();
     match kind.as_str() {
@@ -81,56 +82,121 @@ pub(super) fn records(line: &Object) -> Option<Records<'_>> {
         "crash" => events.push(local(Kind::Crash, Detail::None, None)),
         "losedisk" => events.push(local(Kind::Crash, Detail::LostDisk, None)),
         "commit" => {
-            let index = field(line, &["index", "commitindex", "position"]).and_then(integer).or(state("commit"));
+            let index = field(line, &["index", "commitindex", "position"]).and_then(Json::integer).or(state("commit"));
             events.push(index.and_then(|index| local(Kind::Commit, Detail::None, Some(index))));
         }
         "members" | "changeconf" => return Some(Records { changes_members: true, ..Records::default() }),
-        _ if !is_etcd && !line.contains_key("time_us") => return None,
+        _ if !is_etcd && get("time_us").is_none() => return None,
         _ => {}
     }
     let mut changes_members = false;
     for fact in list("facts") {
-        changes_members |= fact["fact"] == "members" || fact["fact"] == "appends" && names_members(&fact["command"]);
-        if fact["fact"] == "commits" {
-            events.push(local(Kind::Commit, Detail::None, integer(&fact["position"])));
+        match fact.get("fact").and_then(Json::text) {
+            Some("members") => changes_members = true,
+            Some("appends") => changes_members |= fact.get("command").is_some_and(names_members),
+            Some("commits") => {
+                events.push(local(Kind::Commit, Detail::None, fact.get("position").and_then(Json::integer)));
+            }
+            _ => {}
         }
     }
     // The network makes the copies, not the node.
-    let sent = list("sent").filter(|message| message.get("copy_of").is_none());
-    events.extend(sent.map(|message| transfer(Kind::Send, message.as_object()?)));
-    let is_incomplete = events.iter().any(Option::is_none);
-    Some(Records { events: events.into_iter().flatten().collect(), changes_members, begins_run: false, is_incomplete })
+    let sent = list("sent").iter().filter(|message| message.get("copyof").is_none());
+    events.extend(sent.map(|message| transfer(Kind::Send, message.object()?)));
+    Some(Records {
+        is_incomplete: events.iter().any(Option::is_none),
+        events: events.into_iter().flatten().collect(),
+        life: get("life").filter(|life| !life.is_empty()),
+        cluster: get("cluster").filter(|cluster| !cluster.is_empty()),
+        changes_members,
+        begins_run: false,
+    })
+}
+
+/// Returns whether `line` has the form of Maelstrom's messages.
+pub(super) fn is_envelope(line: &[Member<'_>]) -> bool {
+    ["src", "dest", "body"].iter().all(|name| field(line, &[name]).is_some())
+}
+
+/// Returns the kind of event that a text such as "Received" or "Sending" announces.
+fn direction(text: &str) -> Option<&'static str> {
+    let text = text.to_ascii_lowercase();
+    let last = |words: [&str; 2]| words.iter().filter_map(|word| text.rfind(word)).max();
+    let (sends, receives) = (last(["send", "sent"]), last(["receiv", "recv"]));
+    sends.or(receives).map(|_| if sends > receives { "send" } else { "receive" })
 }
 
 /// Returns a number that grows with the time of a line, if it has one.
-pub(super) fn time(line: &Object) -> Option<u64> {
-    let time = field(line, &["time", "timeus", "timems", "timens", "ts", "timestamp"])?.as_f64()?;
+pub(super) fn time(line: &[Member<'_>]) -> Option<u64> {
+    let time = match field(line, &["time", "timeus", "timems", "timens", "ts", "timestamp"])? {
+        Json::Integer(time) => *time as f64,
+        Json::Fraction(time) => *time,
+        _ => return None,
+    };
     // The bits of positive numbers are ordered as the numbers are.
     time.is_sign_positive().then(|| time.to_bits() + 1)
 }
 
-fn transfer<'a>(kind: Kind, message: &'a Object, node: Option<&'a Json>, peer: Option<&'a Json>) -> Option<Record<'a>> {
-    let (own, other) = if kind == Kind::Send { ("from", "to") } else { ("to", "from") };
-    let (node, peer) = (name(field(message, &[own]).or(node)?)?, name(field(message, &[other]).or(peer)?)?);
-    let fields = match field(message, &["fields"]) {
-        Some(Json::Object(fields)) => Cow::Borrowed(fields),
-        _ => {
-            let mut fields = message.clone();
-            fields.retain(|key, _| !ENVELOPE.iter().any(|name| spells(key, name)));
-            Cow::Owned(fields)
-        }
+fn transfer<'a>(
+    kind: Kind,
+    message: &'a [Member<'a>],
+    node: Option<&'a Json<'a>>,
+    peer: Option<&'a Json<'a>>,
+    call: Option<&'a Json<'a>>,
+) -> Option<Record<'a>> {
+    let (from, to) = (field(message, &["from", "src"]), field(message, &["to", "dest"]));
+    let (own, other) = if kind == Kind::Send { (from, to) } else { (to, from) };
+    let (node, peer) = (name(own.or(node)?)?, name(other.or(peer)?)?);
+    let bare = |members: &'a [Member<'a>]| {
+        let is_field = |(key, _): &&Member<'_>| !ENVELOPE.split(' ').any(|name| spells(key, name));
+        Cow::Owned(members.iter().filter(is_field).cloned().collect())
     };
-    let type_name = field(message, &["type"])?.as_str()?;
-    // A type may have its package in front: `*raft.RequestVoteArgs`, `raft::Append`, `Raft$Append`.
-    let type_name = type_name.rsplit(['.', ':', '$', '*']).next().filter(|name| !name.is_empty()).unwrap_or(type_name);
-    let message = Sent { peer, type_name, id: field(message, &["copyof", "id"]), fields };
+    let mut type_name = field(message, &["type"]).and_then(Json::text).map(without_package).map(Cow::from);
+    let inner = field(message, &["fields", "body"]).and_then(Json::object);
+    let fields = match inner {
+        Some(body) if type_name.is_none() && field(body, &["type"]).is_some() => {
+            type_name = field(body, &["type"])?.text().map(without_package).map(Cow::from);
+            bare(body)
+        }
+        Some(fields) => Cow::Borrowed(variant(fields, &mut type_name)),
+        None => bare(message),
+    };
+    // A number that a program leaves unset is 0 or null.
+    let is_set = |call: &&Json<'_>| !call.is_empty() && call.integer() != Some(0);
+    let named = |name| field(inner.unwrap_or(message), &[name]).filter(is_set);
+    let call = call.filter(|call| !call.is_empty()).map(Call::Shared);
+    let call = call.or_else(|| named("inreplyto").map(Call::Shared)).or_else(|| named("msgid").map(Call::OfRequest));
+    let id = field(message, &["copyof", "id"]);
+    let message = Sent { peer, type_name: type_name?, id, call, fields };
     Some(Record { kind, detail: Detail::None, node, message: Some(message), index: None })
 }
 
-fn name(node: &Json) -> Option<Cow<'_, str>> {
+/// Returns the fields within an enum as serde writes it, `{"RequestVote": {…}}`, and takes the type from its variant.
+fn variant<'a>(mut fields: &'a [Member<'a>], type_name: &mut Option<Cow<'a, str>>) -> &'a [Member<'a>] {
+    let mut variants = String::new();
+    while let [(name, Json::Object(inner))] = fields
+        && (name.starts_with(char::is_uppercase) || names_raft(name))
+    {
+        variants += name;
+        fields = inner;
+    }
+    match type_name {
+        _ if variants.is_empty() => {}
+        Some(name) if names_raft(name) && !names_raft(&variants) => *name.to_mut() += &variants,
+        _ => *type_name = Some(variants.into()),
+    }
+    fields
+}
+
+fn names_raft(name: &str) -> bool {
+    let name = plain(name);
+    ["vote", "append", "snap", "heartbeat"].iter().any(|word| name.contains(word))
+}
+
+fn name<'a>(node: &'a Json<'a>) -> Option<Cow<'a, str>> {
     match node {
-        Json::String(name) => Some(name.into()),
-        Json::Number(_) => Some(node.to_string().into()),
+        Json::Text(name) => Some(Cow::Borrowed(name)),
+        Json::Integer(_) | Json::Fraction(_) => Some(node.to_string().into()),
         _ => None,
     }
 }

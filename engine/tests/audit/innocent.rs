@@ -17,7 +17,8 @@ fn a_thread_logs_a_request_after_its_node_has_moved_on() {
 #[test]
 fn handlers_reply_in_another_order() {
     let both = Script::led(3).pass(0, 1, append(1, (1, 1), &[1], 0)).pass(0, 1, append(1, (0, 0), &[1], 0));
-    both.pass(1, 0, appended(1, true)).pass(1, 0, appended(1, false)).elect(2, 2, (1, 1), &[1]).is_innocent();
+    let answered = both.pass(1, 0, appended(1, true)).pass(1, 0, appended(1, false));
+    answered.call(0, 2, append(1, (0, 0), &[1], 0), appended(1, true)).elect(2, 2, (1, 1), &[1]).is_innocent();
     let old = Script::led(3).pass(0, 1, append(1, (0, 0), &[], 0));
     old.elect(2, 2, (0, 0), &[1]).pass(1, 0, appended(1, true)).is_innocent();
 }
@@ -118,8 +119,8 @@ fn a_damaged_line_may_be_the_missing_reply() {
 fn another_run_begins_with_term_1_again() {
     let run = Script::led(3).elect(1, 2, (0, 0), &[0, 2]).text();
     let without_starts: String = run.split_inclusive('\n').skip(3).collect();
-    let joined = read(&[&without_starts.repeat(2)]).unwrap().audit();
-    assert!(joined.finding.is_some() && joined.unchecked[0].starts_with("This result assumes one cluster"));
+    let joined = read(&[&without_starts.repeat(2)]).unwrap().report();
+    assert!(joined.audit.finding.is_none() && joined.suspicions[0].guess.contains("one cluster"), "{joined:?}");
     assert_eq!(broken(&[&run.repeat(2)]), None);
     assert_eq!(broken(&[&without_starts, &without_starts]), None);
     for heading in ["=== RUN   TestElection", "Test: one client (4A) ...", r#"{"Output":"=== RUN   TestA\n"}"#] {

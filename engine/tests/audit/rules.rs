@@ -47,7 +47,10 @@ fn a_leader_without_a_majority() {
 fn two_leaders_in_a_log_without_elections() {
     let first = Script { nodes: 3, lines: Vec::new() }.pass(0, 1, append(4, (0, 0), &[], 0));
     let sentence = "Node 1 acts as the leader of term 4, in which node 0 has already acted as the leader.";
-    first.send(1, 2, append(4, (0, 0), &[], 0)).breaks("One leader per term", sentence);
+    // Until it arrives, the second message may be that of a node from an earlier test.
+    assert_eq!(broken(&[&first.clone().send(1, 2, append(4, (0, 0), &[], 0)).text()]), None);
+    let finding = read(&[&first.pass(1, 2, append(4, (0, 0), &[], 0)).text()]).unwrap().audit().finding.unwrap();
+    assert_eq!((finding.rule, &*finding.sentence), ("One leader per term", sentence));
 }
 
 #[test]
@@ -115,7 +118,7 @@ fn a_commit_beyond_the_leaders_message() {
 fn the_report_names_what_would_allow_the_other_rules() {
     let whole = replicated().commit(0, 1).text();
     let audit = |text: &str| read(&[text]).unwrap().audit();
-    assert_eq!((audit(&whole).checked.len(), audit(&whole).unchecked), (10, Vec::new()));
+    assert_eq!((audit(&whole).checked.len(), audit(&whole).unchecked), (11, Vec::new()));
     for (field, rule, needed) in [
         ("LastLogTerm", "Votes go to up-to-date logs", "lastLogTerm"),
         ("PrevLogTerm", "Appends match the log", "prevLogTerm"),
@@ -155,10 +158,14 @@ fn a_check_in_part_does_not_count_as_a_check() {
 
 #[test]
 fn a_reply_that_may_answer_several_requests_leaves_commits_in_doubt() {
-    let lost = replicated().send(0, 1, append(1, (1, 1), &[1], 0));
-    let counted = lost.call(0, 1, append(1, (1, 1), &[], 0), appended(1, true)).commit(0, 2);
-    let audit = read(&[&counted.text()]).unwrap().audit();
+    let counted = |script: Script| script.call(0, 1, append(1, (1, 1), &[], 0), appended(1, true)).commit(0, 2).text();
+    let audit = read(&[&counted(replicated().pass(0, 1, append(1, (1, 1), &[1], 0)))]).unwrap().audit();
     assert!(audit.finding.is_none() && audit.unchecked[0].contains("matchIndex"), "{audit:?}");
+    // No reply answers a request that has not arrived.
+    assert_eq!(
+        broken(&[&counted(replicated().send(0, 1, append(1, (1, 1), &[1], 0)))]),
+        Some("Commits have a majority")
+    );
 }
 
 #[test]

@@ -1,166 +1,208 @@
 //! Reports which rules can be checked in a log, and what the log lacks for the others.
 
+use super::breach::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
 use crate::audit::message::{Class, Message};
-use crate::audit::{Kind, Log};
-use crate::properties::local_rules::raft::RaftRule::{self, *};
+use crate::audit::{Kind, Log, Suspicion};
+use crate::properties::local_rules::raft::RaftRule;
 
-const RULES: [RaftRule; 10] = [
-    TermsNeverGoBack,
-    OneVotePerTerm,
-    VotesGoToUpToDateLogs,
-    LeadersHaveAMajority,
-    OneLeaderPerTerm,
-    AppendsMatchTheLog,
-    AcknowledgedEntriesStay,
-    CommitsHaveAMajority,
-    CommitsAreOfTheLeadersTerm,
-    CommitsAreConfirmed,
+const TERMS: Rule = Local(RaftRule::TermsNeverGoBack);
+const ONE_VOTE: Rule = Local(RaftRule::OneVotePerTerm);
+const UP_TO_DATE: Rule = Local(RaftRule::VotesGoToUpToDateLogs);
+const ELECTED: Rule = Local(RaftRule::LeadersHaveAMajority);
+const ONE_LEADER: Rule = Local(RaftRule::OneLeaderPerTerm);
+const MATCH: Rule = Local(RaftRule::AppendsMatchTheLog);
+const STAY: Rule = Local(RaftRule::AcknowledgedEntriesStay);
+const MAJORITY: Rule = Local(RaftRule::CommitsHaveAMajority);
+const OWN_TERM: Rule = Local(RaftRule::CommitsAreOfTheLeadersTerm);
+const CONFIRMED: Rule = Local(RaftRule::CommitsAreConfirmed);
+
+const RULES: &[Rule] = &[
+    TERMS,
+    ONE_VOTE,
+    UP_TO_DATE,
+    ELECTED,
+    ONE_LEADER,
+    MATCH,
+    STAY,
+    FROM_LEADERS,
+    ONE_COMMAND,
+    MAJORITY,
+    OWN_TERM,
+    CONFIRMED,
 ];
-
-/// The rules that count nodes, and those that need every receipt of a node.
-const COUNTING: &[RaftRule] =
-    &[LeadersHaveAMajority, CommitsHaveAMajority, CommitsAreOfTheLeadersTerm, CommitsAreConfirmed];
-const COMPLETE: &[RaftRule] =
-    &[LeadersHaveAMajority, AppendsMatchTheLog, CommitsHaveAMajority, CommitsAreOfTheLeadersTerm, CommitsAreConfirmed];
-const BY_LOGS: &[RaftRule] = &[VotesGoToUpToDateLogs, AppendsMatchTheLog, AcknowledgedEntriesStay];
-const REPLIES: &[RaftRule] = &[TermsNeverGoBack, OneVotePerTerm, AppendsMatchTheLog, AcknowledgedEntriesStay];
-const BY_COUNTING: &[RaftRule] = &[CommitsHaveAMajority, CommitsAreOfTheLeadersTerm];
+/// The rules that need every receipt of a node, and those that need the request of each reply.
+const COMPLETE: &[Rule] = &[ELECTED, MATCH, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
+const REPLIES: &[Rule] = &[TERMS, ONE_VOTE, UP_TO_DATE, MATCH, STAY];
+const ALL_OF_NODES: &[Rule] =
+    &[TERMS, ONE_VOTE, UP_TO_DATE, ELECTED, MATCH, STAY, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
 
 /// The first event at which each obstacle has kept the audit from judging.
 #[derive(Default)]
 pub(super) struct Coverage {
     pub lost_disk: Option<usize>,
+    pub mixed: Option<usize>,
     pub members_change: Option<usize>,
     pub unknown_type: Option<usize>,
+    pub damage: Option<usize>,
     pub overflow: Option<usize>,
     pub begins_late: Option<usize>,
     pub early_reply: Option<usize>,
+    pub lacks_request: Option<usize>,
     pub vague_reply: Option<usize>,
     pub silent_voter: Option<usize>,
-    /// Whether a rule is broken in a run that has no starts.
-    pub lacks_starts: bool,
 }
 
 impl Coverage {
     /// Returns the names of the rules that were checked throughout, and sentences about all that was left out.
-    pub fn sentences(&self, log: &Log) -> (Vec<&'static str>, Vec<String>) {
-        let has = |kind, class, test: fn(&Message) -> bool| {
-            let fits = |message: &Message| message.class == class && test(message);
-            (0..log.len()).any(|event| log.lines[event].kind == kind && log.message(event).is_some_and(fits))
-        };
-        let either = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
-        let any: fn(&Message) -> bool = |_| true;
-        let answers: fn(&Message) -> bool = |reply| reply.agrees.is_some();
-        let has_commits = log.lines.iter().any(|line| line.kind == Kind::Commit);
-        let needs: [(bool, &[RaftRule], &str); 11] = [
-            (
-                has(Kind::Send, Class::VoteReply, answers),
-                &[OneVotePerTerm, VotesGoToUpToDateLogs],
-                "sending of a reply with voteGranted",
-            ),
-            (
-                has(Kind::Receive, Class::VoteReply, answers),
-                &[LeadersHaveAMajority],
-                "receipt of a reply with voteGranted",
-            ),
-            (has(Kind::Receive, Class::Vote, any), &[VotesGoToUpToDateLogs], "receipt of a RequestVote"),
-            (
-                either(Class::Vote, |request| request.entry_id().is_some()),
-                &[VotesGoToUpToDateLogs, AcknowledgedEntriesStay, CommitsHaveAMajority, CommitsAreOfTheLeadersTerm],
-                "RequestVote with lastLogIndex and lastLogTerm",
-            ),
-            (
-                has(Kind::Receive, Class::Append, any),
-                &[AppendsMatchTheLog, CommitsAreOfTheLeadersTerm, CommitsAreConfirmed],
-                "receipt of an AppendEntries",
-            ),
-            (
-                either(Class::Append, |request| request.entry_id().is_some()),
-                BY_LOGS,
-                "AppendEntries with prevLogIndex and prevLogTerm",
-            ),
-            (
-                either(Class::Append, |request| request.index.is_some() && request.entries.is_some()),
-                COMPLETE.split_at(1).1,
-                "AppendEntries with prevLogIndex and entries",
-            ),
-            (has(Kind::Send, Class::AppendReply, answers), BY_LOGS.split_at(1).1, "sending of a reply with success"),
-            (has(Kind::Receive, Class::AppendReply, answers), BY_COUNTING, "receipt of a reply with success"),
-            (
-                has_commits || either(Class::Append, |request| request.commit.is_some()),
-                BY_COUNTING,
-                "AppendEntries with leaderCommit",
-            ),
-            (has_commits, &[CommitsAreConfirmed], "line of the kind commit"),
-        ];
+    pub fn sentences(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
         let (mut checked, mut sentences) = (RULES.to_vec(), Vec::new());
-        if self.lacks_starts {
-            let caution = "This result assumes one cluster. If the log has several tests or stopped processes, add lines of the \
-                           kinds start and restart.";
-            sentences.push(caution.to_owned());
+        // Many programs keep their commands out of the log, which makes it no less complete.
+        let has_entries = |message: &&Message| message.entries > Some(0);
+        let mut appends = log.messages.iter().filter(has_entries).peekable();
+        if appends.peek().is_none() || appends.any(|append| append.commands.is_empty()) {
+            checked.retain(|rule| *rule != ONE_COMMAND);
         }
-        for (_, rules, part) in needs.iter().filter(|(is_met, ..)| !is_met) {
-            if let Some(names) = names(rules, &checked) {
-                sentences.push(format!("Not checked: {names}. The log has no {part}."));
-            }
+        for (rules, part) in missing_parts(log) {
+            sentences
+                .extend(names(rules, &checked).map(|names| format!("Not checked: {names}. The log has no {part}.")));
             checked.retain(|rule| !rules.contains(rule));
         }
-        let obstacles: [(Option<usize>, &[RaftRule], &str); 10] = [
-            (self.lost_disk, &RULES, "A node loses its disk, and Raft's rules assume stable storage."),
-            (
-                self.members_change,
-                COUNTING,
-                "A line or an entry seems to change the members, so a majority is unknown.",
-            ),
-            (self.unknown_type, COMPLETE, "A message has a term and an unknown type; name it as in the paper."),
-            (
-                log.lines.iter().position(|line| line.follows_gap),
-                COMPLETE,
-                "A damaged line precedes it; print each line in one call.",
-            ),
-            (self.overflow, BY_LOGS, "Too many requests have no reply; log each reply, with a matchIndex."),
-            (self.begins_late, COMPLETE, "The log lacks the node's past; begin the log with a line of the kind start."),
-            (
-                self.early_reply,
-                REPLIES,
-                "A reply may answer a request from before the log; log the run from its start.",
-            ),
-            (self.vague_reply, BY_COUNTING, "A reply may answer any of several requests; add a matchIndex to it."),
-            (self.silent_voter, &[CommitsHaveAMajority], "A leader stops sending to a node, and may have removed it."),
-            (
-                log.has_uneven_runs.then_some(0),
-                &[OneLeaderPerTerm],
-                "The files have different numbers of runs; audit one run at a time.",
-            ),
-        ];
         let possible = checked.clone();
-        for (event, rules, reason) in obstacles {
+        for (event, rules, reason) in self.obstacles(log) {
             if let Some((event, names)) = event.zip(names(rules, &possible)) {
                 sentences.push(format!("Not fully checked from {} on: {names}. {reason}", log.location(event)));
                 checked.retain(|rule| !rules.contains(rule));
             }
         }
         if let Some(node) = unlogged_node(log) {
-            sentences.push(format!(
-                "Not checked: {}, which has no events in the log. Add the file of every node.",
-                log.name(node)
-            ));
+            let name = log.name(node);
+            sentences.push(format!("Not checked: {name}, which has no events in the log. Add the file of every node."));
         }
-        (checked.into_iter().map(RaftRule::name).collect(), sentences)
+        if let Some(first) = suspicions.first() {
+            let place = log.location(first.finding.event);
+            sentences.push(format!(
+                "Not fully checked from {place} on: all rules. The check of a run ends at its suspicion."
+            ));
+            checked.clear();
+        }
+        (checked.into_iter().map(Rule::name).collect(), sentences)
     }
+
+    fn obstacles(&self, log: &Log) -> [(Option<usize>, &'static [Rule], &'static str); 13] {
+        let lacks_field = |event: &usize| log.message(*event).is_some_and(Message::lacks_fields);
+        // A field that every message lacks has a sentence of its own.
+        let is_whole = |class| log.messages.iter().any(|message| message.class == class && !message.lacks_fields());
+        let classes = Vec::from_iter([Class::Vote, Class::Append].into_iter().filter(|class| is_whole(*class)));
+        let is_of_those = |event: &usize| log.message(*event).is_some_and(|own| classes.contains(&own.class));
+        [
+            (self.lost_disk, RULES, "A node loses its disk, and Raft's rules assume stable storage."),
+            (self.mixed, RULES, "Another cluster seems to print at the same time; run one test in each process."),
+            (
+                self.members_change,
+                &[ELECTED, MAJORITY, OWN_TERM, CONFIRMED],
+                "A line or an entry seems to change the members, so a majority is unknown.",
+            ),
+            (
+                self.unknown_type,
+                RULES,
+                "A message seems to have a term, but its type or that field has an unknown name.",
+            ),
+            (self.damage, ALL_OF_NODES, "A damaged line precedes it; print each line in one call."),
+            (
+                (0..log.len()).filter(is_of_those).find(lacks_field),
+                &[UP_TO_DATE, MATCH, STAY, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
+                "A request lacks a field that others have; print all fields, also those that are 0.",
+            ),
+            (self.overflow, REPLIES, "Too many requests have no reply; log each reply, with its call."),
+            (self.begins_late, COMPLETE, "The log lacks the node's past; log each run from the start of its nodes."),
+            (
+                self.early_reply,
+                REPLIES,
+                "A reply may answer a request from before the log; log the run from its start.",
+            ),
+            (self.lacks_request, ALL_OF_NODES, "A reply has no request; log each request before it is handled."),
+            (
+                self.vague_reply,
+                &[MAJORITY, OWN_TERM],
+                "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
+            ),
+            (self.silent_voter, &[MAJORITY], "A leader stops sending to a node, and may have removed it."),
+            (
+                log.has_uneven_runs.then_some(0),
+                &[ONE_LEADER, ONE_COMMAND],
+                "The files have different numbers of runs; audit one run at a time.",
+            ),
+        ]
+    }
+}
+
+/// Returns the kinds of line that the log lacks, each with the rules that need it.
+fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
+    let has = |kind, class, test: fn(&Message) -> bool| {
+        let fits = |message: &Message| message.class == class && test(message);
+        (0..log.len()).any(|event| log.lines[event].kind == kind && log.message(event).is_some_and(fits))
+    };
+    let either = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
+    let any: fn(&Message) -> bool = |_| true;
+    let answers: fn(&Message) -> bool = |reply| reply.agrees.is_some();
+    let has_commits = log.lines.iter().any(|line| line.kind == Kind::Commit);
+    let needs: [(bool, &[Rule], &str); 13] = [
+        (has(Kind::Send, Class::VoteReply, answers), &[ONE_VOTE, UP_TO_DATE], "sending of a reply with voteGranted"),
+        (has(Kind::Receive, Class::VoteReply, answers), &[ELECTED], "receipt of a reply with voteGranted"),
+        (has(Kind::Receive, Class::Vote, any), &[ONE_VOTE, UP_TO_DATE], "receipt of a RequestVote"),
+        (
+            either(Class::Vote, |request| request.entry_id().is_some()),
+            &[UP_TO_DATE, STAY, FROM_LEADERS, MAJORITY, OWN_TERM],
+            "RequestVote with lastLogIndex and lastLogTerm",
+        ),
+        (
+            has(Kind::Send, Class::Append, any),
+            &[ELECTED, ONE_LEADER, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
+            "sending of an AppendEntries",
+        ),
+        (
+            has(Kind::Receive, Class::Append, any),
+            &[MATCH, STAY, FROM_LEADERS, OWN_TERM, CONFIRMED],
+            "receipt of an AppendEntries",
+        ),
+        (
+            either(Class::Append, |request| request.entry_id().is_some()),
+            &[UP_TO_DATE, MATCH, STAY],
+            "AppendEntries with prevLogIndex and prevLogTerm",
+        ),
+        (
+            either(Class::Append, |request| request.index.is_some() && request.entries.is_some()),
+            &[MATCH, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
+            "AppendEntries with prevLogIndex and entries",
+        ),
+        (has(Kind::Send, Class::AppendReply, answers), &[UP_TO_DATE, MATCH, STAY], "sending of a reply with success"),
+        (has(Kind::Receive, Class::AppendReply, answers), &[MAJORITY, OWN_TERM], "receipt of a reply with success"),
+        (
+            has_commits || either(Class::Append, |request| request.commit.is_some()),
+            &[MAJORITY, OWN_TERM],
+            "AppendEntries with leaderCommit",
+        ),
+        (has_commits, &[CONFIRMED], "line of the kind commit"),
+        (either(Class::Append, |request| request.commit.is_some()), &[CONFIRMED], "AppendEntries with leaderCommit"),
+    ];
+    needs.into_iter().filter(|(is_met, ..)| !is_met).map(|(_, rules, part)| (rules, part)).collect()
 }
 
 /// Returns a node whose messages of Raft are received, but whose own events are missing.
 fn unlogged_node(log: &Log) -> Option<usize> {
     let mut is_logged = vec![false; log.nodes.len()];
     log.lines.iter().for_each(|line| is_logged[usize::from(line.node)] = true);
-    let of_raft = log.messages.iter().filter(|message| !matches!(message.class, Class::Other | Class::Unknown));
+    let of_raft = log.messages.iter().filter(|message| message.class.is_raft());
     of_raft.map(|message| usize::from(message.from)).find(|node| !is_logged[*node])
 }
 
 /// Names those of `rules` that are among `checked`.
-fn names(rules: &[RaftRule], checked: &[RaftRule]) -> Option<String> {
-    let names: Vec<_> =
-        rules.iter().filter(|rule| checked.contains(rule)).map(|rule| format!("“{}”", rule.name())).collect();
-    (!names.is_empty()).then(|| names.join(", "))
+fn names(rules: &[Rule], checked: &[Rule]) -> Option<String> {
+    let names =
+        Vec::from_iter(rules.iter().filter(|rule| checked.contains(rule)).map(|rule| format!("“{}”", rule.name())));
+    match names.len() {
+        0 => None,
+        _ if names.len() == checked.len() && names.len() > 3 => Some("all rules".to_owned()),
+        _ => Some(names.join(", ")),
+    }
 }

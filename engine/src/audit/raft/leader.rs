@@ -1,235 +1,194 @@
-//! Judges a node's requests and its commits, by the replies that it has received.
+//! Judges a node's requests, and counts the replies that it may have received.
 
-use super::survey::{Peer, Term};
-use super::{Auditor, Judgement, TermProof};
-use crate::audit::message::{Class, Message, UNBOUNDED};
+use super::auditor::{Auditor, Judgement, TermProof};
+use super::origin::Origin;
+use super::pending::Request;
+use super::terms::Reach;
+use crate::audit::NONE;
+use crate::audit::message::{Class, Message};
 use crate::properties::local_rules::raft::RaftAct;
-
-/// If a leader leaves a voter out of more than this many rounds at the end of its term, it may have removed that voter.
-const SILENT_ROUNDS: usize = 8;
 
 impl Auditor<'_> {
     pub(super) fn send_request(&mut self, request: &Message) -> Judgement {
-        let term = request.term;
+        let (term, event, call) = (request.term, self.event, self.log.lines[self.event].call);
+        if call != NONE {
+            let is_same = |other: &usize| self.log.lines[*other].message == self.log.lines[event].message;
+            self.calls.entry(call).and_modify(|other| *other = other.filter(is_same)).or_insert(Some(event));
+        }
         if request.class == Class::PreVote || term <= 0 {
             return Ok(());
         }
-        let is_binding = !self.may_be_left_over() && !self.survey.is_withdrawn(self.event);
-        if is_binding {
-            // A request may be logged long after it was made, but not after a restart.
-            let TermProof { term: earlier, event } = self.node().settled;
-            self.judge(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
-            self.reach(term);
-        }
-        self.node().own_term = self.node().own_term.max(term);
+        self.record_sending(request);
         if request.class == Class::Vote {
-            self.ask_for_vote(request, is_binding)
-        } else {
-            self.lead(request, is_binding)
+            self.node().has_peers = true;
+            if !self.survey.receives(Class::Append) {
+                self.allow_any_commit_up_to(request.index);
+            }
+        } else if !self.survey.receives(Class::AppendReply) {
+            self.allow_any_commit_up_to(None);
+        }
+        if !self.is_own() {
+            return Ok(());
+        }
+        // A request may be logged long after it was made, but not after a restart.
+        let TermProof { term: earlier, event } = self.node().settled;
+        self.judge(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
+        self.reach(term);
+        self.node().own_term = self.node().own_term.max(term);
+        if request.class == Class::Vote { self.ask_for_vote(request) } else { self.lead(request) }
+    }
+
+    /// Records that replies to `request` can arrive from now on.
+    pub(super) fn record_sending(&mut self, request: &Message) {
+        if matches!(request.class, Class::Vote | Class::Append | Class::Snapshot) {
+            self.uncredited.insert((request.from, request.to, request.class == Class::Vote, request.term));
+        }
+        if matches!(request.class, Class::Append | Class::Snapshot) {
+            let peer = self.survey.terms.of(request.from.into(), request.term).peer(request.to);
+            peer.sent = peer.sent.max(Reach { index: request.end(), request: Some(self.event) });
+            peer.open += u32::from(self.me == usize::from(request.from));
         }
     }
 
-    /// Returns whether a thread of a stopped process, or of an earlier run, may have logged the present sending.
-    pub(super) fn may_be_left_over(&self) -> bool {
-        let line = self.log.lines[self.event];
-        line.partner.is_none() && (self.nodes[self.me].interrupted.is_some() || line.follows_run)
-    }
-
-    fn ask_for_vote(&mut self, request: &Message, is_binding: bool) -> Judgement {
-        let (term, event) = (request.term, self.event);
-        self.node().has_peers = true;
-        let record = self.survey.terms.of(self.me, term);
-        if !record.leads {
-            record.candidacy.get_or_insert(event);
-            if is_binding || record.first_own.is_none() {
-                record.first_own = request.index.map(|last| last + 1);
-            }
-        }
-        record.peer(request.to).into_iter().for_each(|peer| peer.is_watched = true);
-        if !self.survey.receives(Class::Append) {
-            self.raise_commit_bound(request.index.unwrap_or(UNBOUNDED));
-        }
-        if is_binding {
-            self.elect(term, self.me, request.index)?;
-            if let Some(last) = request.entry_id() {
-                self.show_log(last.index, Some(last.term), term)?;
-                self.hold(term - 1, last, None);
-            }
+    fn ask_for_vote(&mut self, request: &Message) -> Judgement {
+        self.vote(request.term, self.me)?;
+        let Some(mut last) = request.entry_id() else { return Ok(()) };
+        let conventions = self.log.conventions;
+        self.show_log(last.index + conventions.vote_deficit, Some(last.term), request.term)?;
+        self.claim(last)?;
+        // Without its restarts, the log does not show when a node loses entries that it has not written yet.
+        if self.survey.shows_lives {
+            last.index -= conventions.vote_excess;
+            self.hold(request.term - 1, last, None);
         }
         Ok(())
     }
 
-    fn lead(&mut self, request: &Message, is_binding: bool) -> Judgement {
+    fn lead(&mut self, request: &Message) -> Judgement {
         let term = request.term;
-        let record = self.survey.terms.of(self.me, term);
-        if let Some(peer) = record.peer(request.to).filter(|_| request.class != Class::Heartbeat) {
-            if request.end() >= peer.sent {
-                (peer.sent, peer.request) = (request.end(), Some(self.event));
-            }
-            peer.open += 1;
-        }
-        // The terms of an earlier run say nothing about this one.
-        if self.may_be_left_over() && self.log.lines[self.event].follows_run {
-            return Ok(());
-        }
         if !std::mem::replace(&mut self.survey.terms.of(self.me, term).leads, true) {
             self.check_election(term)?;
-            self.count_copies(term);
+            self.node().uncounted.insert(term);
         }
-        let first = *self.survey.leaders.entry(term as u64).or_insert(self.event as u32) as usize;
+        let first = *self.leaders.entry(term).or_insert(self.event);
         if !self.log.has_uneven_runs {
             self.judge(RaftAct::SharesTerm { term, first: self.log.lines[first].node.into() }, &[first])?;
         }
-
-        let record = self.survey.terms.of(self.me, term);
+        self.compare_commands(request)?;
         // Some programs give the length of the log as its last index.
-        if let Some(own) = record.first_own.filter(|own| request.term_at(own - 1) == Some(term)) {
-            record.first_own = Some(own - 1);
+        if let Some((lowest, _)) = &mut self.survey.terms.of(self.me, term).last_index
+            && request.term_at(*lowest) == Some(term)
+        {
+            *lowest -= 1;
         }
-        if record.candidacy.is_none() || !self.survey.receives(Class::AppendReply) {
-            self.node().initial_commit = None;
-        }
-        // A leader may send entries before it writes them. Without its starts, the log does not show when it loses them.
-        let is_safe = self.node().started.is_some() || request.commit >= Some(request.end());
-        if let Some(last) = request.last().filter(|_| is_binding && is_safe) {
+        // A leader may send entries before it writes them.
+        if let Some(last) = request.last().filter(|_| self.survey.shows_lives || request.commit >= Some(request.end()))
+        {
             self.hold(term, last, None);
         }
-        request.commit.map_or(Ok(()), |index| self.commit(index, Some(term)))
+        let offset = self.log.conventions.leader_commit_offset;
+        request.commit.map_or(Ok(()), |index| self.commit(index, offset, Some(term)))
     }
 
     fn check_election(&mut self, term: i64) -> Judgement {
-        let node = &self.nodes[self.me];
-        if !self.has_fixed_members || !node.has_peers || !self.survey.receives(Class::VoteReply) {
+        let can_count = self.has_fixed_members && self.node().has_peers && self.survey.receives(Class::VoteReply);
+        if !can_count || !self.sees(term) {
             return Ok(());
         }
-        let is_complete = node.events_from.is_some_and(|from| from <= term);
         let record = self.survey.terms.of(self.me, term);
         let has_asked = record.peers.iter().any(|peer| peer.is_voter);
-        let (mut voters, mut nodes, mut evidence) = (vec![self.me], 1, Vec::from_iter(record.candidacy));
-        for other in (0..self.nodes.len()).filter(|other| *other != self.me) {
-            let peer = record.peer(other as u16).copied();
-            // Any node may have been asked, and may have voted, before the log begins.
-            let is_unknown = !is_complete && peer.map_or(self.survey.is_logged[other], |peer| !peer.is_watched);
-            let vote = peer.and_then(|peer| peer.vote);
-            if is_unknown || peer.is_some_and(|peer| peer.is_voter || !has_asked) {
-                nodes += 1;
-                voters.extend((is_unknown || vote.is_some()).then_some(other));
-                evidence.extend(vote);
+        let electorate = record.peers.iter().filter(|peer| peer.is_voter || !has_asked || peer.vote.is_some());
+        let voters = electorate.clone().filter(|peer| peer.vote.is_some());
+        let evidence: Vec<usize> = voters.clone().filter_map(|peer| peer.vote).chain(record.candidacy).collect();
+        let voters = [self.me].into_iter().chain(voters.map(|peer| peer.node.into())).collect();
+        let act = RaftAct::Leads { term, voters, nodes: electorate.count() + 1 };
+        self.judge(act, &evidence)
+    }
+
+    /// Records that the node may agree to each of `requests`. It has certainly agreed to one of them, and to all of `agreed`.
+    pub(super) fn record_agreement(&mut self, reply: &Message, requests: &[Request<'_>], agreed: &[Request<'_>]) {
+        let ends = |requests: &[Request<'_>]| Vec::from_iter(requests.iter().map(|request| request.message.end()));
+        let certain = ends(agreed).into_iter().max().or(ends(requests).into_iter().min()).unwrap_or(0);
+        for request in requests.iter().filter(|request| request.origin != Origin::Foreign) {
+            let message = request.message;
+            let peer = self.survey.terms.of(message.from.into(), message.term).peer(message.to);
+            let reach = Reach { index: reply.index.unwrap_or(message.end()), request: Some(request.event) };
+            match message.class {
+                Class::Vote => peer.has_granted = true,
+                Class::Append | Class::Snapshot => {
+                    peer.accepted = peer.accepted.max(reach);
+                    peer.certainly_accepted = peer.certainly_accepted.max(certain);
+                }
+                _ => continue,
+            }
+            // The receipt will not show the term of the request.
+            let hides_term = reply.term < message.term || reply.term > message.term && reply.agrees == Some(true);
+            if hides_term && request.call == NONE && self.stretch.is_chronological {
+                self.credit(reply, message.term, reach);
             }
         }
-        if record.candidacy.is_none() && !is_complete {
-            self.coverage.begins_late.get_or_insert(self.event);
-        }
-        self.judge(RaftAct::Leads { term, voters, nodes }, &evidence)
     }
 
     pub(super) fn receive_reply(&mut self, reply: &Message) {
-        if let Some(peer) = self.survey.terms.of(self.me, reply.term).peer(reply.from)
-            && matches!(reply.class, Class::AppendReply | Class::SnapshotReply)
-        {
-            peer.open = peer.open.saturating_sub(1);
+        if !matches!(reply.class, Class::VoteReply | Class::AppendReply | Class::SnapshotReply) {
+            return;
         }
+        let (line, sender) = (self.log.lines[self.event], usize::from(reply.from));
+        let is_vote = reply.class == Class::VoteReply;
+        let record = self.survey.terms.of(self.me, reply.term);
+        let is_own_term = record.is_candidate || record.sendings > 0;
+        let peer = record.peer(reply.from);
+        peer.open = peer.open.saturating_sub((!is_vote).into());
+        let peer = *peer;
         if reply.agrees == Some(false) {
             return;
         }
-        let own_term = self.node().own_term;
-        let is_own = !self.survey.terms.of(self.me, reply.term).peers.is_empty();
-        let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[usize::from(reply.from)];
-        self.credit(reply, reply.term);
-        if reply.term != own_term && (!is_own || may_be_stale) {
-            self.credit(reply, own_term);
-        }
-    }
-
-    /// Counts a reply towards the node's `term`. The caller has excluded refusals.
-    fn credit(&mut self, reply: &Message, term: i64) {
-        let (event, has_left) = (self.event, self.node().reached.term > term);
-        let Some(peer) = self.survey.terms.of(self.me, term).peer(reply.from).filter(|_| !has_left) else { return };
-        let index = reply.index.filter(|index| *index > 0).unwrap_or(peer.sent);
-        match reply.class {
-            Class::VoteReply => peer.vote = peer.vote.or(Some(event)),
-            Class::AppendReply | Class::SnapshotReply if index > peer.acknowledged => {
-                (peer.acknowledged, peer.acknowledgement) = (index, Some(event));
-                peer.answered = peer.request.filter(|_| index == peer.sent);
-                if reply.index.is_none() && peer.open > 0 {
-                    self.coverage.vague_reply.get_or_insert(event);
-                }
-                self.count_copies(term);
+        let named = |reach: Reach| reply.index.map_or(reach, |index| Reach { index, request: None });
+        if let Some(&Some(event)) = self.calls.get(&line.call)
+            && let Some(request) = self.log.message(event)
+        {
+            if request.class.is_binding() && request.class != Class::Heartbeat {
+                self.credit(reply, request.term, named(Reach { index: request.end(), request: Some(event) }));
             }
-            _ => {}
+            return;
         }
-    }
-
-    /// Records the highest index that the leader of `term` may commit now.
-    fn count_copies(&mut self, term: i64) {
-        let (me, mut commit_bound) = (self.me, self.node().commit_bound);
-        let record = &*self.survey.terms.of(me, term);
-        if record.peers.iter().any(|peer| peer.is_voter && record.neglects(peer)) {
-            self.coverage.silent_voter.get_or_insert(self.event);
-        }
-        for index in record.peers.iter().map(|peer| peer.acknowledged).chain([UNBOUNDED]) {
-            if index > commit_bound && record.commit(me, term, index).iter().all(|act| act.broken_rule(me).is_none()) {
-                commit_bound = index;
-            }
-        }
-        self.raise_commit_bound(commit_bound);
-    }
-
-    /// Judges a commit that has a line of its own. The node may have learned of it as a leader or as a follower.
-    pub(super) fn commit_line(&mut self, index: i64) -> Judgement {
-        let node = &self.nodes[self.me];
-        let leads = node.own_term >= node.reached.term && node.own_term > node.leader_term;
-        let term = Some(node.own_term).filter(|_| leads);
-        if !node.has_peers || !self.survey.receives(Class::Append) {
-            return Ok(());
-        }
-        if let Some(term) = term {
-            if self.survey.terms.of(self.me, term).candidacy.is_none() || !self.survey.receives(Class::AppendReply) {
-                self.node().initial_commit = None;
-            }
-            self.count_copies(term);
-        }
-        self.commit(index, term)
-    }
-
-    /// Judges that the node regards `index` as committed, as the leader of a term or as a follower.
-    fn commit(&mut self, index: i64, leader_of: Option<i64>) -> Judgement {
-        let node = &self.nodes[self.me];
-        if !self.has_fixed_members || index <= node.commit_bound {
-            return Ok(());
-        }
-        let Some(confirmed) =
-            node.initial_commit.map(|initial_commit| initial_commit.max(node.commit_bound).max(self.confirmed()))
-        else {
-            if self.survey.receives(Class::AppendReply) {
-                self.coverage.begins_late.get_or_insert(self.event);
-            }
-            return Ok(());
+        let unknown_until = self.nodes[sender].blind_until.max(self.nodes[sender].forgotten_until);
+        let shows_sender = self.stretch.is_chronological
+            && self.stretch.is_paired(&line)
+            && line.call == NONE
+            && self.survey.receives(if is_vote { Class::Vote } else { Class::Append })
+            && (unknown_until == 0 || reply.term > unknown_until)
+            && self.damaged_until < Some(reply.term);
+        let (reach, is_vague) = match shows_sender {
+            true => (named(peer.accepted), peer.accepted.index > peer.certainly_accepted),
+            false => (named(peer.sent), peer.open > 0),
         };
-        let Some(term) = leader_of.filter(|_| index > confirmed) else {
-            return self.judge(RaftAct::Follows { index, confirmed }, node.led_by.as_slice());
-        };
-        let record = self.survey.terms.of(self.me, term);
-        let calls = record.peers.iter().flat_map(|peer| [peer.answered, peer.acknowledgement]);
-        let evidence: Vec<usize> = calls.flatten().chain(record.candidacy).collect();
-        record.commit(self.me, term, index).into_iter().try_for_each(|act| self.judge(act, &evidence))
+        if !is_vote && is_vague && reply.index.is_none() && reach.index > peer.acknowledged.index {
+            self.coverage.vague_reply.get_or_insert(self.event);
+        }
+        if !is_vote || peer.has_granted || !shows_sender {
+            self.credit(reply, reply.term, reach);
+        }
+        let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || unknown_until > 0;
+        if !shows_sender && (may_be_stale || !is_own_term || self.damaged_until.is_some()) {
+            let key = |term| (reply.to, reply.from, is_vote, term);
+            let terms = Vec::from_iter(self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true));
+            for (.., term) in terms {
+                let sent = self.survey.terms.of(self.me, term).peer(reply.from).sent;
+                self.credit(reply, term, named(sent));
+            }
+        }
     }
-}
 
-impl Term {
-    fn neglects(&self, peer: &Peer) -> bool {
-        peer.last_sending + SILENT_ROUNDS * self.peers.len() < self.sendings
-    }
-
-    /// Returns the acts of a leader that commits `index` by counting.
-    fn commit(&self, leader: usize, term: i64, index: i64) -> [RaftAct; 2] {
-        let has_it = |peer: &&Peer| peer.acknowledged >= index;
-        let is_member = |peer: &&Peer| has_it(peer) || peer.is_voter && !self.neglects(peer);
-        let holders = self.peers.iter().filter(has_it).map(|peer| peer.node).chain([leader]).collect();
-        let nodes = self.peers.iter().filter(is_member).count() + 1;
-        [
-            RaftAct::Commits { index, term, holders, nodes },
-            RaftAct::Counts { index, term, own: self.first_own.unwrap_or(0) },
-        ]
+    /// Counts a reply towards the `term` of its receiver. It acknowledges `reach`, unless it is a vote.
+    fn credit(&mut self, reply: &Message, term: i64, reach: Reach) {
+        let leader = usize::from(reply.to);
+        let peer = self.survey.terms.of(leader, term).peer(reply.from);
+        if reply.class == Class::VoteReply {
+            peer.vote = peer.vote.or(Some(self.event));
+        } else if reach.index > peer.acknowledged.index {
+            (peer.acknowledged, peer.acknowledgement) = (reach, Some(self.event));
+            self.nodes[leader].uncounted.insert(term);
+        }
     }
 }

@@ -1,232 +1,252 @@
-//! What the audit must know of a whole run before it judges the first event, and its records of each node's terms.
+//! What the audit must know of a whole stretch before it judges the first event.
 
+use super::signs;
+use super::stretch::{Past, Stretch};
+use super::terms::Terms;
+use crate::audit::json::UNBOUNDED;
 use crate::audit::message::{Class, Message};
-use crate::audit::{Detail, Kind, Line, Log, MOST_NODES};
+use crate::audit::{Detail, Gap, Kind};
 use crate::properties::local_rules::raft::EntryId;
-use std::collections::BTreeMap;
-use std::ops::Range;
+use std::collections::BTreeSet;
 
-/// What a candidate or a leader knows of another node in one term.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Peer {
-    pub node: usize,
-    /// Whether it is asked for its vote anywhere in the run.
-    pub is_voter: bool,
-    /// Whether the log is complete since that request.
-    pub is_watched: bool,
-    /// The number of the leader's sendings in the term, up to the last one to this node.
-    pub last_sending: usize,
-    /// The receipt of its vote.
-    pub vote: Option<usize>,
-    /// The last index that was sent to it.
-    pub sent: i64,
-    /// The last index that it may have acknowledged, and the receipt of that reply.
-    pub acknowledged: i64,
-    pub acknowledgement: Option<usize>,
-    /// Its latest AppendEntries that ends at `sent`, and the one that `acknowledgement` may answer.
-    pub request: Option<usize>,
-    pub answered: Option<usize>,
-    /// The number of the leader's requests without a reply.
-    pub open: u32,
-}
-
-/// One term of one node.
-#[derive(Default)]
-pub(super) struct Term {
-    /// The candidate of its first vote, and that event.
-    pub vote: Option<(usize, usize)>,
-    /// The last index of the entries of this term that it may have stored as a follower.
-    pub offered: Option<i64>,
-    /// The nodes to which it sends requests anywhere in the run.
-    pub peers: Vec<Peer>,
-    /// The number of requests that it sends as the leader.
-    pub sendings: usize,
-    /// Its request for votes, if the log is complete since then.
-    pub candidacy: Option<usize>,
-    /// The first index that can have an entry of this term.
-    pub first_own: Option<i64>,
-    pub leads: bool,
-}
-
-#[derive(Default)]
-pub(super) struct Terms {
-    numbers: BTreeMap<u64, u32>,
-    records: Vec<Term>,
-}
-
-#[derive(Default)]
 pub(super) struct Survey {
     pub terms: Terms,
-    /// For each term, the first event in which a node acts as its leader.
-    pub leaders: BTreeMap<u64, u32>,
-    /// If the log has the run's first election: its term, and the last index of entries that the nodes had from the start.
-    pub start: Option<EntryId>,
-    /// The term of the first election that the log has from its beginning. Earlier terms may have begun before the log.
-    pub first_election: i64,
+    /// For each node, the last term in which it may have received a message before the stretch. It is 0 after a start.
+    pub horizons: Vec<i64>,
+    /// Whether the stretch begins with the empty disks of its nodes.
+    pub is_fresh: bool,
+    /// Whether the log has no earlier run, and no sign of one.
+    pub is_first_run: bool,
+    /// The term of the first election, and the last index of entries that the nodes had from the start.
+    pub given: EntryId,
+    /// Whether nodes of another cluster seem to exchange messages during the stretch.
+    pub is_mixed: bool,
     /// The first term whose leader sends an entry that seems to change the members.
     pub members_change: Option<i64>,
-    /// Whether the program logs the starts of its nodes.
+    /// Whether the stretch has a line of the kind `start`, and whether it has one of the kinds `start` or `restart`.
     pub has_starts: bool,
+    pub shows_lives: bool,
+    pub has_gaps: bool,
     /// Whether the program grants or accepts with the term that it had before the request.
     pub has_stale_replies: bool,
-    /// For each node, whether the log has events of it.
+    /// For each node, whether the stretch has events of it, and whether it has its start.
     pub is_logged: Vec<bool>,
+    pub is_started: Vec<bool>,
+    pub highest_term: i64,
     /// The classes of messages that are sent, and those that are received, as sets of bits.
     sent: u16,
     received: u16,
-    first_event: usize,
-    /// For each event, whether it is a sending that a crash may have withdrawn, with the write on which it depends.
-    is_withdrawn: Vec<bool>,
 }
 
 impl Survey {
-    pub fn new(log: &Log, events: Range<usize>) -> Survey {
-        let (nodes, lines) = (log.nodes.len(), &log.lines[events.clone()]);
-        let has_starts = lines.iter().any(|line| line.kind == Kind::Restart);
+    pub fn new(stretch: &Stretch<'_>, past: &Past) -> Survey {
+        let nodes = stretch.log.nodes.len();
         let mut survey = Survey {
+            terms: Terms::default(),
+            horizons: vec![0; nodes],
+            is_fresh: false,
+            is_first_run: false,
+            given: given(stretch),
+            is_mixed: false,
+            members_change: None,
+            has_starts: false,
+            shows_lives: false,
+            has_gaps: false,
+            has_stale_replies: false,
             is_logged: vec![false; nodes],
-            is_withdrawn: withdrawn(lines, nodes, has_starts),
-            first_event: events.start,
-            first_election: first_election(events.clone().filter_map(|event| log.message(event))),
-            has_starts,
-            ..Survey::default()
+            is_started: vec![false; nodes],
+            highest_term: 0,
+            sent: 0,
+            received: 0,
         };
+        for (_, line) in stretch.lines() {
+            survey.is_logged[usize::from(line.node)] = true;
+            survey.is_started[usize::from(line.node)] |= line.detail == Detail::FirstStart;
+            survey.has_starts |= line.detail == Detail::FirstStart;
+            survey.shows_lives |= line.kind == Kind::Restart;
+            survey.has_gaps |= line.gap != Gap::None;
+        }
+        let mut is_active = vec![false; nodes];
+        for (_, line, _) in
+            stretch.messages().filter(|(_, line, own)| stretch.is_paired(line) && own.class.is_request())
+        {
+            is_active[usize::from(line.node)] = true;
+        }
+        let may_follow_run = (past.exists || stretch.log.has_tests) && !stretch.has_lives();
         // An earlier run may have had more nodes, and its threads can still ask them for votes.
-        let mut is_present = vec![!lines[0].follows_run; nodes];
-        for event in events.clone().filter(|event| log.lines[*event].kind != Kind::Send) {
-            is_present[usize::from(log.lines[event].node)] = true;
-            log.message(event).into_iter().for_each(|message| is_present[usize::from(message.from)] = true);
+        let is_member =
+            |node: usize| is_active[node] || survey.is_started[node] || !survey.is_logged[node] && !may_follow_run;
+        survey.read_messages(stretch, &Vec::from_iter((0..nodes).map(is_member)));
+        survey.is_fresh = match survey.has_starts {
+            true => survey.trusts_starts(stretch, past, &is_active),
+            false => survey.begins_with_first_election(stretch),
+        };
+        let late = horizons(stretch);
+        for node in 0..nodes {
+            let is_whole = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
+            survey.horizons[node] = if is_whole { 0 } else { late[node] };
         }
-        let mut last_request: Vec<Option<&Message>> = vec![None; nodes];
-        for event in events.clone() {
-            let (line, node) = (log.lines[event], usize::from(log.lines[event].node));
-            survey.is_logged[node] = true;
-            let Some(message) = log.message(event).filter(|message| message.from != message.to) else { continue };
-            if line.kind == Kind::Receive {
-                survey.received |= 1 << message.class as u16;
-                last_request[node] = Some(message).filter(|_| message.class.is_request()).or(last_request[node]);
-                continue;
-            }
-            survey.sent |= 1 << message.class as u16;
-            if is_present[usize::from(message.to)] && (message.class == Class::Vote || message.class.is_from_leader()) {
-                survey.terms.of(node, message.term).add(message);
-            }
-            survey.has_stale_replies |= message.agrees == Some(true)
-                && last_request[node].is_some_and(|request| {
-                    request.class != Class::PreVote && request.from == message.to && request.term > message.term
-                });
-        }
-        let requests = events.filter_map(|event| log.message(event));
-        survey.members_change =
-            requests.clone().filter(|message| message.changes_members).map(|message| message.term).min();
-        let requests = requests.filter(|message| message.class == Class::Vote || message.class.is_from_leader());
-        let first = requests.clone().min_by_key(|message| (message.term, message.class != Class::Vote));
-        // A program may log a start where a node only restarts.
-        let is_fresh =
-            |first: &&Message| first.class == Class::Vote && (survey.first_election == 1 || !lines[0].follows_run);
-        survey.start = first.filter(is_fresh).map(|&Message { term, .. }| {
-            let older = requests.filter(|message| message.log_term < Some(term) && message.class != Class::Snapshot);
-            EntryId { term, index: older.filter_map(|message| message.index).max().unwrap_or(0) }
-        });
+        survey.is_first_run = !past.exists && !signs::show_earlier_run(stretch, &survey);
+        let may_follow_run = may_follow_run || !survey.is_first_run && !stretch.has_lives();
+        survey.is_mixed = survey.has_starts && survey.is_fresh && may_follow_run && has_foreign_calls(stretch)
+            || stretch.is_guessed && !stretch.is_chronological;
         survey
     }
 
-    /// Returns whether the log has a receipt of this class. Otherwise the program may not log them.
+    fn read_messages(&mut self, stretch: &Stretch<'_>, is_member: &[bool]) {
+        let mut latest_request: Vec<Option<&Message>> = vec![None; is_member.len()];
+        // A candidate may win before it has asked all nodes. In the course's tests, every node that starts is a voter.
+        let mut always_votes = vec![stretch.has_lives(); is_member.len()];
+        if stretch.log.has_tests && self.has_starts {
+            let votes = stretch.messages().filter(|(.., message)| message.class == Class::Vote);
+            votes.for_each(|(.., vote)| always_votes[usize::from(vote.to)] = true);
+        }
+        for (event, line, message) in stretch.messages() {
+            let latest_request = &mut latest_request[usize::from(line.node)];
+            *(if line.kind == Kind::Send { &mut self.sent } else { &mut self.received }) |= 1 << message.class as u16;
+            self.highest_term = self.highest_term.max(message.term);
+            if message.changes_members {
+                self.members_change = Some(self.members_change.map_or(message.term, |term| term.min(message.term)));
+            }
+            if line.kind == Kind::Receive && message.class.is_binding() {
+                *latest_request = Some(message);
+            }
+            self.has_stale_replies |= line.kind == Kind::Send
+                && message.agrees == Some(true)
+                && latest_request.is_some_and(|request| request.from == message.to && request.term > message.term);
+            // A receipt stands for a sending that the log lacks.
+            if !message.class.is_binding() || line.kind == Kind::Receive && stretch.is_paired(line) {
+                continue;
+            }
+            let record = self.terms.of(message.from.into(), message.term);
+            let is_member = is_member[usize::from(message.to)];
+            if message.class == Class::Vote {
+                record.is_candidate = true;
+                record.candidacy = record.candidacy.or(Some(event));
+                let last = message.index.map_or((0, UNBOUNDED), |last| (last, last));
+                record.last_index = Some(record.last_index.map_or(last, |own| (own.0.min(last.0), own.1.max(last.1))));
+                if is_member {
+                    record.peer(message.to).is_voter = true;
+                }
+            } else {
+                record.sendings += 1;
+                if is_member {
+                    let (sendings, peer) = (record.sendings, record.peer(message.to));
+                    peer.last_sending = sendings;
+                    peer.is_voter |= always_votes[usize::from(message.to)] && self.is_started[usize::from(message.to)];
+                }
+            }
+        }
+    }
+
+    /// Returns whether a `start` means an empty disk. A program may also log it where a node only restarts.
+    fn trusts_starts(&self, stretch: &Stretch<'_>, past: &Past, is_active: &[bool]) -> bool {
+        let have_all_started = (0..is_active.len()).all(|node| !is_active[node] || self.is_started[node]);
+        let votes = stretch.messages().filter(|(_, _, message)| message.class == Class::Vote);
+        let first_term = votes.map(|(_, _, vote)| vote.term).min();
+        let is_first = !past.exists && stretch.log.lines[stretch.events.start].detail == Detail::FirstStart;
+        match have_all_started {
+            true => is_first || first_term.is_some_and(|term| term <= stretch.log.conventions.first_term),
+            false => is_first && first_term == Some(1),
+        }
+    }
+
+    /// Returns whether a stretch without starts has term 1 from its beginning, and the whole election of each leader.
+    fn begins_with_first_election(&self, stretch: &Stretch<'_>) -> bool {
+        let paired = stretch.messages().filter(|(_, line, _)| stretch.is_paired(line)).map(|(.., message)| message);
+        let is_first =
+            |request: &Message| request.class.is_request() && request.class.is_election() && request.term <= 1;
+        let (mut leaders, mut all) = (BTreeSet::new(), paired.peekable());
+        let has_asked_all = |leader: &Message| {
+            let peers = self.terms.get(leader.from.into(), leader.term).map_or(&[][..], |record| &record.peers);
+            peers.len() > 1 && peers.iter().all(|peer| peer.is_voter)
+        };
+        let fits = |message: &Message| match message.class {
+            Class::Vote => message.log_term.is_none_or(|term| term == 0 || leaders.contains(&term)),
+            class => !class.is_from_leader() || !leaders.insert(message.term) || has_asked_all(message),
+        };
+        let mut receipts = stretch.messages().filter(|(_, line, _)| line.kind == Kind::Receive);
+        !stretch.is_guessed
+            && all.peek().is_some_and(|first| is_first(first))
+            && all.all(fits)
+            && receipts.all(|(_, line, _)| stretch.is_paired(line) || self.sent == 0)
+    }
+
+    /// Returns whether the stretch has a sending of this class. Otherwise the program may not log them.
+    pub fn sends(&self, class: Class) -> bool {
+        self.sent & 1 << class as u16 != 0
+    }
+
+    /// Returns whether the stretch has a receipt of this class. Otherwise the program may not log them.
     pub fn receives(&self, class: Class) -> bool {
         self.received & 1 << class as u16 != 0
     }
-
-    /// Returns whether the log has a message of this class.
-    pub fn has(&self, class: Class) -> bool {
-        (self.sent | self.received) & 1 << class as u16 != 0
-    }
-
-    pub fn is_withdrawn(&self, event: usize) -> bool {
-        self.is_withdrawn[event - self.first_event]
-    }
 }
 
-/// Returns the term of the first election that certainly begins within the log. The first one that appears may be under way.
-fn first_election<'a>(messages: impl Iterator<Item = &'a Message>) -> i64 {
-    let (mut highest, mut is_first) = (0, true);
-    for message in messages.filter(|message| !matches!(message.class, Class::PreVote | Class::PreVoteReply)) {
-        if message.class == Class::Vote && message.term > highest {
-            if !is_first || message.term == 1 {
-                return message.term;
-            }
-            is_first = false;
+/// Returns the term of the first election, and the last index of the entries that precede it.
+fn given(stretch: &Stretch<'_>) -> EntryId {
+    let requests = stretch.messages().filter(|(_, _, message)| matches!(message.class, Class::Vote | Class::Append));
+    let paired = requests.filter(|(_, line, _)| stretch.is_paired(line)).map(|(.., message)| message);
+    let term = paired.clone().map(|message| message.term).min().unwrap_or(1);
+    let is_older = |message: &&Message| {
+        message.log_term.is_some_and(|own| own < term) || message.class == Class::Vote && message.term == term
+    };
+    EntryId { term, index: paired.filter(is_older).filter_map(|message| message.index).fold(0, i64::max) }
+}
+
+/// Returns, for each node, the last term in which it may have received a message before the stretch.
+///
+/// That is the highest term up to the first message of the node that arrives, or a later term whose election the stretch lacks.
+fn horizons(stretch: &Stretch<'_>) -> Vec<i64> {
+    let nodes = stretch.log.nodes.len();
+    let (mut horizons, mut has_restarted) = (vec![UNBOUNDED; nodes], vec![false; nodes]);
+    let (mut elections, mut highest, mut under_way) = (BTreeSet::new(), 0, 0);
+    for (event, line) in stretch.lines() {
+        let node = usize::from(line.node);
+        has_restarted[node] |= line.kind == Kind::Restart;
+        let is_trial = |class| matches!(class, Class::PreVote | Class::PreVoteReply);
+        let Some(message) = stretch.log.message(event).filter(|own| own.class.is_raft() && !is_trial(own.class)) else {
+            continue;
+        };
+        let asks = line.kind == Kind::Send && message.class == Class::Vote;
+        if asks {
+            elections.insert(message.term);
+        }
+        if line.kind == Kind::Send && !stretch.is_paired(line) {
+            continue;
+        }
+        if line.kind == Kind::Send && horizons[node] == UNBOUNDED {
+            // A node is no candidate when it restarts, so it has entered this term since.
+            horizons[node] = highest.max(message.term - i64::from(asks && has_restarted[node])).max(1);
         }
         highest = highest.max(message.term);
+        if !elections.contains(&message.term) {
+            under_way = under_way.max(message.term);
+        }
     }
-    highest + 1
+    horizons.into_iter().map(|horizon| horizon.max(under_way)).collect()
 }
 
-/// Returns, for each line, whether it is a sending that a crash may have withdrawn.
-fn withdrawn(lines: &[Line], nodes: usize, has_starts: bool) -> Vec<bool> {
-    let mut is_withdrawn = vec![false; lines.len()];
-    // The sendings of each node since its start, and the number of lost copies of each message.
-    let (mut sendings, mut lost) = (vec![Vec::new(); nodes], BTreeMap::<u64, u32>::new());
-    let key = |at: usize| lines[at].message.map_or(0, u64::from);
-    for (at, line) in lines.iter().enumerate() {
-        let own: &mut Vec<usize> = &mut sendings[usize::from(line.node)];
-        match line.kind {
-            // The node may have restarted at any time.
-            Kind::Send if !has_starts && line.partner.is_some() => own.drain(..).for_each(|at| is_withdrawn[at] = true),
-            Kind::Send => {
-                own.push(at);
-                if line.partner.is_none() {
-                    *lost.entry(key(at)).or_default() += 1;
-                }
-            }
-            // The last sendings may have reached no node, as long as a lost copy can account for each receipt.
-            Kind::Crash | Kind::Restart if line.detail != Detail::FirstStart => {
-                for at in own.drain(..).rev() {
-                    let Some(copies) = lost.get_mut(&key(at)).filter(|copies| **copies > 0) else { break };
-                    *copies -= 1;
-                    is_withdrawn[at] = true;
-                }
-            }
-            _ => {}
+/// Returns whether a request arrives whose term a cluster that has just started cannot have reached.
+fn has_foreign_calls(stretch: &Stretch<'_>) -> bool {
+    let requests = stretch.messages().filter(|(_, line, own)| line.kind == Kind::Send && own.class.is_binding());
+    let mut elections = BTreeSet::new();
+    // The highest term in which a vote has been requested without an election in the term before.
+    let mut skipped_to = 0;
+    for (_, line, request) in requests {
+        let is_vote = request.class == Class::Vote;
+        if is_vote {
+            elections.insert(request.term);
+        }
+        if !stretch.is_paired(line) {
+            continue;
+        }
+        if !elections.contains(&request.term) || is_vote && request.term < skipped_to {
+            return true;
+        }
+        if is_vote && !elections.contains(&(request.term - 1)) {
+            skipped_to = request.term;
         }
     }
-    is_withdrawn
-}
-
-impl Terms {
-    /// Returns the record of a term of `node`, which is empty at first.
-    pub fn of(&mut self, node: usize, term: i64) -> &mut Term {
-        let key = (term as u64).wrapping_mul(MOST_NODES as u64).wrapping_add(node as u64);
-        let number = *self.numbers.entry(key).or_insert(self.records.len() as u32) as usize;
-        if number == self.records.len() {
-            self.records.push(Term::default());
-        }
-        &mut self.records[number]
-    }
-
-    /// Records that the log may lack an event of `node` in `term`.
-    pub fn lose_track(&mut self, node: usize, term: i64) {
-        let record = self.of(node, term);
-        record.candidacy = None;
-        record.peers.iter_mut().for_each(|peer| peer.is_watched = false);
-    }
-}
-
-impl Term {
-    pub fn peer(&mut self, node: u16) -> Option<&mut Peer> {
-        self.peers.iter_mut().find(|peer| peer.node == usize::from(node))
-    }
-
-    fn add(&mut self, request: &Message) {
-        let node = request.to.into();
-        let at = self.peers.partition_point(|peer| peer.node < node);
-        if self.peer(request.to).is_none() {
-            self.peers.insert(at, Peer { node, ..Peer::default() });
-        }
-        if request.class == Class::Vote {
-            self.peers[at].is_voter = true;
-        } else {
-            self.sendings += 1;
-            self.peers[at].last_sending = self.sendings;
-        }
-    }
+    false
 }

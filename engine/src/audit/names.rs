@@ -1,0 +1,143 @@
+//! The names of messages and fields: those that the audit knows, those that the user maps, and those that remain unknown.
+
+use super::json::{plain, spells};
+
+/// What a field means in Raft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Field {
+    Term,
+    LastLogIndex,
+    LastLogTerm,
+    VoteGranted,
+    PrevLogIndex,
+    PrevLogTerm,
+    Entries,
+    LeaderCommit,
+    Success,
+    Error,
+    MatchIndex,
+    LastIncludedIndex,
+    Command,
+    // The user cannot choose the rest.
+    Sender,
+    Reject,
+    Index,
+    LogTerm,
+    Irrelevant,
+}
+
+/// Each field with its usual names, of which an earlier one takes precedence.
+const FIELDS: [(Field, &[&str]); 18] = [
+    (Field::Term, &["term", "currentterm"]),
+    (Field::LastLogIndex, &["lastlogindex", "lastindex", "lastlogidx"]),
+    (Field::LastLogTerm, &["lastlogterm", "lastterm"]),
+    (Field::VoteGranted, &["votegranted", "granted"]),
+    (Field::PrevLogIndex, &["prevlogindex", "previndex", "prevlogidx"]),
+    (Field::PrevLogTerm, &["prevlogterm", "prevterm"]),
+    (Field::Entries, &["entries", "logentries"]),
+    (Field::LeaderCommit, &["leadercommit", "leadercommitindex", "commitindex", "commit"]),
+    (Field::Success, &["success"]),
+    (Field::Error, &[]),
+    (Field::MatchIndex, &["matchindex"]),
+    (Field::LastIncludedIndex, &["lastincludedindex", "lastincludedlogindex", "snapshotindex"]),
+    (Field::Command, &["command", "cmd", "op", "operation"]),
+    (Field::Sender, &["leaderid", "leader", "candidateid", "candidate"]),
+    (Field::Reject, &["reject"]),
+    (Field::Index, &["index"]),
+    (Field::LogTerm, &["logterm"]),
+    (Field::Irrelevant, &["msgid", "inreplyto", "lastincludedterm"]),
+];
+
+/// The number of meanings that a field can have.
+pub(super) const FIELD_COUNT: usize = FIELDS.len();
+
+/// The meanings that the name of a field can be given, in the order of `Field`.
+pub const FIELD_MEANINGS: &[&str] = &[
+    "term",
+    "lastLogIndex",
+    "lastLogTerm",
+    "voteGranted",
+    "prevLogIndex",
+    "prevLogTerm",
+    "entries",
+    "leaderCommit",
+    "success",
+    "error",
+    "matchIndex",
+    "lastIncludedIndex",
+    "command",
+];
+
+/// The meanings that the name of a message's type can be given. `other` is for messages that are not part of Raft.
+pub const TYPE_MEANINGS: &[&str] = &[
+    "RequestVote",
+    "RequestVoteReply",
+    "PreVote",
+    "PreVoteReply",
+    "AppendEntries",
+    "AppendEntriesReply",
+    "InstallSnapshot",
+    "InstallSnapshotReply",
+    "other",
+];
+
+/// What a program's own names mean.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Names {
+    fields: Vec<(String, Field)>,
+    types: Vec<(String, &'static str)>,
+}
+
+/// A name that the audit has not understood, in a message that lacks something that the rules need.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct UnknownName {
+    pub name: String,
+    /// The type of the first message that has this field, or `None` if the name is that of a type.
+    pub field_of: Option<String>,
+}
+
+impl UnknownName {
+    /// Returns the meanings that it can be given.
+    pub fn meanings(&self) -> &'static [&'static str] {
+        if self.field_of.is_some() { FIELD_MEANINGS } else { TYPE_MEANINGS }
+    }
+}
+
+impl Names {
+    /// Gives `name` one of [`FIELD_MEANINGS`] or [`TYPE_MEANINGS`], in any spelling. An error is one sentence.
+    pub fn add(&mut self, name: &str, meaning: &str) -> Result<(), String> {
+        let (name, wanted) = (name.trim().to_owned(), plain(meaning));
+        if let Some(place) = FIELD_MEANINGS.iter().position(|known| spells(known, &wanted)) {
+            self.fields.push((name, FIELDS[place].0));
+        } else if let Some(known) = TYPE_MEANINGS.iter().find(|known| spells(known, &wanted)) {
+            self.types.push((name, known));
+        } else {
+            let (fields, types) = (FIELD_MEANINGS.join(", "), TYPE_MEANINGS.join(", "));
+            return Err(format!("{name} cannot mean \"{meaning}\"; a field can mean {fields}, and a type {types}"));
+        }
+        Ok(())
+    }
+
+    /// Returns what the field `key` means, and its precedence among the names for that meaning. The lowest one wins.
+    pub(super) fn field(&self, key: &str) -> Option<(Field, usize)> {
+        let own = self.fields.iter().rfind(|(name, _)| are_equal(name, key)).map(|(_, field)| (*field, 0));
+        let usual =
+            |(field, names): &(Field, &[&str])| Some((*field, 1 + names.iter().position(|name| spells(key, name))?));
+        own.or_else(|| FIELDS.iter().find_map(usual))
+    }
+
+    /// Returns the meaning that the user has given to a type.
+    pub(super) fn of_type(&self, type_name: &str) -> Option<&'static str> {
+        self.types.iter().rfind(|(name, _)| are_equal(without_package(name), type_name)).map(|(_, meaning)| *meaning)
+    }
+}
+
+fn are_equal(name: &str, other: &str) -> bool {
+    name == other || name.is_ascii() && other.is_ascii() && spells(other, &plain(name))
+}
+
+/// Removes what precedes the name of a type, as in `*raft.RequestVoteArgs`, `raft::Append` and `Raft$Append`.
+pub(super) fn without_package(type_name: &str) -> &str {
+    type_name.rsplit(['.', ':', '$', '*']).next().filter(|name| !name.is_empty()).unwrap_or(type_name)
+}

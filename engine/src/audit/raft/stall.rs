@@ -1,0 +1,185 @@
+//! Describes a run whose commits stop: the last commit, and what has repeated since. A partition has the same effect as a
+//! mistake, so these facts blame no node.
+
+use super::origin::{Marks, Origin};
+use super::stretch::Stretch;
+use crate::audit::message::{Class, Message};
+use crate::audit::{Fact, Kind, Log, NONE, count};
+use std::collections::BTreeMap;
+
+/// How often something must repeat to be a fact.
+const LEAST_ELECTIONS: usize = 3;
+const LEAST_MESSAGES: usize = 5;
+/// The maximum number of facts about refusals, and about requests without an effect.
+const MOST_OF_A_KIND: usize = 2;
+
+/// Returns the first event of the first run whose test has failed, or else of the last run unless its test has passed.
+pub(super) fn run_to_describe(log: &Log, runs: &[Stretch<'_>]) -> Option<usize> {
+    let has_passed = |run: &Stretch<'_>| log.runs[log.lines[run.events.start].run as usize].has_passed;
+    let last = runs.last().filter(|run| has_passed(run).is_none());
+    runs.iter().find(|run| has_passed(run) == Some(false)).or(last).map(|run| run.events.start)
+}
+
+/// How often something has happened, and its first event.
+#[derive(Clone, Copy)]
+struct Repeats {
+    times: usize,
+    first: usize,
+}
+
+/// The highest index that is committed, and the event in which that first shows.
+type Commit = Option<(i64, usize)>;
+
+pub(super) fn facts(run: &Stretch<'_>, marks: &Marks) -> Vec<Fact> {
+    let log = run.log;
+    let (mut last, mut of_nodes): (Commit, Vec<Commit>) = (None, vec![None; log.nodes.len()]);
+    for (event, line) in run.lines().filter(|(event, _)| marks.of(*event).origin == Origin::Own) {
+        let told = log.message(event).filter(|own| line.kind == Kind::Send && own.class.is_from_leader());
+        let index = if line.kind == Kind::Commit { line.index() } else { told.and_then(|request| request.commit) };
+        for commit in [&mut last, &mut of_nodes[usize::from(line.node)]] {
+            if let Some(index) = index.filter(|index| *index > commit.map_or(0, |(highest, _)| highest)) {
+                *commit = Some((index, event));
+            }
+        }
+    }
+    let since = last.map_or(run.events.start, |(_, event)| event);
+    let mut repeated = elections(run, marks, since);
+    // One follower can be stuck while the others commit.
+    let has_lines = run.lines().any(|(_, line)| line.kind == Kind::Commit);
+    let own_since = |node: u16| match of_nodes[usize::from(node)] {
+        _ if !has_lines => since,
+        commit => commit.map_or(run.events.start, |(_, event)| event),
+    };
+    repeated.extend(refusals(run, marks, &own_since));
+    repeated.extend(uncommitted(run, marks, since, last.map_or(0, |(index, _)| index)));
+    if repeated.is_empty() {
+        return repeated;
+    }
+    let sentence = match last {
+        Some((index, event)) => {
+            format!("The last commit is that of index {index}, by {}.", log.name(log.lines[event].node.into()))
+        }
+        None => "The nodes start, and none of them commits an entry.".to_owned(),
+    };
+    [Fact { sentence, event: last.map(|(_, event)| event) }].into_iter().chain(repeated).collect()
+}
+
+/// Returns the messages after `since` that no stopped node is known to have printed.
+fn after<'a>(run: &Stretch<'a>, marks: &Marks, since: usize) -> impl Iterator<Item = (usize, Kind, &'a Message)> {
+    let own = run.messages().filter(move |(event, ..)| *event >= since && marks.of(*event).origin != Origin::Foreign);
+    own.map(|(event, line, message)| (event, line.kind, message))
+}
+
+fn elections(run: &Stretch<'_>, marks: &Marks, since: usize) -> Vec<Fact> {
+    // For each term: its first request for a vote, and whether it has a leader.
+    let mut terms: BTreeMap<i64, (usize, bool)> = BTreeMap::new();
+    let (mut granted, mut refused) = (0, 0);
+    for (event, _, message) in after(run, marks, since).filter(|(_, kind, _)| *kind == Kind::Send) {
+        match message.class {
+            Class::Vote if marks.of(event).origin == Origin::Own => {
+                _ = terms.entry(message.term).or_insert((event, false))
+            }
+            Class::VoteReply => *(if message.agrees == Some(true) { &mut granted } else { &mut refused }) += 1,
+            class if class.is_from_leader() => terms.get_mut(&message.term).into_iter().for_each(|term| term.1 = true),
+            _ => {}
+        }
+    }
+    let fact = |has_winner: bool| {
+        let own = Vec::from_iter(terms.iter().filter(|(_, (_, is_won))| *is_won == has_winner));
+        let [(first, (event, _)), .., (last, _)] = own[..] else { return None };
+        let elections = format!("After that, {} elections in the terms {first} to {last}", own.len());
+        let sentence = match has_winner {
+            true => format!("{elections} have a winner."),
+            false => format!(
+                "{elections} have no winner. The nodes grant {} and refuse {refused}.",
+                count(granted, "vote", "votes")
+            ),
+        };
+        (own.len() >= LEAST_ELECTIONS).then_some(Fact { sentence, event: Some(*event) })
+    };
+    [false, true].into_iter().filter_map(fact).collect()
+}
+
+/// Returns the refusals that nodes repeat most, after the event that `since` returns for each.
+fn refusals(run: &Stretch<'_>, marks: &Marks, since: &dyn Fn(u16) -> usize) -> Vec<Fact> {
+    let log = run.log;
+    // The latest request on each link or of each call, and the refusals on each link by previous index.
+    let mut requests: BTreeMap<(u16, u16, u32), &Message> = BTreeMap::new();
+    let mut links: BTreeMap<(u16, u16), BTreeMap<Option<i64>, Repeats>> = BTreeMap::new();
+    for (event, kind, message) in after(run, marks, run.events.start) {
+        let (call, link) = (log.lines[event].call, (message.from, message.to));
+        match (kind, message.class) {
+            (Kind::Receive, Class::Append) => _ = requests.insert((message.to, message.from, call), message),
+            (Kind::Send, Class::AppendReply) => {
+                let key = (message.from, message.to, call);
+                let request = if call == NONE { requests.get(&key).copied() } else { requests.remove(&key) };
+                match message.agrees {
+                    Some(false) if event >= since(message.from) => {
+                        let of_index = links.entry(link).or_default().entry(request.and_then(|own| own.index));
+                        of_index.or_insert(Repeats { times: 0, first: event }).times += 1;
+                    }
+                    // The node has caught up.
+                    Some(true) if request.is_some_and(|request| request.entries > Some(0)) => _ = links.remove(&link),
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+    }
+    let fact = |((from, to), by_index): ((u16, u16), BTreeMap<Option<i64>, Repeats>)| {
+        let all: usize = by_index.values().map(|repeats| repeats.times).sum();
+        let (index, most) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
+        let (follower, leader) = (log.name(from.into()), log.name(to.into()));
+        let detail = match index {
+            Some(index) if most.times == all => format!(", always with the previous index {index}"),
+            Some(index) if most.times > 1 => format!(", {} times with the previous index {index}", most.times),
+            _ => String::new(),
+        };
+        let sentence =
+            format!("Since its own last commit, {follower} refuses an AppendEntries of {leader} {all} times{detail}.");
+        (all >= LEAST_MESSAGES).then_some((all, Fact { sentence, event: Some(most.first) }))
+    };
+    most_frequent(links.into_iter().filter_map(fact).collect())
+}
+
+/// Returns the requests that leaders repeat with entries beyond `committed`.
+fn uncommitted(run: &Stretch<'_>, marks: &Marks, since: usize, committed: i64) -> Vec<Fact> {
+    /// The requests of one leader, the last index in them, and the replies that it receives.
+    struct Efforts {
+        requests: Repeats,
+        last: i64,
+        accepted: usize,
+        refused: usize,
+    }
+    let mut leaders: BTreeMap<u16, Efforts> = BTreeMap::new();
+    for (event, kind, message) in after(run, marks, since) {
+        let is_ahead = message.last().is_some_and(|last| last.index > committed && last.term > 0);
+        if kind == Kind::Send && is_ahead {
+            let new = Efforts { requests: Repeats { times: 0, first: event }, last: 0, accepted: 0, refused: 0 };
+            let efforts = leaders.entry(message.from).or_insert(new);
+            efforts.requests.times += 1;
+            efforts.last = efforts.last.max(message.last().map_or(0, |last| last.index));
+        } else if let Some(efforts) =
+            leaders.get_mut(&message.to).filter(|_| kind == Kind::Receive && message.class == Class::AppendReply)
+        {
+            *(if message.agrees == Some(true) { &mut efforts.accepted } else { &mut efforts.refused }) += 1;
+        }
+    }
+    let rounds = LEAST_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
+    let fact = |(leader, Efforts { requests, last, accepted, refused }): (u16, Efforts)| {
+        let sentence = format!(
+            "After that, {} sends {} AppendEntries for a log that reaches index {last}, and receives {} and {}.",
+            run.log.name(leader.into()),
+            requests.times,
+            count(accepted, "acceptance", "acceptances"),
+            count(refused, "refusal", "refusals"),
+        );
+        (requests.times >= rounds).then_some((requests.times, Fact { sentence, event: Some(requests.first) }))
+    };
+    most_frequent(leaders.into_iter().filter_map(fact).collect())
+}
+
+fn most_frequent(mut facts: Vec<(usize, Fact)>) -> Vec<Fact> {
+    facts.sort_by_key(|(times, _)| std::cmp::Reverse(*times));
+    facts.into_iter().take(MOST_OF_A_KIND).map(|(_, fact)| fact).collect()
+}

@@ -1,0 +1,135 @@
+//! Divides a log into stretches within which no run can begin, and says what one stretch leaves to the next.
+
+use crate::audit::json::UNBOUNDED;
+use crate::audit::message::{Class, Message};
+use crate::audit::{Detail, Kind, Line, Log, NONE};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+/// Consecutive events of one run.
+#[derive(Clone)]
+pub(super) struct Stretch<'a> {
+    pub log: &'a Log,
+    pub events: Range<usize>,
+    /// Whether its events are in the order of time.
+    pub is_chronological: bool,
+    /// Whether it begins where a run may begin, although no line says so.
+    pub is_guessed: bool,
+}
+
+/// What the nodes of earlier stretches may still print.
+#[derive(Clone, Default)]
+pub(super) struct Past {
+    /// Whether the log has an earlier stretch.
+    pub exists: bool,
+    /// The number of sendings without a receipt, for each [`Line::copy`].
+    pub in_flight: BTreeMap<u32, u32>,
+    /// The number of requests without a reply, for each receiver and sender.
+    pub unanswered: BTreeMap<(u16, u16), u32>,
+    /// The highest index that those nodes may commit, if it is known.
+    pub highest_index: Option<i64>,
+}
+
+/// Returns the runs of `log`.
+pub(super) fn runs(log: &Log) -> Vec<Stretch<'_>> {
+    let mut first = 0;
+    let stretch = |lines: &[Line]| {
+        first += lines.len();
+        let is_chronological = log.runs[lines[0].run as usize].is_chronological;
+        Stretch { log, events: first - lines.len()..first, is_chronological, is_guessed: false }
+    };
+    log.lines.chunk_by(|one, next| one.run == next.run).map(stretch).collect()
+}
+
+impl<'a> Stretch<'a> {
+    /// Returns each event with its line.
+    pub fn lines(&self) -> impl DoubleEndedIterator<Item = (usize, &'a Line)> + Clone + use<'a> {
+        self.events.clone().zip(&self.log.lines[self.events.clone()])
+    }
+
+    /// Returns the sendings and the receipts of Raft's messages between two nodes.
+    pub fn messages(&self) -> impl Iterator<Item = (usize, &'a Line, &'a Message)> + Clone + use<'a> {
+        let log = self.log;
+        let all = self.lines().filter_map(move |(event, line)| Some((event, line, log.message(event)?)));
+        all.filter(|(_, _, message)| message.class.is_raft() && message.from != message.to)
+    }
+
+    /// Returns whether the other end of a line's message seems to be in this stretch.
+    pub fn is_paired(&self, line: &Line) -> bool {
+        self.events.contains(&(line.partner as usize))
+    }
+
+    /// Returns whether the lines name the lives of their nodes.
+    pub fn has_lives(&self) -> bool {
+        self.messages().next().is_some_and(|(_, line, _)| line.life != NONE)
+    }
+
+    /// Splits a run at each event with which another run may begin.
+    pub fn split(&self) -> Vec<Stretch<'a>> {
+        if self.has_lives() {
+            return vec![self.clone()];
+        }
+        let has_starts = self.lines().any(|(_, line)| line.detail == Detail::FirstStart);
+        let first_term = self.log.conventions.first_term;
+        let (mut parts, mut part) = (Vec::new(), self.clone());
+        let (mut active, mut is_under_way) = (BTreeSet::new(), false);
+        for (event, line) in self.lines() {
+            let message = self.log.message(event).filter(|message| message.class.is_binding());
+            let asks_first = |request: &Message| request.class == Class::Vote && request.term <= first_term;
+            let may_begin = match line.kind {
+                Kind::Restart => line.detail == Detail::FirstStart && active.contains(&line.node),
+                Kind::Send => !has_starts && is_under_way && message.is_some_and(asks_first),
+                _ => false,
+            };
+            if may_begin {
+                parts.push(Stretch { events: part.events.start..event, ..part });
+                part = Stretch { events: event..self.events.end, is_guessed: true, ..part };
+                (active, is_under_way) = (BTreeSet::new(), false);
+            }
+            // A cluster that has not come further than its first election has not finished a test.
+            let begins_late = event == self.events.start && line.kind != Kind::Send;
+            is_under_way |= message.is_some_and(|request| !asks_first(request)) || begins_late && line.copy != NONE;
+            if part.is_paired(line) {
+                active.insert(line.node);
+            }
+        }
+        parts.push(part);
+        parts
+    }
+}
+
+impl Past {
+    /// Returns what is left after `stretch`.
+    pub fn after(self, stretch: &Stretch<'_>) -> Past {
+        if stretch.events.end == stretch.log.len() {
+            return Past::default();
+        }
+        let mut appends = stretch.messages().filter(|(_, _, message)| message.class == Class::Append);
+        let has_run = appends.any(|(_, line, _)| stretch.is_paired(line)) && !stretch.is_guessed;
+        let mut past = if has_run { Past { highest_index: Some(0), ..Past::default() } } else { self };
+        past.exists = true;
+        for (_, line, message) in stretch.messages() {
+            count(&mut past.in_flight, line.copy, line.kind == Kind::Send);
+            match (line.kind, message.class.is_request()) {
+                (Kind::Receive, true) => count(&mut past.unanswered, (message.to, message.from), true),
+                (Kind::Send, false) => count(&mut past.unanswered, (message.from, message.to), false),
+                _ => {}
+            }
+            if matches!(message.class, Class::Append | Class::Snapshot) {
+                past.highest_index = past.highest_index.map(|index| index.max(message.end().min(UNBOUNDED)));
+            }
+        }
+        past
+    }
+}
+
+/// Counts `key` up, or down to 0. A count of 0 has no entry.
+pub(super) fn count<Key: Ord + Copy>(counts: &mut BTreeMap<Key, u32>, key: Key, is_up: bool) {
+    match counts.get_mut(&key) {
+        None if is_up => drop(counts.insert(key, 1)),
+        Some(count) if is_up => *count += 1,
+        Some(1) => drop(counts.remove(&key)),
+        Some(count) => *count -= 1,
+        None => {}
+    }
+}

@@ -1,0 +1,109 @@
+//! The audit's promise as a property: no disturbance of a correct Raft's log yields a finding, and mistakes are still found.
+
+mod node;
+mod tester;
+
+use super::read;
+use consensus_engine::internal::audit::Report;
+use consensus_engine::simulation::Random;
+use node::Mistake::{self, *};
+use tester::Style;
+
+/// The fields that a program may leave out, or give a name that the audit does not know.
+const FIELDS: [&str; 8] =
+    ["LastLogIndex", "LastLogTerm", "VoteGranted", "PrevLogIndex", "PrevLogTerm", "Entries", "LeaderCommit", "Success"];
+
+/// Cuts a log at either end, damages some of its lines, and hides a field, each by chance.
+fn disturb(mut lines: Vec<String>, random: &mut Random) -> Vec<String> {
+    let is_boundary = |line: &String| line.starts_with(['=', 'T']) || line.contains(r#""start","node":0"#);
+    let boundaries = Vec::from_iter((0..lines.len()).filter(|place| is_boundary(&lines[*place])));
+    let first = match random.below(4) {
+        0 => random.below(lines.len() as u64) as usize,
+        1 if !boundaries.is_empty() => boundaries[random.below(boundaries.len() as u64) as usize],
+        _ => 0,
+    };
+    lines.drain(..first);
+    if random.below(3) == 0 {
+        lines.truncate(random.within(1, lines.len() as u64) as usize);
+    }
+    for _ in 0..[0, 0, 1, 3, 30][random.below(5) as usize] {
+        let place = random.below(lines.len() as u64) as usize;
+        let line = &lines[place];
+        // A line that has lost all but a few letters cannot be told from other output.
+        if line.starts_with('{') && line.ends_with('}') && !line.contains("debug") {
+            let (head, tail) = line.split_at(random.within(3, line.len() as u64 - 1) as usize);
+            lines[place] = if random.below(3) == 0 { head.to_owned() } else { format!("{head}12:00 debug\n{tail}") };
+        }
+    }
+    if random.below(6) == 0 {
+        let field = format!("\"{}\"", FIELDS[random.below(FIELDS.len() as u64) as usize]);
+        lines.iter_mut().for_each(|line| *line = line.replace(&field, "\"Other\""));
+    }
+    lines
+}
+
+/// Returns the style and the disturbed log of a program with `mistake`.
+fn log(seed: u64, mistake: Option<Mistake>) -> (Style, String) {
+    let mut random = Random::stream(seed, 0);
+    let style = Style { mistake, ..Style::random(&mut random) };
+    let lines = tester::run(style, random.within(1, 3) as usize, Random::stream(seed, 1));
+    (style, disturb(lines, &mut random).join("\n"))
+}
+
+fn report(text: &str) -> Report {
+    read(&[text]).map(|log| log.report()).unwrap_or_default()
+}
+
+fn no_finding(seeds: std::ops::Range<u64>) {
+    let (runs, mut suspected) = (seeds.end - seeds.start, 0);
+    for seed in seeds {
+        let (style, text) = log(seed, None);
+        let report = report(&text);
+        assert_eq!(report.audit.finding, None, "seed {seed}: {style:?}");
+        assert!(report.suspicions.is_empty() || !style.has_identities, "seed {seed}: {:?}", report.suspicions);
+        suspected += u64::from(!report.suspicions.is_empty() && style.logs_starts);
+    }
+    println!("{suspected} of {runs} logs have starts and a suspicion.");
+    assert!(suspected * 20 < runs);
+}
+
+#[test]
+fn no_disturbed_log_of_a_correct_raft_has_a_finding() {
+    no_finding(0..300);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn none_of_twenty_thousand_disturbed_logs_has_a_finding() {
+    no_finding(0..20_000);
+}
+
+#[test]
+fn each_mistake_is_proven_in_disturbed_logs_with_and_without_identities() {
+    let mistakes = [
+        (VotesTwice, "One vote per term"),
+        (ForgetsVote, "One vote per term"),
+        (ForgetsTerm, "Terms never go back"),
+        (ForgetsLog, "Acknowledged entries stay"),
+        (IgnoresLogInVotes, "Votes go to up-to-date logs"),
+        (CountsOldVotes, "Leaders have a majority"),
+        (ObeysOldLeaders, "Terms never go back"),
+        (SkipsPreviousTerm, "Appends match the log"),
+        (Truncates, "Acknowledged entries stay"),
+        (AppendsTwice, "Entries come from leaders"),
+        (DropsTailAtSnapshot, "Acknowledged entries stay"),
+        (CommitsWithMinority, "Commits have a majority"),
+        (CommitsOldTerm, "Commits are of the leader's term"),
+        (CommitsToLogLength, "Commits are confirmed"),
+    ];
+    for (mistake, rule) in mistakes {
+        let mut is_proven = [false; 2];
+        let is_found = (0..3000).any(|seed| {
+            let (style, text) = log(seed, Some(mistake));
+            is_proven[usize::from(style.has_identities)] |=
+                report(&text).audit.finding.is_some_and(|own| own.rule == rule);
+            is_proven == [true; 2]
+        });
+        assert!(is_found, "{mistake:?}: {is_proven:?}");
+    }
+}
