@@ -3,6 +3,7 @@
 //! A call that is not possible throws an `Error` whose message is one sentence. Arguments are checked here: the conversions
 //! of JavaScript would accept almost anything.
 
+mod audit;
 mod collection;
 mod command;
 mod figure;

@@ -1,5 +1,6 @@
 // The message log of the visitor's own program: the verdict, the diagram and its filters.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { anchor, assertAccessible, assertQuiet, button, headline, open, says, setUp } from "./lib.mjs";
 
@@ -56,6 +57,58 @@ test("one file for each node of any protocol becomes a diagram, and nothing is u
   await openLogs(page, { "notes.txt": "no JSON here" });
   await headline(page, /^The log was not opened/);
   assert.equal(await rows(page).count(), 0);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+const example = readFileSync(new URL("../../presentation/logs/raft-two-votes.log", import.meta.url), "utf8");
+
+test("a suspicion names its guess, and a log whose commits stop gets the facts", async () => {
+  const page = await open(stage, { address: "?page=logs" });
+  await headline(page, /^Broken rule/);
+  await openLogs(page, { "a.log": example.replaceAll('start"', 'other"').replaceAll("crash", "other") });
+  await headline(page, /^Suspicion: One vote per term/);
+  await says(page.locator(".message-log .lead"), /This assumes.*To settle it/);
+  await says(rows(page).last(), /may break the rule/);
+
+  const ask = (term) => JSON.stringify({ kind: "send", from: 0, to: 1, type: "RequestVote", fields: { term, lastLogIndex: 0, lastLogTerm: 0 } });
+  await openLogs(page, { "a.log": ['{"kind":"start","node":0}', ...[1, 2, 3, 4].map(ask)].join("\n") });
+  await headline(page, /the commits stop/);
+  await says(page.locator(".message-log"), /4 elections in the terms 1 to 4 have no winner/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("unknown names get a form, which works with the keyboard, and JavaScript maps them too", async () => {
+  const page = await open(stage, { address: "?page=logs", viewport: { width: 390, height: 740 } });
+  await headline(page, /^Broken rule/);
+  const form = page.getByRole("group", { name: "Names that the audit does not know" });
+  assert.equal(await form.count(), 0);
+  const log = example.replaceAll("VoteGranted", "<b>Voted");
+  await openLogs(page, { "a.log": log });
+  await headline(page, /^No broken rule/);
+  const menu = form.getByRole("combobox", { name: /^<b>Voted a field of RequestVoteReply/ });
+  await menu.selectOption("voteGranted");
+  await assertAccessible(page);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  await menu.press("Tab");
+  await page.keyboard.press("Enter");
+  await headline(page, /^Broken rule: One vote per term/);
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Check again");
+  assert.equal(await menu.inputValue(), "voteGranted");
+
+  const results = await page.evaluate(async (log) => {
+    const { audit } = await import(new URL("playground.js", document.baseURI).href);
+    return [undefined, { names: { "<b>Voted": "voteGranted" } }, { names: "Voted" }].map((options) => {
+      try {
+        const { finding, unknown_names } = audit(log, options);
+        return finding?.rule ?? unknown_names[0].name;
+      } catch (error) {
+        return error.message;
+      }
+    });
+  }, log);
+  assert.deepEqual(results, ["<b>Voted", "One vote per term", 'the option names must be an object such as { CandidateTerm: "term" }']);
   assertQuiet(page);
   await page.context().close();
 });

@@ -4,8 +4,9 @@ use crate::exit::{Exit, Result};
 use crate::input;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
-use consensus_engine::internal::audit::{Audit, Finding, Log, MOST_BYTES, Reader};
-use serde_json::{Value as Json, json};
+use consensus_engine::internal::audit::{
+    Audit, Finding, Log, MOST_BYTES, Names, Reader, Report, Suspicion, UnknownName,
+};
 
 /// Find the first event in your own Raft's message log that breaks a rule
 #[derive(clap::Args)]
@@ -13,6 +14,9 @@ pub struct Arguments {
     /// The log, or one file for each node, also compressed with gzip, or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath, required = true)]
     files: Vec<String>,
+    /// Say what a name of a field or a type in your log means, such as CandidateTerm=term; repeatable
+    #[arg(long = "name", value_name = "NAME=MEANING")]
+    names: Vec<String>,
     /// Print the report as JSON
     #[arg(long)]
     json: bool,
@@ -22,17 +26,18 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
+    let names = names(&arguments.names)?;
     let progress = StatusLine::spinner("reading the log");
-    let log = read(&arguments.files)?;
-    let audit = log.audit();
+    let log = read(&arguments.files, names)?;
+    let report = log.report();
     drop(progress);
-    print(if arguments.json { as_json(&log, &audit).to_string() } else { as_text(&log, &audit) })?;
-    if !audit.is_raft {
+    print(if arguments.json { report.to_json(&log).to_string() } else { as_text(&log, &report) })?;
+    if !report.audit.is_raft {
         notice(
             "inconclusive: no message has a term and a type such as RequestVote or AppendEntries, so no rule was checked",
         );
     }
-    Ok(match audit {
+    Ok(match report.audit {
         Audit { finding: Some(_), .. } => Exit::Violated,
         Audit { is_raft: true, unchecked, .. } if unchecked.is_empty() || !arguments.require_complete => Exit::Success,
         _ if arguments.require_complete => Exit::Inconclusive,
@@ -40,31 +45,42 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     })
 }
 
-fn read(files: &[String]) -> Result<Log> {
+fn names(options: &[String]) -> Result<Names> {
+    let mut names = Names::default();
+    for option in options {
+        let parts = option.rsplit_once('=').filter(|(name, _)| !name.trim().is_empty());
+        let (name, meaning) =
+            parts.ok_or_else(|| format!("--name {option}: write NAME=MEANING, such as CandidateTerm=term"))?;
+        names.add(name, meaning).map_err(|cause| format!("--name: {cause}"))?;
+    }
+    Ok(names)
+}
+
+fn read(files: &[String], names: Names) -> Result<Log> {
     let bytes: u64 = files.iter().filter_map(|file| std::fs::metadata(file).ok()).map(|file| file.len()).sum();
     if bytes > MOST_BYTES {
         return Err(
             format!("the log has {bytes} bytes; at most {MOST_BYTES} are read, so audit one run at a time").into()
         );
     }
-    let mut reader = Reader::default();
+    let mut reader = Reader::with_names(names);
     for file in files {
         reader.read_from(input::name(file), input::open(file)?)?;
     }
     Ok(reader.finish()?)
 }
 
-fn as_text(log: &Log, audit: &Audit) -> String {
+fn as_text(log: &Log, report: &Report) -> String {
+    let Report { audit, suspicions, stall, unknown_names, .. } = report;
     let mut lines = Vec::new();
     let extent = format!("{} events of {} nodes", log.len(), log.nodes().len());
     match &audit.finding {
         Some(finding) => {
             lines.push(format!("{}: the rule “{}” is broken.", log.location(finding.event), finding.rule));
-            lines.push(format!("{}\n", finding.sentence));
-            let events = finding.evidence.iter().chain([&finding.event]);
-            lines.extend(events.map(|&event| format!("  {}: {}", log.location(event), describe(log, event))));
-            lines.push(format!("\nThe scenario {} shows why the rule matters.", finding.scenario));
+            lines.push(with_evidence(log, finding));
+            lines.push(format!("The scenario {} shows why the rule matters.", finding.scenario));
         }
+        None if !suspicions.is_empty() => lines.push(format!("No proof of a broken rule in {extent}.")),
         None if audit.is_raft => {
             let caveat = if audit.unchecked.is_empty() { "" } else { ", but the check is incomplete" };
             lines.push(format!("No broken rule in {extent}{caveat}."));
@@ -72,32 +88,42 @@ fn as_text(log: &Log, audit: &Audit) -> String {
         }
         None => lines.push(format!("Read {extent}.")),
     }
-    lines.extend(audit.unchecked.iter().cloned().chain(log.notices()));
+    for Suspicion { finding, guess, remedy, .. } in suspicions {
+        lines.push(format!(
+            "\nSuspicion at {}: the rule “{}” may be broken.",
+            log.location(finding.event),
+            finding.rule
+        ));
+        lines.push(format!("{}\n{guess}\n{remedy}\n", with_evidence(log, finding)));
+    }
+    if !stall.is_empty() {
+        lines.push(
+            "The commits stop. A partition can have the same effect as a bug, so these facts blame no node:".into(),
+        );
+        let place = |event: usize| format!(" See {}.", log.location(event));
+        lines.extend(
+            stall.iter().map(|fact| format!("  {}{}", fact.sentence, fact.event.map(place).unwrap_or_default())),
+        );
+    }
+    lines.extend(audit.unchecked.iter().cloned().chain(about_names(unknown_names)).chain(log.notices()));
     lines.join("\n")
 }
 
-fn as_json(log: &Log, audit: &Audit) -> Json {
-    let event = |event: usize| {
-        let (file, line) = log.file_and_line(event);
-        json!({"file": file, "line": line, "node": log.nodes()[log.event(event).node], "event": describe(log, event)})
-    };
-    let finding = audit.finding.as_ref().map(|Finding { event: at, rule, sentence, evidence, scenario }| {
-        let evidence: Vec<Json> = evidence.iter().copied().map(event).collect();
-        json!({"rule": rule, "sentence": sentence, "at": event(*at), "evidence": evidence, "scenario": scenario})
-    });
-    json!({
-        "is_raft": audit.is_raft,
-        "events": log.len(),
-        "nodes": log.nodes(),
-        "finding": finding,
-        "checked": audit.checked,
-        "unchecked": audit.unchecked,
-        "notices": log.notices(),
-    })
+/// Returns the sentence of a finding and its events, as two paragraphs.
+fn with_evidence(log: &Log, finding: &Finding) -> String {
+    let events = finding.evidence.iter().chain([&finding.event]);
+    let events = events.map(|&event| format!("  {}: {}\n", log.location(event), log.describe_fully(event)));
+    format!("{}\n\n{}", finding.sentence, String::from_iter(events))
 }
 
-/// Returns an event in a few words, with its fields.
-fn describe(log: &Log, index: usize) -> String {
-    let (what, fields) = (log.describe(index), log.fields(index));
-    if fields.is_empty() { what } else { format!("{what} ({fields})") }
+/// Lists the unknown types and the unknown fields, each with the way to map them.
+fn about_names(unknown_names: &[UnknownName]) -> impl Iterator<Item = String> {
+    [("types", false), ("fields", true)].into_iter().filter_map(|(kind, are_fields)| {
+        let own = Vec::from_iter(unknown_names.iter().filter(|unknown| unknown.field_of.is_some() == are_fields));
+        let (first, names) = (own.first()?, Vec::from_iter(own.iter().map(|unknown| &*unknown.name)).join(", "));
+        let (name, meanings) = (&first.name, first.meanings().join(", "));
+        Some(format!(
+            "Unknown {kind}: {names}. Map each with --name {name}=MEANING, where MEANING is one of {meanings}."
+        ))
+    })
 }

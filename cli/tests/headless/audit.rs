@@ -44,6 +44,39 @@ fn a_log_that_allows_too_few_checks_is_inconclusive() {
 }
 
 #[test]
+fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
+    let without_starts =
+        std::fs::read_to_string(example()).unwrap().replace("start\"", "other\"").replace("crash", "other");
+    let log = file("no-starts.log", without_starts);
+    let (code, report, _) = outcome(&["audit", &log]);
+    assert!(code == 0 && report.contains("line 27: the rule “One vote per term” may be broken."), "{report}");
+    assert!(report.starts_with("No proof") && report.contains("This assumes") && report.contains("To settle it"));
+    let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
+    assert_eq!((&report["finding"], &report["suspicions"][0]["at"]["line"]), (&Value::Null, &json!(27)));
+    assert_eq!(outcome(&["audit", "--require-complete", &log]).0, 5);
+}
+
+#[test]
+fn a_log_whose_commits_stop_gets_the_facts() {
+    let log = repository("engine/tests/audit/logs/damaged-late-reply.jsonl");
+    let (code, report, _) = outcome(&["audit", &log]);
+    assert!(code == 0 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
+    let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
+    assert_eq!(report["stall"][1]["at"]["line"], 4);
+}
+
+#[test]
+fn unknown_names_are_listed_and_can_be_mapped() {
+    let log = repository("engine/tests/audit/logs/unrecognised.jsonl");
+    let (code, report, _) = outcome(&["audit", &log]);
+    assert!(code == 2 && report.contains("Unknown fields: CandidateTerm, ") && report.contains("--name"), "{report}");
+    let (code, report, _) = outcome(&["audit", &log, "--name", "CandidateTerm=term", "--name", "voter_term=Term"]);
+    assert!(code == 3 && report.contains("One vote per term"), "{report}");
+    assert!(bad(&["audit", &log, "--name", "CandidateTerm"]).contains("write NAME=MEANING"));
+    assert!(bad(&["audit", &log, "--name", "CandidateTerm=epoch"]).contains("a field can mean term, "));
+}
+
+#[test]
 fn a_file_that_is_no_log_or_too_large_is_refused() {
     assert!(bad(&["audit", &file("prose.log", "hello")]).contains("prose.log has no message"));
     assert!(bad(&["audit", &example(), "/nowhere"]).contains(&missing("/nowhere")));

@@ -1,12 +1,13 @@
 //! The audit of message logs: what it reads, what it finds, and above all what it does not take for a mistake.
 
+mod cases;
 mod innocent;
 mod lab;
 mod reading;
 mod rules;
 mod runs;
 
-use consensus_engine::internal::audit::{Log, Reader};
+use consensus_engine::internal::audit::{Audit, Log, Reader};
 use serde_json::{Value, json};
 
 /// The type and the fields of a message.

@@ -44,6 +44,50 @@ fn every_form_of_the_example_has_the_same_finding() {
 }
 
 #[test]
+fn envelopes_enums_and_arrays_are_read() {
+    let events = EXAMPLE.lines().filter_map(|line| serde_json::from_str::<Value>(&line[line.find('{')?..]).ok());
+    let events = Vec::from_iter(events);
+    let each_message = |change: &dyn Fn(&Value, &str) -> String| {
+        let line = |event: &Value| event["type"].as_str().map_or(event.to_string(), |name| change(event, &name[5..]));
+        Vec::from_iter(events.iter().map(line)).join("\n")
+    };
+    let envelope = |event: &Value, name: &str| {
+        let mut body = event["fields"].clone();
+        body["type"] = name.into();
+        json!({"src": event["from"], "dest": event["to"], "body": body})
+    };
+    let variant = |event: &Value, name: &str| {
+        let mut event = event.clone();
+        (event["type"], event["fields"]) = ("raft::Message".into(), json!({name: event["fields"]}));
+        event.to_string()
+    };
+    let forms = [
+        each_message(&|event, name| {
+            envelope(event, name).to_string().replacen('{', &format!(r#"{{"kind":{},"#, event["kind"]), 1)
+        }),
+        each_message(&|event, name| {
+            format!("{} {}", if event["kind"] == "send" { "Sent" } else { "Received" }, envelope(event, name))
+        }),
+        each_message(&variant),
+        EXAMPLE.replace(":1,", ":1.0,").replace(":2,", ":2e0,"),
+        json!(events).to_string(),
+        format!("{:#}", json!(events)),
+        format!("{:#}", json!({"events": events})),
+        format!("{:#}", json!(events)).replace("},\n  {", "}, {"),
+    ];
+    for form in &forms {
+        let log = read(&[form]).unwrap();
+        assert_eq!(
+            (log.len(), log.audit().finding.map(|own| own.rule)),
+            (events.len(), Some("One vote per term")),
+            "{form}"
+        );
+    }
+    let bare = each_message(&|event, name| envelope(event, name).to_string());
+    assert!(read(&[&bare]).unwrap_err().contains("whether a message is sent or received"));
+}
+
+#[test]
 fn a_log_that_is_cut_anywhere_is_read_up_to_there() {
     let first = EXAMPLE.find("}}").unwrap() + 2;
     for end in first..EXAMPLE.len() {

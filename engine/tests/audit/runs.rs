@@ -1,6 +1,7 @@
 //! The traces of the playground's own Raft.
 
 use super::*;
+use consensus_engine::internal::audit::Report;
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
@@ -31,8 +32,9 @@ fn no_alarm(seeds: impl IntoIterator<Item = u64>) {
         for (form, text) in [&whole, &rest, &whole.replace("matchIndex", "other")].into_iter().enumerate() {
             // A single node sends no message.
             let Ok(log) = read(&[text]) else { continue };
-            let audit = log.audit();
-            let finding = audit.finding.map(|finding| (log.location(finding.event), finding.sentence));
+            let Report { audit, suspicions, .. } = log.report();
+            let finding = audit.finding.or(suspicions.into_iter().next().map(|suspicion| suspicion.finding));
+            let finding = finding.map(|finding| (log.location(finding.event), finding.sentence));
             assert_eq!(finding, None, "seed {seed}, form {form}");
             complete += u64::from(form == 0 && audit.is_raft && audit.unchecked.is_empty());
         }

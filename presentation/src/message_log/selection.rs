@@ -9,7 +9,7 @@ pub const PAGE: usize = 10;
 /// The part of a log from which events are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// The event that breaks a rule, the events that prove it, and the other ends of their messages.
+    /// The event that breaks a rule or may do so, the events that prove it, and the other ends of their messages.
     Causes,
     /// The causal past of the chosen event.
     Past,
@@ -30,11 +30,12 @@ pub struct Selection {
 }
 
 impl Selection {
-    /// Returns the first selection: the causes of a mistake, or else the beginning of the log.
+    /// Returns the first selection: the causes of a mistake, the last commit of a stalled run, or else the beginning of the log.
     pub fn of(opened: &Opened) -> Selection {
-        let chosen = opened.audit.finding.as_ref().map(|finding| finding.event);
+        let chosen = opened.focus().map(|finding| finding.event);
         let scope = if chosen.is_some() { Scope::Causes } else { Scope::All };
-        Selection { scope, chosen, node: None, hidden: Vec::new(), last: chosen.unwrap_or(0) }
+        let last = chosen.or(opened.report.stall.first().and_then(|fact| fact.event)).unwrap_or(0);
+        Selection { scope, chosen, node: None, hidden: Vec::new(), last }
     }
 
     /// Returns it with another scope, and with the page of the event that the scope is about.
@@ -46,7 +47,7 @@ impl Selection {
     /// Returns all events that pass, in their order. The chosen one passes every filter.
     pub fn events(&self, opened: &Opened) -> Vec<usize> {
         let log = &opened.log;
-        let within = match (self.scope, self.chosen, &opened.audit.finding) {
+        let within = match (self.scope, self.chosen, opened.focus()) {
             (Scope::Causes, _, Some(finding)) => {
                 let mut within = vec![false; finding.event + 1];
                 for event in finding.evidence.iter().chain([&finding.event]) {

@@ -15,7 +15,7 @@ fn sentences(opened: &Opened, selection: &Selection) -> Vec<String> {
 #[test]
 fn the_example_opens_at_its_mistake_with_only_its_causes() {
     let opened = Opened::example().unwrap();
-    let (selection, finding) = (Selection::of(&opened), opened.audit.finding.as_ref().unwrap());
+    let (selection, finding) = (Selection::of(&opened), opened.focus().unwrap());
     let events = selection.events(&opened);
     assert_eq!(events.last(), Some(&finding.event));
     assert!(finding.evidence.iter().all(|event| events.contains(event)));
@@ -80,4 +80,26 @@ fn long_names_keep_the_part_that_tells_them_apart() {
     assert_eq!(first_letters(["n1", "n2"]), "nn");
     let banks = diagram::short_names(&["bank-east", "bank-west", "clerk"].map(str::to_owned), 40.0);
     assert_ne!(banks[0], banks[1]);
+}
+
+#[test]
+fn a_suspicion_opens_at_its_causes_and_accuses_no_node() {
+    let text = EXAMPLE.1.replace("start\"", "other\"").replace("crash", "other");
+    let opened = Opened::read(vec![("a.log".to_owned(), text.into())]).unwrap();
+    let (title, lead) = words::verdict(&opened.report);
+    assert!(title == "Suspicion: One vote per term" && lead.contains("To settle it"), "{title}: {lead}");
+    assert_eq!((Selection::of(&opened).scope, words::mark(&opened.report)), (Scope::Causes, "may break the rule"));
+}
+
+#[test]
+fn a_name_keeps_its_place_in_the_form_once_it_has_a_meaning() {
+    let opened = Opened::read(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Voted").into())]).unwrap();
+    let [(voted, None)] = &opened.names[..] else { panic!("{:?}", opened.names) };
+    assert!(opened.focus().is_none() && voted.name == "Voted");
+    let renamed = opened.renamed(vec![(voted.clone(), Some("voteGranted"))]).unwrap();
+    assert_eq!(
+        (words::verdict(&renamed.report).0.as_str(), renamed.names.len()),
+        ("Broken rule: One vote per term", 1)
+    );
+    assert!(renamed.renamed(vec![(voted.clone(), None)]).unwrap().focus().is_none());
 }

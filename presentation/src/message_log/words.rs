@@ -2,7 +2,7 @@
 
 use super::{Opened, Scope};
 use crate::english::{count, joined, thousands};
-use consensus_engine::internal::audit::Audit;
+use consensus_engine::internal::audit::{Fact, Report, Suspicion, UnknownName};
 
 pub const ABOUT: &str = "Open the message log of your own program, and find the first broken rule of Raft.";
 pub const OPEN: &str = "Open your log files";
@@ -22,7 +22,10 @@ pub const LATER: &str = "Later";
 pub const KEY: &str = "Time runs downwards. Choose an event to see its causal past. The other end of a dashed arrow is not shown, \
                        and a cross marks a message that is never received.";
 pub const OWN_RAFT: &str = "Debug your own Raft in Go, Java, Python or Rust";
-pub const BREAKS: &str = "breaks the rule";
+pub const UNKNOWN_NAMES: &str = "Names that the audit does not know";
+pub const NO_MEANING: &str = "unknown";
+pub const CHECK_AGAIN: &str = "Check again";
+const STALL: &str = "A partition can have the same effect as a bug, so these facts blame no node.";
 const ONE_RUN: &str = "Progress is not checked, and a bug may appear in only a few runs.";
 
 pub fn scope(scope: Scope) -> &'static str {
@@ -47,17 +50,45 @@ pub fn origin(opened: &Opened, is_example: bool) -> String {
 }
 
 /// Returns the title and the sentence of the verdict.
-pub fn verdict(audit: &Audit) -> (String, String) {
-    let (title, lead) = match &audit.finding {
-        Some(finding) => return (format!("Broken rule: {}", finding.rule), finding.sentence.clone()),
-        None if !audit.is_raft => (
+pub fn verdict(report: &Report) -> (String, String) {
+    let (title, lead) = match (&report.audit.finding, report.suspicions.first()) {
+        (Some(finding), _) => return (format!("Broken rule: {}", finding.rule), finding.sentence.clone()),
+        (_, Some(first)) => return (format!("Suspicion: {}", first.finding.rule), suspicion(first)),
+        _ if !report.audit.is_raft => (
             "Who told whom",
             "No rule of Raft is checked, because no message has a term and a type such as RequestVote or AppendEntries.",
         ),
-        None if audit.unchecked.is_empty() => ("This run breaks no rule.", ONE_RUN),
-        None => ("No broken rule was found, but the check is incomplete.", ONE_RUN),
+        _ if !report.stall.is_empty() => ("No broken rule was found, but the commits stop.", STALL),
+        _ if report.audit.unchecked.is_empty() => ("This run breaks no rule.", ONE_RUN),
+        _ => ("No broken rule was found, but the check is incomplete.", ONE_RUN),
     };
     (title.to_owned(), lead.to_owned())
+}
+
+fn suspicion(Suspicion { finding, guess, remedy, .. }: &Suspicion) -> String {
+    format!("{} {guess} {remedy}", finding.sentence)
+}
+
+/// Returns what the verdict leaves out: further suspicions, the facts of a stalled run, and the rules that were not checked.
+pub fn notes(opened: &Opened) -> Vec<String> {
+    let Report { audit, suspicions, stall, .. } = &opened.report;
+    let further = suspicions.iter().skip(audit.finding.is_none().into());
+    let further = further.map(|own| format!("Suspicion at {}: {}", place(opened, own.finding.event), suspicion(own)));
+    let facts = stall.iter().map(|Fact { sentence, event, .. }| match event {
+        Some(event) => format!("{sentence} See {}.", place(opened, *event)),
+        None => sentence.clone(),
+    });
+    further.chain(facts).chain(audit.unchecked.iter().cloned()).collect()
+}
+
+/// Returns the mark of the event that the page opens at.
+pub fn mark(report: &Report) -> &'static str {
+    if report.audit.finding.is_some() { "breaks the rule" } else { "may break the rule" }
+}
+
+/// Says what an unknown name is the name of.
+pub fn kind_of_name(unknown: &UnknownName) -> String {
+    unknown.field_of.as_ref().map_or("a type of message".to_owned(), |message| format!("a field of {message}"))
 }
 
 /// Says which of `all` events the page shows.

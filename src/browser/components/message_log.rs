@@ -7,9 +7,10 @@ use crate::route::Destination;
 use consensus_engine::internal::audit::Kind;
 use consensus_presentation::geometry::px;
 use consensus_presentation::internal::message_log::{
-    self, Arrow, Diagram, HEAD, Opened, PAGE, Scope, Selection, words,
+    self, Arrow, Diagram, HEAD, Naming, Opened, PAGE, Scope, Selection, words,
 };
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,12 +39,23 @@ pub fn MessageLog() -> Html {
         })
     };
     let log = opened.as_ref().and_then(|read| read.clone().ok());
+    // The form stays while the files are read again, and so it keeps the focus.
+    let rename = {
+        let (opened, log) = (opened.setter(), log.clone());
+        Callback::from(move |names: Vec<Naming>| {
+            let read = log.as_ref().map(|log| log.renamed(names).map(Rc::new));
+            KEPT.set(read.clone().and_then(Result::ok));
+            opened.set(read);
+        })
+    };
+    let names = log.as_ref().map(|log| log.names.clone()).filter(|names| !names.is_empty());
     let (origin, (title, lead)) = match &*opened {
-        Some(Ok(log)) => (words::origin(log, KEPT.with_borrow(Option::is_none)), words::verdict(&log.audit)),
+        Some(Ok(log)) => (words::origin(log, KEPT.with_borrow(Option::is_none)), words::verdict(&log.report)),
         Some(Err(sentence)) => (String::new(), (words::NOT_OPENED.to_owned(), sentence.clone())),
         None => (String::new(), (words::READING.to_owned(), String::new())),
     };
-    let finding = log.as_ref().and_then(|log| log.audit.finding.as_ref());
+    let finding = log.as_ref().and_then(|log| log.focus());
+    let notes = log.as_deref().map(words::notes).unwrap_or_default();
     let notices = log.as_ref().map(|log| log.log.notices()).unwrap_or_default();
     let note = |note: &String| html! { <li>{ note }</li> };
     html! {
@@ -52,7 +64,7 @@ pub fn MessageLog() -> Html {
             <div role="status">
                 <h1>{ title }</h1>
                 <p class="lead">{ lead }</p>
-                <ul class="log-notes">{ for log.iter().flat_map(|own| &own.audit.unchecked).map(note) }</ul>
+                <ul class="log-notes">{ for notes.iter().map(note) }</ul>
             </div>
             <p class="aids">
                 <OpenFiles label={words::OPEN} accept="" most={message_log::MOST_BYTES} class="button" several=true {open} />
@@ -62,9 +74,60 @@ pub fn MessageLog() -> Html {
                 { super::link::manual("histories.html#message-logs", "message logs", "link", words::HOW.into()) }
                 <span class="soft">{ words::PRIVATE }</span>
             </p>
+            if let Some(names) = names {
+                <NamesForm {names} {rename} />
+            }
             <div>{ for log.clone().map(|log| html! { <Events key={Rc::as_ptr(&log) as usize} opened={Same(log.clone())} /> }) }</div>
             <ul class="soft log-notes">{ for notices.iter().map(note) }</ul>
         </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct NamesFormProps {
+    names: Vec<Naming>,
+    rename: Callback<Vec<Naming>>,
+}
+
+/// A menu of meanings for each name that the audit does not know.
+#[component]
+fn NamesForm(NamesFormProps { names, rename }: &NamesFormProps) -> Html {
+    // The meanings that are chosen but not applied yet, by the place of their name.
+    let changes = use_mut_ref(BTreeMap::<usize, Option<&'static str>>::new);
+    let onsubmit = {
+        let (names, changes, rename) = (names.clone(), changes.clone(), rename.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let mut names = names.clone();
+            changes.take().into_iter().for_each(|(place, meaning)| names[place].1 = meaning);
+            rename.emit(names);
+        }
+    };
+    let menu = |(place, (unknown, chosen)): (usize, &Naming)| {
+        let (changes, meanings) = (changes.clone(), unknown.meanings());
+        let onchange = move |event: Event| {
+            changes.borrow_mut().insert(place, dom::chosen(&event).checked_sub(1).map(|nth| meanings[nth]));
+        };
+        html! {
+            <label>
+                <span><code translate="no">{ &unknown.name }</code>{ " " }<small>{ words::kind_of_name(unknown) }</small></span>
+                <select {onchange}>
+                    <option selected={chosen.is_none()}>{ words::NO_MEANING }</option>
+                    for meaning in meanings {
+                        <option translate="no" selected={*chosen == Some(*meaning)}>{ *meaning }</option>
+                    }
+                </select>
+            </label>
+        }
+    };
+    html! {
+        <form class="log-names" {onsubmit}>
+            <fieldset>
+                <legend>{ words::UNKNOWN_NAMES }</legend>
+                { for names.iter().enumerate().map(menu) }
+            </fieldset>
+            <button class="button">{ words::CHECK_AGAIN }</button>
+        </form>
     }
 }
 
@@ -94,7 +157,7 @@ fn Events(EventsProps { opened: Same(opened) }: &EventsProps) -> Html {
     let switch = |name: &str, is_on: bool, next: Selection| {
         html! { <button type="button" class="tool" aria-pressed={is_on.to_string()} onclick={choose(next)}>{ name }</button> }
     };
-    let scopes = [(Scope::Causes, opened.audit.finding.is_some()), (Scope::Past, true), (Scope::All, true)];
+    let scopes = [(Scope::Causes, opened.focus().is_some()), (Scope::Past, true), (Scope::All, true)];
     let scope =
         |(own, _): &(Scope, bool)| switch(words::scope(*own), selection.scope == *own, selection.within(*own, opened));
     let kind = |name: &String| {
@@ -132,14 +195,14 @@ fn Events(EventsProps { opened: Same(opened) }: &EventsProps) -> Html {
             dom::reveal(".log-events [aria-pressed=true]".to_owned(), false);
         }
     });
-    let faulty = opened.audit.finding.as_ref().map(|finding| finding.event);
+    let faulty = opened.focus().map(|finding| finding.event);
     let row = |event: &usize| {
         let (what, fields) = (log.describe(*event), log.fields(*event));
         let onclick = choose(Selection { chosen: Some(*event), ..selection.clone() }.within(Scope::Past, opened));
         html! {
             <li key={*event}>
                 <button type="button" aria-pressed={(selection.chosen == Some(*event)).to_string()} {onclick}>
-                    <span>{ what }if faulty == Some(*event) { { " " }<b>{ words::BREAKS }</b> }</span>
+                    <span>{ what }if faulty == Some(*event) { { " " }<b>{ words::mark(&opened.report) }</b> }</span>
                     <small><i>{ words::place(opened, *event) }</i>{ " " }{ fields }</small>
                 </button>
             </li>

@@ -194,6 +194,41 @@ export type Linearizability = { operations: number; notes?: string[] } & (
   | { linearizable: null; witness: { unsettled: string } }
 );
 
+/** A line of a message log. */
+export interface LoggedEvent {
+  file: string;
+  line: number;
+  node: string;
+  event: string;
+}
+
+/** An event that breaks a rule of Raft, and the earlier events that show it. */
+export interface AuditFinding {
+  rule: string;
+  sentence: string;
+  at: LoggedEvent;
+  evidence: LoggedEvent[];
+  scenario: string;
+}
+
+/** The report on a message log. See docs/histories.md. */
+export interface AuditReport {
+  is_raft: boolean;
+  events: number;
+  nodes: string[];
+  /** The first mistake that the log proves. */
+  finding: AuditFinding | null;
+  /** Mistakes that rest on a guess. */
+  suspicions: (AuditFinding & { guess: string; remedy: string })[];
+  /** If the commits stop: the last commit, and what has repeated since. */
+  stall: { sentence: string; at: LoggedEvent | null }[];
+  checked: string[];
+  unchecked: string[];
+  /** `field_of` is null for the name of a type. */
+  unknown_names: { name: string; field_of: string | null }[];
+  notices: string[];
+}
+
 /** All protocols. */
 export interface Catalogue {
   protocols: {

@@ -1,4 +1,4 @@
-//! Audits the message logs of raft-rs under loss, duplicates, partitions and restarts. The audit must find nothing.
+//! Audits the message logs of raft-rs under loss, duplicates, partitions and restarts. The audit must find and suspect nothing.
 //!
 //! With a seed as its argument, it prints the log of that run instead.
 
@@ -34,8 +34,9 @@ fn main() -> ExitCode {
         let mut reader = Reader::default();
         reader.read(&format!("seed {seed}"), run(seed).as_bytes()).expect("a log");
         let log = reader.finish().expect("a log with messages");
-        let audit = log.audit();
-        if let Some(finding) = audit.finding {
+        let report = log.report();
+        let (audit, suspicions) = (report.audit, report.suspicions);
+        if let Some(finding) = audit.finding.as_ref().or(suspicions.first().map(|suspicion| &suspicion.finding)) {
             println!("{}: {}", log.location(finding.event), finding.sentence);
             return ExitCode::FAILURE;
         }

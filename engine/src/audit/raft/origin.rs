@@ -104,7 +104,8 @@ fn by_inference(stretch: &Stretch<'_>, past: &Past, survey: &Survey, reading: Re
         let is_down = &mut is_down[usize::from(line.node)];
         *is_down = line.kind == Kind::Crash || *is_down && line.kind != Kind::Restart;
         let has_arrived = proof == Proof::Living || !is_strict && stretch.is_paired(line);
-        let is_only_life = is_alone && life == 0 && !*is_down;
+        let seems_alone = !is_strict && survey.has_starts && !survey.has_signs[usize::from(line.node)];
+        let is_only_life = (is_alone || seems_alone) && life == 0 && !*is_down;
         let own_if = |is_own: bool| if is_own { Origin::Own } else { Origin::Open };
         let origin = match (line.kind, log.message(event).filter(|message| message.class.is_raft())) {
             (Kind::Commit, _) => {

@@ -1,9 +1,10 @@
-//! Looks for signs that a run has preceded the first one of a log, as when a test is cut out of a longer output.
+//! Looks for signs that nodes of an earlier run still print. The log may lack that run, as when a test is cut out of a longer
+//! output.
 
 use super::stretch::Stretch;
 use super::survey::Survey;
 use crate::audit::message::{Class, Message};
-use crate::audit::{Detail, Gap, Kind};
+use crate::audit::{Detail, Gap, Kind, Line};
 use std::collections::BTreeSet;
 
 /// What the lines of a node have shown so far.
@@ -20,8 +21,8 @@ struct Node {
     commit: Option<i64>,
 }
 
-/// Returns whether the stretch has a line that the nodes of its own run are unlikely to print.
-pub(super) fn show_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> bool {
+/// Returns, for each node, whether it has a line that the node of this run is unlikely to print.
+pub(super) fn of_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> Vec<bool> {
     let log = stretch.log;
     let requests = stretch.messages().filter(|(_, line, own)| line.kind == Kind::Send && own.class.is_binding());
     let paired = requests.clone().filter(|(_, line, _)| stretch.is_paired(line));
@@ -32,14 +33,14 @@ pub(super) fn show_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> bool {
     let (mut nodes, mut candidacies, mut leaders) =
         (vec![Node::default(); log.nodes.len()], BTreeSet::new(), BTreeSet::new());
     let mut is_damaged = false;
-    stretch.lines().any(|(event, line)| {
+    let is_sign = |(event, line): &(usize, &Line)| {
         let node = &mut nodes[usize::from(line.node)];
         is_damaged |= line.gap != Gap::None;
         node.has_started |= line.detail == Detail::FirstStart;
         if survey.is_started[usize::from(line.node)] && !node.has_started {
             return true;
         }
-        let message = log.message(event).filter(|message| message.class.is_raft());
+        let message = log.message(*event).filter(|message| message.class.is_raft());
         if let Some(message) = message.filter(|message| message.class.is_from_leader()) {
             leaders.insert(message.term);
         }
@@ -75,7 +76,10 @@ pub(super) fn show_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> bool {
             }
             _ => false,
         }
-    })
+    };
+    let mut has_sign = vec![false; log.nodes.len()];
+    stretch.lines().filter(is_sign).for_each(|(_, line)| has_sign[usize::from(line.node)] = true);
+    has_sign
 }
 
 /// Returns whether a candidate's last entry is of a term that has had no leader in this run.

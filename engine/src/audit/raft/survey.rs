@@ -15,6 +15,8 @@ pub(super) struct Survey {
     pub horizons: Vec<i64>,
     /// Whether the stretch begins with the empty disks of its nodes.
     pub is_fresh: bool,
+    /// For each node, whether its namesake of an earlier run seems to print.
+    pub has_signs: Vec<bool>,
     /// Whether the log has no earlier run, and no sign of one.
     pub is_first_run: bool,
     /// The term of the first election, and the last index of entries that the nodes had from the start.
@@ -45,6 +47,7 @@ impl Survey {
             terms: Terms::default(),
             horizons: vec![0; nodes],
             is_fresh: false,
+            has_signs: vec![false; nodes],
             is_first_run: false,
             given: given(stretch),
             is_mixed: false,
@@ -86,7 +89,10 @@ impl Survey {
             let is_whole = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
             survey.horizons[node] = if is_whole { 0 } else { late[node] };
         }
-        survey.is_first_run = !past.exists && !signs::show_earlier_run(stretch, &survey);
+        if !stretch.has_lives() {
+            survey.has_signs = signs::of_earlier_run(stretch, &survey);
+        }
+        survey.is_first_run = !past.exists && !survey.has_signs.contains(&true);
         let may_follow_run = may_follow_run || !survey.is_first_run && !stretch.has_lives();
         survey.is_mixed = survey.has_starts && survey.is_fresh && may_follow_run && has_foreign_calls(stretch)
             || stretch.is_guessed && !stretch.is_chronological;
