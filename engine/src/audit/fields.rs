@@ -105,7 +105,15 @@ pub(super) fn short(text: &str) -> impl Iterator<Item = char> {
 /// Returns the type, and then the name and the short value of each field.
 pub(super) fn text(type_name: &str, members: &[Member<'_>]) -> Box<str> {
     let mut text = String::with_capacity(160);
-    let mut add = |part: &str| text.extend(short(part).chain([SEPARATOR]));
+    let mut add = |part: &str| {
+        let is_short = part.len() <= MOST_LETTERS && part.bytes().all(|byte| (b' '..=b'~').contains(&byte));
+        if is_short {
+            text.push_str(part)
+        } else {
+            text.extend(short(part))
+        }
+        text.push(SEPARATOR);
+    };
     add(type_name);
     for is_term in [true, false] {
         for (name, value) in members.iter().filter(|(name, _)| spells(name, "term") == is_term).take(MOST_FIELDS) {

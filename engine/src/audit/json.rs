@@ -92,8 +92,15 @@ fn letters(name: &str) -> impl Iterator<Item = u8> {
 }
 
 /// Returns whether `key` is a spelling of `name`, which is plain.
+#[inline]
 pub(super) fn spells(key: &str, name: &str) -> bool {
-    if key.len() > name.len() { letters(key).eq(name.bytes()) } else { key.eq_ignore_ascii_case(name) }
+    // Most keys differ in their first letter.
+    let differs = |(own, other): (u8, u8)| own.is_ascii_alphabetic() && own.to_ascii_lowercase() != other;
+    key.len() >= name.len() && !key.bytes().zip(name.bytes()).next().is_some_and(differs) && has_letters(key, name)
+}
+
+fn has_letters(key: &str, name: &str) -> bool {
+    key.eq_ignore_ascii_case(name) || key.len() > name.len() && letters(key).eq(name.bytes())
 }
 
 /// Returns the member with the first of these plain names that `object` has.

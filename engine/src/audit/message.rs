@@ -4,6 +4,7 @@ use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, plain};
 use super::names::{Field, Names, UnknownName};
 use crate::properties::local_rules::raft::EntryId;
+use smallvec::SmallVec;
 
 /// The maximum number of unknown names in a report.
 const MOST_UNKNOWN: usize = 24;
@@ -88,9 +89,9 @@ pub(super) struct Message {
     /// The number of entries.
     pub entries: Option<u32>,
     /// For each term among the entries: the number of entries up to its last one, and the term. Empty if the terms are unknown.
-    pub entry_terms: Box<[(u32, i64)]>,
+    pub entry_terms: SmallVec<[(u32, i64); 1]>,
     /// A hash of each entry's command. Empty if the commands are unknown.
-    pub commands: Box<[u32]>,
+    pub commands: SmallVec<[u32; 4]>,
 }
 
 impl Message {
@@ -148,8 +149,8 @@ impl Message {
             log_term: fields.number(log_term).or(fields.number(Field::LogTerm)).map(|term| term.max(0)),
             commit,
             entries: None,
-            entry_terms: Box::default(),
-            commands: Box::default(),
+            entry_terms: SmallVec::new(),
+            commands: SmallVec::new(),
         };
         if let Some(entries) = entries.filter(|_| class == Class::Append) {
             let in_entries = message.read_entries(entries, names);
@@ -174,7 +175,7 @@ impl Message {
         };
         self.entries = Some(list.len() as u32);
         self.changes_members = list.iter().any(fields::names_members);
-        let (mut terms, mut commands) = (Vec::<(u32, i64)>::new(), Vec::with_capacity(list.len()));
+        let (mut terms, mut commands) = (SmallVec::new(), SmallVec::with_capacity(list.len()));
         for (nth, entry) in (1..).zip(list) {
             let fields = Fields::new(entry.object().unwrap_or_default(), names);
             let Some(term) = fields.number(Field::Term) else { return fields.unknown };
@@ -184,13 +185,15 @@ impl Message {
                 self.entries = None;
                 return Vec::new();
             }
-            terms.pop_if(|(_, last)| *last == term);
-            terms.push((nth, term));
+            match terms.last_mut() {
+                Some((last, own)) if *own == term => *last = nth,
+                _ => terms.push((nth, term)),
+            }
             commands.extend(fields.get(Field::Command).map(|command| command.fingerprint(0) as u32));
         }
-        self.entry_terms = terms.as_slice().into();
+        self.entry_terms = terms;
         if commands.len() == list.len() {
-            self.commands = commands.into();
+            self.commands = commands;
         }
         Vec::new()
     }

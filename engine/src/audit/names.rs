@@ -39,7 +39,7 @@ const FIELDS: [(Field, &[&str]); 18] = [
     (Field::Success, &["success"]),
     (Field::Error, &[]),
     (Field::MatchIndex, &["matchindex"]),
-    (Field::LastIncludedIndex, &["lastincludedindex", "lastincludedlogindex", "snapshotindex"]),
+    (Field::LastIncludedIndex, &["lastincludedindex", "lastincludedlogindex", "lastincludeindex", "snapshotindex"]),
     (Field::Command, &["command", "cmd", "op", "operation"]),
     (Field::Sender, &["leaderid", "leader", "candidateid", "candidate"]),
     (Field::Reject, &["reject"]),

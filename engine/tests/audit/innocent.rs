@@ -208,3 +208,33 @@ fn a_reply_with_a_match_index_has_the_term_from_before_its_request() {
     let reply = with(appended(1, true), "MatchIndex", json!(1));
     Script::led(3).elect(0, 2, (0, 0), &[1]).call(0, 2, append(2, (0, 0), &[2], 0), reply).commit(0, 1).is_innocent();
 }
+
+#[test]
+fn a_refusal_repeats_the_term_of_its_request() {
+    let moved_on = Script::led(3).elect(2, 3, (0, 0), &[1]);
+    moved_on.call(0, 1, append(1, (0, 0), &[], 0), appended(1, false)).is_innocent();
+}
+
+#[test]
+fn an_unknown_field_reports_entries_whose_own_reply_was_lost() {
+    let named = |message, name, call: u8| with(message, name, json!(call));
+    let entries = named(append(1, (0, 0), &[1, 1], 0), "msg_id", 1);
+    let lost = Script::led(3).pass(0, 1, entries).send(1, 0, named(appended(1, true), "in_reply_to", 1));
+    let (heartbeat, reply) =
+        (named(append(1, (0, 0), &[], 0), "msg_id", 2), named(appended(1, true), "in_reply_to", 2));
+    lost.clone().call(0, 1, heartbeat.clone(), with(reply.clone(), "NextIndex", json!(3))).commit(0, 2).is_innocent();
+    assert_eq!(broken(&[&lost.call(0, 1, heartbeat, reply).commit(0, 2).text()]), Some("Commits have a majority"));
+}
+
+#[test]
+fn the_nodes_start_with_an_entry_from_bootstrapping() {
+    for (term, first) in [(1, (0, 1)), (1, (1, 1)), (2, (1, 1)), (2, (1, 3))] {
+        let started = (0..3).fold(Script { nodes: 3, ..Script::default() }, |script, node| script.local("start", node));
+        let elected = started.commit(0, first.1).elect(0, term, first, &[1, 2]);
+        let run =
+            elected.call(0, 1, append(term, first, &[term], first.1), appended(term, true)).commit(0, first.1 + 1);
+        run.is_innocent();
+        let audit = read(&[&format!("=== RUN   TestA\n{}", run.text()).repeat(2)]).unwrap().audit();
+        assert_eq!((audit.finding, audit.unchecked), (None, Vec::new()), "{first:?}");
+    }
+}

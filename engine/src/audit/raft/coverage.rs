@@ -90,9 +90,11 @@ impl Coverage {
 
     fn obstacles(&self, log: &Log) -> [(Option<usize>, &'static [Rule], &'static str); 13] {
         let lacks_field = |event: &usize| log.message(*event).is_some_and(Message::lacks_fields);
-        // A field that every message lacks has a sentence of its own.
+        // A field that every RequestVote or AppendEntries lacks has a sentence of its own.
         let is_whole = |class| log.messages.iter().any(|message| message.class == class && !message.lacks_fields());
-        let classes = Vec::from_iter([Class::Vote, Class::Append].into_iter().filter(|class| is_whole(*class)));
+        let classes = Vec::from_iter(
+            [Class::Vote, Class::Append].into_iter().filter(|class| is_whole(*class)).chain([Class::Snapshot]),
+        );
         let is_of_those = |event: &usize| log.message(*event).is_some_and(|own| classes.contains(&own.class));
         [
             (self.lost_disk, RULES, "A node loses its disk, and Raft's rules assume stable storage."),
@@ -111,7 +113,7 @@ impl Coverage {
             (
                 (0..log.len()).filter(is_of_those).find(lacks_field),
                 &[UP_TO_DATE, MATCH, STAY, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
-                "A request lacks a field that others have; print all fields, also those that are 0.",
+                "A request lacks a field; print all fields under the paper's names, also those that are 0.",
             ),
             (self.overflow, REPLIES, "Too many requests have no reply; log each reply, with its call."),
             (self.begins_late, COMPLETE, "The log lacks the node's past; log each run from the start of its nodes."),

@@ -136,7 +136,10 @@ impl<'a> Auditor<'a> {
             return Ok(());
         };
         let TermProof { term: earlier, event } = oldest.reached;
-        self.judge(RaftAct::ActsInTerm { term: highest, obeys, earlier }, &[event, oldest.event])?;
+        // A refusal may repeat the term of its request, or name that of a conflicting entry.
+        if obeys || requests.iter().all(|request| request.message.term < reply.term) {
+            self.judge(RaftAct::ActsInTerm { term: highest, obeys, earlier }, &[event, oldest.event])?;
+        }
         self.reach(term.max(reply.term));
         if obeys && let Some(refusal) = self.node().refusal.take() {
             return Err(refusal);

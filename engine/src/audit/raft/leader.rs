@@ -148,7 +148,16 @@ impl Auditor<'_> {
             && let Some(request) = self.log.message(event)
         {
             if request.class.is_binding() && request.class != Class::Heartbeat {
-                self.credit(reply, request.term, named(Reach { index: request.end(), request: Some(event) }));
+                let mut reach = Reach { index: request.end(), request: Some(event) };
+                // An unknown field may tell the leader what the node has accepted in other calls.
+                if reply.has_unknown_fields {
+                    let peer = *self.survey.terms.of(self.me, request.term).peer(reply.from);
+                    let is_seen = self.stretch.is_chronological && self.survey.is_logged[sender];
+                    let is_whole =
+                        is_seen && request.term > self.nodes[sender].blind_until && self.damaged_until.is_none();
+                    reach = reach.max(if is_whole { peer.accepted } else { peer.sent });
+                }
+                self.credit(reply, request.term, named(reach));
             }
             return;
         }

@@ -84,10 +84,9 @@ impl Survey {
             true => survey.trusts_starts(stretch, past, &is_active),
             false => survey.begins_with_first_election(stretch),
         };
-        let late = horizons(stretch);
-        for node in 0..nodes {
+        for (node, horizon) in horizons(stretch).into_iter().enumerate() {
             let is_whole = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
-            survey.horizons[node] = if is_whole { 0 } else { late[node] };
+            survey.horizons[node] = if is_whole { 0 } else { horizon };
         }
         if !stretch.has_lives() {
             survey.has_signs = signs::of_earlier_run(stretch, &survey);
