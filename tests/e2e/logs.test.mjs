@@ -66,7 +66,9 @@ const example = readFileSync(new URL("../../presentation/logs/raft-two-votes.log
 test("a suspicion names its guess, and a log whose commits stop gets the facts", async () => {
   const page = await open(stage, { address: "?page=logs" });
   await headline(page, /^Broken rule/);
-  await openLogs(page, { "a.log": example.replaceAll('start"', 'other"').replaceAll("crash", "other") });
+  // Without starts, a killed node may have printed the second vote, which reaches no node.
+  const untilTheVote = example.split("\n").slice(0, 27).join("\n");
+  await openLogs(page, { "a.log": untilTheVote.replaceAll('start"', 'other"').replaceAll("crash", "other") });
   await headline(page, /^Suspicion: One vote per term/);
   await says(page.locator(".message-log .lead"), /This assumes.*To settle it/);
   await says(rows(page).last(), /may break the rule/);

@@ -47,7 +47,8 @@ fn a_log_that_allows_too_few_checks_is_inconclusive() {
 fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
     let without_starts =
         std::fs::read_to_string(example()).unwrap().replace("start\"", "other\"").replace("crash", "other");
-    let log = file("no-starts.log", without_starts);
+    // The second vote reaches no node, so a killed node may have printed it.
+    let log = file("no-starts.log", String::from_iter(without_starts.split_inclusive('\n').take(27)));
     let (code, report, _) = outcome(&["audit", &log]);
     assert!(code == 0 && report.contains("line 27: the rule “One vote per term” may be broken."), "{report}");
     assert!(report.starts_with("No proof") && report.contains("This assumes") && report.contains("To settle it"));

@@ -70,7 +70,10 @@ fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [Copies],
     }
     count_copies(lines, copies);
     let (mut has_started, mut has_pairs) = (BTreeSet::new(), false);
+    // The number of sendings that damaged lines may have held.
+    let mut damaged = 0;
     for line in lines {
+        damaged += usize::from(line.lost);
         if line.detail == Detail::FirstStart {
             has_started.insert(line.node);
         }
@@ -86,7 +89,8 @@ fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [Copies],
             is_old[line.copy as usize] || !has_pairs && is_replication && has_started.contains(&message.from);
         // A receipt that no later sending can explain is a duplicate, or its sending is not in this run.
         if copies.in_flight == 0 && copies.sendings >= copies.receipts && !is_left_over {
-            return false;
+            let Some(rest) = damaged.checked_sub(1) else { return false };
+            damaged = rest;
         }
         has_pairs |= copies.in_flight > 0 && !is_replication;
         (copies.receipts, copies.in_flight) = (copies.receipts - 1, copies.in_flight.saturating_sub(1));

@@ -70,7 +70,7 @@ fn an_append_against_a_mismatch() {
         .send(2, 0, appended(1, true))
         .breaks("Appends match the log", sentence);
 
-    let replaced = replicated().elect(2, 2, (0, 0), &[]).send(2, 0, ask(3, (2, 1))).receive(0, 2, vote(3, true));
+    let replaced = replicated().elect(2, 2, (0, 0), &[]).call(2, 0, ask(3, (2, 1)), vote(3, true));
     let sentence = "Node 1 accepts a message whose previous entry is index 1 of term 2, although its own entry at that index is \
                     of term 1.";
     replaced

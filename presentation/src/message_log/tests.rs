@@ -84,7 +84,9 @@ fn long_names_keep_the_part_that_tells_them_apart() {
 
 #[test]
 fn a_suspicion_opens_at_its_causes_and_accuses_no_node() {
-    let text = EXAMPLE.1.replace("start\"", "other\"").replace("crash", "other");
+    // Without starts, a killed node may have printed the second vote, which reaches no node.
+    let text = String::from_iter(EXAMPLE.1.split_inclusive('\n').take(27));
+    let text = text.replace("start\"", "other\"").replace("crash", "other");
     let opened = Opened::read(vec![("a.log".to_owned(), text.into())]).unwrap();
     let (title, lead) = words::verdict(&opened.report);
     assert!(title == "Suspicion: One vote per term" && lead.contains("To settle it"), "{title}: {lead}");

@@ -167,7 +167,9 @@ impl<'a> Auditor<'a> {
             self.has_fixed_members = false;
             self.coverage.members_change.get_or_insert(event);
         }
-        if line.gap != Gap::None {
+        // In a merged run, an event can precede the line that follows the damage in its file.
+        let passes_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
+        if line.gap != Gap::None || self.damaged_until.is_none() && passes_gap() {
             self.allow_for_damage(line.lost);
         }
         self.follow_life(line);

@@ -8,7 +8,7 @@ use super::survey::Survey;
 use crate::audit::message::{Class, Message};
 use crate::audit::{Gap, Kind, Line};
 use indexmap::IndexMap;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What counting proves about a line.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -61,19 +61,30 @@ pub(super) fn count(stretch: &Stretch<'_>, past: &Past, survey: &Survey, lives: 
     for kinds in passes {
         let mut present_lives = vec![0; stretch.log.nodes.len()];
         // Up to this term, a damaged line may have held a sending.
-        let mut damaged_until = Some(survey.highest_term).filter(|_| survey.has_gaps && !stretch.is_chronological);
-        let mut highest = 0;
+        let mut damaged_until =
+            Some(survey.highest_term).filter(|_| !survey.first_gaps.is_empty() && !stretch.is_chronological);
+        let (mut highest, mut candidacies) = (0, BTreeSet::new());
         for (event, line) in stretch.lines() {
             let place = event - stretch.events.start;
             present_lives[usize::from(line.node)] = lives[place];
             damaged_until = damaged_until.max((line.gap != Gap::None).then_some(highest + 1));
             let Some(message) = stretch.log.message(event).filter(|own| own.class.is_raft()) else { continue };
             highest = highest.max(message.term);
+            if message.class == Class::Vote && stretch.is_paired(line) {
+                candidacies.insert((message.from, message.term));
+            }
             if !kinds.contains(&line.kind) {
                 continue;
             }
             let copies = all.entry(line.copy).or_insert_with(|| {
-                let left_over = past.in_flight.get(&line.copy).copied().unwrap_or(0);
+                // The log may lack the run in which a killed leader has sent further copies.
+                let may_lack_copies = past.highest_index.is_none() && survey.has_signs[usize::from(message.from)];
+                let is_unelected =
+                    message.class.is_from_leader() && !candidacies.contains(&(message.from, message.term));
+                let left_over = match may_lack_copies && is_unelected && survey.is_fresh {
+                    true => u32::MAX,
+                    false => past.in_flight.get(&line.copy).copied().unwrap_or(0),
+                };
                 Copies { left_over, has_left_overs: left_over > 0, ..Copies::default() }
             });
             let life = present_lives[usize::from(message.to)];

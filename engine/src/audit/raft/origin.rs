@@ -93,18 +93,19 @@ fn by_inference(stretch: &Stretch<'_>, past: &Past, survey: &Survey, reading: Re
     }
     // The output of tests may be cut out of a longer one, and killed nodes send long after the next test has begun.
     let is_alone = survey.is_first_run && (!is_strict || survey.has_starts && survey.is_fresh && !log.has_tests);
+    let seems_alone = !is_strict && survey.has_starts && !survey.has_signs.contains(&true);
     let has_own_commits = survey.is_first_run && survey.shows_lives && (survey.is_fresh || !log.has_tests);
     let likely_commits = if is_strict { BTreeSet::new() } else { likely_commits(stretch, &lives) };
-    let mut handlers = Handlers { earlier: past.unanswered.clone(), own: BTreeMap::new() };
+    let mut handlers = Handlers::new(stretch, past, survey);
     let (mut is_down, mut elections) = (vec![false; log.nodes.len()], BTreeSet::new());
-    let knows_elections = survey.is_fresh && stretch.is_chronological && !survey.has_gaps && survey.sends(Class::Vote);
+    let knows_elections =
+        survey.is_fresh && stretch.is_chronological && survey.first_gaps.is_empty() && survey.sends(Class::Vote);
 
     let mut marks = Vec::with_capacity(lives.len());
     for (((event, line), life), proof) in stretch.lines().zip(lives).zip(deliveries.proofs) {
         let is_down = &mut is_down[usize::from(line.node)];
         *is_down = line.kind == Kind::Crash || *is_down && line.kind != Kind::Restart;
         let has_arrived = proof == Proof::Living || !is_strict && stretch.is_paired(line);
-        let seems_alone = !is_strict && survey.has_starts && !survey.has_signs[usize::from(line.node)];
         let is_only_life = (is_alone || seems_alone) && life == 0 && !*is_down;
         let own_if = |is_own: bool| if is_own { Origin::Own } else { Origin::Open };
         let origin = match (line.kind, log.message(event).filter(|message| message.class.is_raft())) {
@@ -180,6 +181,26 @@ struct Handlers {
 }
 
 impl Handlers {
+    fn new(stretch: &Stretch<'_>, past: &Past, survey: &Survey) -> Handlers {
+        // If the log lacks the earlier run, its handlers show as replies that outnumber the requests.
+        let (mut earlier, mut open, mut surplus) = (past.unanswered.clone(), BTreeMap::new(), BTreeMap::new());
+        let is_whole = |line: &Line| survey.first_gaps.get(&line.file).is_none_or(|gap| line.number < *gap);
+        let may_follow_run = survey.is_fresh && (!survey.is_first_run || stretch.log.has_tests);
+        for (_, line, message) in stretch.messages().take_while(|(_, line, _)| may_follow_run && is_whole(line)) {
+            let link = (message.from, message.to);
+            match (line.kind, message.class.is_request()) {
+                (Kind::Receive, true) => stretch::count(&mut open, (message.to, message.from), true),
+                (Kind::Send, false) if open.contains_key(&link) => stretch::count(&mut open, link, false),
+                (Kind::Send, false) => stretch::count(&mut surplus, link, true),
+                _ => {}
+            }
+        }
+        for (link, replies) in surplus {
+            earlier.entry(link).and_modify(|known| *known = replies.max(*known)).or_insert(replies);
+        }
+        Handlers { earlier, own: BTreeMap::new() }
+    }
+
     fn receive(&mut self, is_request: bool, link: (u16, u16)) {
         if is_request && self.earlier.contains_key(&link) {
             stretch::count(&mut self.own, link, true);

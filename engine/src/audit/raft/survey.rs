@@ -7,7 +7,7 @@ use crate::audit::json::UNBOUNDED;
 use crate::audit::message::{Class, Message};
 use crate::audit::{Detail, Gap, Kind};
 use crate::properties::local_rules::raft::EntryId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Survey {
     pub terms: Terms,
@@ -28,7 +28,8 @@ pub(super) struct Survey {
     /// Whether the stretch has a line of the kind `start`, and whether it has one of the kinds `start` or `restart`.
     pub has_starts: bool,
     pub shows_lives: bool,
-    pub has_gaps: bool,
+    /// For each file with damage, the number of the first line that follows a damaged one.
+    pub first_gaps: BTreeMap<u32, u32>,
     /// Whether the program grants or accepts with the term that it had before the request.
     pub has_stale_replies: bool,
     /// For each node, whether the stretch has events of it, and whether it has its start.
@@ -54,7 +55,7 @@ impl Survey {
             members_change: None,
             has_starts: false,
             shows_lives: false,
-            has_gaps: false,
+            first_gaps: BTreeMap::new(),
             has_stale_replies: false,
             is_logged: vec![false; nodes],
             is_started: vec![false; nodes],
@@ -67,18 +68,28 @@ impl Survey {
             survey.is_started[usize::from(line.node)] |= line.detail == Detail::FirstStart;
             survey.has_starts |= line.detail == Detail::FirstStart;
             survey.shows_lives |= line.kind == Kind::Restart;
-            survey.has_gaps |= line.gap != Gap::None;
+            if line.gap != Gap::None {
+                let first = survey.first_gaps.entry(line.file).or_insert(line.number);
+                *first = line.number.min(*first);
+            }
         }
         let mut is_active = vec![false; nodes];
-        for (_, line, _) in
-            stretch.messages().filter(|(_, line, own)| stretch.is_paired(line) && own.class.is_request())
-        {
-            is_active[usize::from(line.node)] = true;
+        for (_, line, message) in stretch.messages() {
+            is_active[usize::from(line.node)] |= stretch.is_paired(line) && message.class.is_request();
+            *(if line.kind == Kind::Send { &mut survey.sent } else { &mut survey.received }) |=
+                1 << message.class as u16;
         }
-        let may_follow_run = (past.exists || stretch.log.has_tests) && !stretch.has_lives();
+        if !stretch.has_lives() {
+            survey.has_signs = signs::of_earlier_run(stretch, &survey);
+        }
+        survey.is_first_run = !past.exists && !survey.has_signs.contains(&true);
+        let may_follow_run = (!survey.is_first_run || stretch.log.has_tests) && !stretch.has_lives();
         // An earlier run may have had more nodes, and its threads can still ask them for votes.
-        let is_member =
-            |node: usize| is_active[node] || survey.is_started[node] || !survey.is_logged[node] && !may_follow_run;
+        let is_member = |node: usize| match may_follow_run {
+            _ if survey.is_started[node] => true,
+            true => is_active[node] && !survey.has_starts,
+            false => is_active[node] || !survey.is_logged[node],
+        };
         survey.read_messages(stretch, &Vec::from_iter((0..nodes).map(is_member)));
         survey.is_fresh = match survey.has_starts {
             true => survey.trusts_starts(stretch, past, &is_active),
@@ -88,13 +99,13 @@ impl Survey {
             let is_whole = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
             survey.horizons[node] = if is_whole { 0 } else { horizon };
         }
-        if !stretch.has_lives() {
-            survey.has_signs = signs::of_earlier_run(stretch, &survey);
-        }
-        survey.is_first_run = !past.exists && !survey.has_signs.contains(&true);
-        let may_follow_run = may_follow_run || !survey.is_first_run && !stretch.has_lives();
-        survey.is_mixed = survey.has_starts && survey.is_fresh && may_follow_run && has_foreign_calls(stretch)
-            || stretch.is_guessed && !stretch.is_chronological;
+        // In one file, a receipt before its sending may also be that of an earlier run's message.
+        let first_file = stretch.log.lines[stretch.events.start].file;
+        let is_disordered = !stretch.is_chronological && stretch.lines().all(|(_, line)| line.file == first_file);
+        let has_strangers = (0..nodes).any(|node| is_active[node] && !survey.is_started[node]);
+        let seems_mixed = || is_disordered || has_strangers || has_foreign_calls(stretch);
+        survey.is_mixed = stretch.is_guessed && !stretch.is_chronological
+            || survey.has_starts && survey.is_fresh && may_follow_run && seems_mixed();
         survey
     }
 
@@ -108,7 +119,6 @@ impl Survey {
         }
         for (event, line, message) in stretch.messages() {
             let latest_request = &mut latest_request[usize::from(line.node)];
-            *(if line.kind == Kind::Send { &mut self.sent } else { &mut self.received }) |= 1 << message.class as u16;
             self.highest_term = self.highest_term.max(message.term);
             if message.changes_members {
                 self.members_change = Some(self.members_change.map_or(message.term, |term| term.min(message.term)));

@@ -6,10 +6,10 @@ mod tester;
 use super::read;
 use consensus_engine::internal::audit::Report;
 use consensus_engine::simulation::Random;
-use node::Mistake::{self, *};
+use node::Mistake::*;
 use tester::Style;
 
-/// The fields that a program may leave out, or give a name that the audit does not know.
+/// The fields that a program may give a name that the audit does not know.
 const FIELDS: [&str; 8] =
     ["LastLogIndex", "LastLogTerm", "VoteGranted", "PrevLogIndex", "PrevLogTerm", "Entries", "LeaderCommit", "Success"];
 
@@ -42,10 +42,10 @@ fn disturb(mut lines: Vec<String>, random: &mut Random) -> Vec<String> {
     lines
 }
 
-/// Returns the style and the disturbed log of a program with `mistake`.
-fn log(seed: u64, mistake: Option<Mistake>) -> (Style, String) {
+/// Returns the style and the disturbed log of a program. Its style is random, apart from `change`.
+fn log(seed: u64, change: impl Fn(Style) -> Style) -> (Style, String) {
     let mut random = Random::stream(seed, 0);
-    let style = Style { mistake, ..Style::random(&mut random) };
+    let style = change(Style::random(&mut random));
     let lines = tester::run(style, random.within(1, 3) as usize, Random::stream(seed, 1));
     (style, disturb(lines, &mut random).join("\n"))
 }
@@ -57,7 +57,7 @@ fn report(text: &str) -> Report {
 fn no_finding(seeds: std::ops::Range<u64>) {
     let (runs, mut suspected) = (seeds.end - seeds.start, 0);
     for seed in seeds {
-        let (style, text) = log(seed, None);
+        let (style, text) = log(seed, |style| style);
         let report = report(&text);
         assert_eq!(report.audit.finding, None, "seed {seed}: {style:?}");
         assert!(report.suspicions.is_empty() || !style.has_identities, "seed {seed}: {:?}", report.suspicions);
@@ -97,13 +97,13 @@ fn each_mistake_is_proven_in_disturbed_logs_with_and_without_identities() {
         (CommitsToLogLength, "Commits are confirmed"),
     ];
     for (mistake, rule) in mistakes {
-        let mut is_proven = [false; 2];
-        let is_found = (0..3000).any(|seed| {
-            let (style, text) = log(seed, Some(mistake));
-            is_proven[usize::from(style.has_identities)] |=
-                report(&text).audit.finding.is_some_and(|own| own.rule == rule);
-            is_proven == [true; 2]
-        });
-        assert!(is_found, "{mistake:?}: {is_proven:?}");
+        let is_proven = |seed: u64, has_identities: bool| {
+            let change =
+                |style| Style { mistake: Some(mistake), has_identities, logs_starts: true, lingers: 60, ..style };
+            report(&log(seed, change).1).audit.finding.is_some_and(|finding| finding.rule == rule)
+        };
+        let seed = (0..3000).find(|seed| is_proven(*seed, true) && is_proven(*seed, false));
+        println!("{mistake:?} is proven in the run of seed {seed:?}.");
+        assert!(seed.is_some(), "{mistake:?}");
     }
 }

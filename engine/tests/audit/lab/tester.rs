@@ -29,6 +29,8 @@ pub struct Style {
     pub longest_delay: u64,
     pub delays: u64,
     pub batch: usize,
+    /// Whether nodes make a snapshot of each entry that they apply.
+    pub compacts: bool,
 }
 
 impl Style {
@@ -46,6 +48,7 @@ impl Style {
             longest_delay: [3, TIMEOUT, 3 * TIMEOUT][pick(3)],
             delays: [1, 5, 20][pick(3)],
             batch: [1, 3, 100][pick(3)],
+            compacts: pick(3) == 0,
         }
     }
 }
@@ -272,6 +275,9 @@ impl Tester {
                     self.lives[life].applied += 1;
                     let Life { name, applied, .. } = self.lives[life];
                     self.print(life, json!({"kind": "commit", "node": name, "index": applied}));
+                }
+                if self.style.compacts {
+                    self.lives[life].node.compact();
                 }
             }
         }
