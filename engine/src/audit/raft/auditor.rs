@@ -170,7 +170,7 @@ impl<'a> Auditor<'a> {
         // In a merged run, an event can precede the line that follows the damage in its file.
         let passes_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
         if line.gap != Gap::None || self.damaged_until.is_none() && passes_gap() {
-            self.allow_for_damage(line.lost);
+            self.allow_for_damage();
         }
         self.follow_life(line);
         if let Some(message) = message.filter(|_| self.mark.origin != Origin::Foreign) {
@@ -224,13 +224,13 @@ impl<'a> Auditor<'a> {
         }
     }
 
-    /// Gives the nodes the permissions that `lost` damaged lines may have held.
-    fn allow_for_damage(&mut self, lost: u8) {
+    /// Gives the nodes the permissions that a damaged line may have held.
+    fn allow_for_damage(&mut self) {
         self.coverage.damage.get_or_insert(self.event);
         let highest = if self.stretch.is_chronological { self.highest_term } else { self.survey.highest_term };
+        self.damaged_until = Some(highest);
         // One line can be the receipt of a sending that the log has. Two lines can be both ends of any message.
-        let earlier = self.damaged_until.replace(highest);
-        let unseen = if lost > 1 || !self.stretch.is_chronological { highest } else { earlier.unwrap_or(0) };
+        let unseen = if self.survey.lost > 1 || !self.stretch.is_chronological { highest } else { 0 };
         (0..self.nodes.len()).for_each(|node| self.blind(node, self.nodes[node].missed_term.max(unseen)));
     }
 

@@ -92,8 +92,12 @@ impl<'a> Auditor<'a> {
         }
         let origins = candidates.requests.iter().map(|request| request.origin);
         let is_of_this_life = |request: &Request<'_>| self.marks.of(request.event).life == self.mark.life;
+        let is_of_this_run = |request: &Request<'_>| match request.origin {
+            Origin::Open => self.stretch.is_paired(&self.log.lines[request.event]),
+            origin => origin == Origin::Own,
+        };
         let is_own = match (self.mark.origin, origins.min()) {
-            (Origin::Own, Some(origin)) => origin != Origin::Foreign,
+            (Origin::Own, Some(_)) => candidates.requests.iter().all(is_of_this_run),
             (Origin::OfRequest, Some(origin)) => {
                 origin == Origin::Own && candidates.requests.iter().all(is_of_this_life)
             }

@@ -64,6 +64,21 @@ impl<'a> Stretch<'a> {
         self.messages().next().is_some_and(|(_, line, _)| line.life != NONE)
     }
 
+    /// Returns whether a file has a request for votes in the first term after other traffic, as if another run began there.
+    pub fn may_hide_runs(&self) -> bool {
+        let asks_first = |own: &Message| own.class.is_election() && own.term <= self.log.conventions.first_term;
+        let mut under_way = BTreeMap::new();
+        for (_, line, _) in self.messages().filter(|(.., message)| !asks_first(message)) {
+            let first = under_way.entry(line.file).or_insert(line.number);
+            *first = line.number.min(*first);
+        }
+        let mut votes = self.messages().filter(|(_, line, own)| line.kind == Kind::Send && own.class == Class::Vote);
+        !self.has_lives()
+            && votes.any(|(_, line, vote)| {
+                asks_first(vote) && under_way.get(&line.file).is_some_and(|first| *first < line.number)
+            })
+    }
+
     /// Splits a run at each event with which another run may begin.
     pub fn split(&self) -> Vec<Stretch<'a>> {
         if self.has_lives() {
@@ -78,7 +93,7 @@ impl<'a> Stretch<'a> {
             let asks_first = |request: &Message| request.class == Class::Vote && request.term <= first_term;
             let may_begin = match line.kind {
                 Kind::Restart => line.detail == Detail::FirstStart && active.contains(&line.node),
-                Kind::Send => !has_starts && is_under_way && message.is_some_and(asks_first),
+                Kind::Send => !has_starts && self.is_chronological && is_under_way && message.is_some_and(asks_first),
                 _ => false,
             };
             if may_begin {
@@ -87,8 +102,8 @@ impl<'a> Stretch<'a> {
                 (active, is_under_way) = (BTreeSet::new(), false);
             }
             // A cluster that has not come further than its first election has not finished a test.
-            let begins_late = event == self.events.start && line.kind != Kind::Send;
-            is_under_way |= message.is_some_and(|request| !asks_first(request)) || begins_late && line.copy != NONE;
+            let is_later = |own: &Message| own.class.is_raft() && (!own.class.is_election() || own.term > first_term);
+            is_under_way |= self.log.message(event).is_some_and(is_later) || line.kind == Kind::Commit;
             if part.is_paired(line) {
                 active.insert(line.node);
             }

@@ -30,6 +30,8 @@ pub(super) struct Survey {
     pub shows_lives: bool,
     /// For each file with damage, the number of the first line that follows a damaged one.
     pub first_gaps: BTreeMap<u32, u32>,
+    /// The number of events that damaged lines may have held.
+    pub lost: usize,
     /// Whether the program grants or accepts with the term that it had before the request.
     pub has_stale_replies: bool,
     /// For each node, whether the stretch has events of it, and whether it has its start.
@@ -56,6 +58,7 @@ impl Survey {
             has_starts: false,
             shows_lives: false,
             first_gaps: BTreeMap::new(),
+            lost: 0,
             has_stale_replies: false,
             is_logged: vec![false; nodes],
             is_started: vec![false; nodes],
@@ -68,6 +71,7 @@ impl Survey {
             survey.is_started[usize::from(line.node)] |= line.detail == Detail::FirstStart;
             survey.has_starts |= line.detail == Detail::FirstStart;
             survey.shows_lives |= line.kind == Kind::Restart;
+            survey.lost += usize::from(line.lost);
             if line.gap != Gap::None {
                 let first = survey.first_gaps.entry(line.file).or_insert(line.number);
                 *first = line.number.min(*first);
@@ -104,7 +108,8 @@ impl Survey {
         let is_disordered = !stretch.is_chronological && stretch.lines().all(|(_, line)| line.file == first_file);
         let has_strangers = (0..nodes).any(|node| is_active[node] && !survey.is_started[node]);
         let seems_mixed = || is_disordered || has_strangers || has_foreign_calls(stretch);
-        survey.is_mixed = stretch.is_guessed && !stretch.is_chronological
+        survey.is_mixed = !stretch.is_chronological
+            && (stretch.is_guessed || !survey.has_starts && stretch.may_hide_runs())
             || survey.has_starts && survey.is_fresh && may_follow_run && seems_mixed();
         survey
     }
