@@ -36,7 +36,7 @@ impl Auditor<'_> {
     /// Judges the last entry of a candidate's log.
     pub(super) fn claim(&mut self, last: EntryId) -> Judgement {
         let least = EntryId { index: last.index - self.log.conventions.vote_excess, ..last };
-        if last.term <= 0 || self.may_have(least) {
+        if last.term <= 0 || self.may_have(least) || self.may_have(last) {
             return Ok(());
         }
         let offered = self.survey.terms.of(self.me, last.term).offered;

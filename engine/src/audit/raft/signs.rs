@@ -32,7 +32,7 @@ pub(super) fn of_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> Vec<bool
         appends.map(|(.., append)| append.end()).max().unwrap_or(0) + log.conventions.commit_line_offset;
     let (mut nodes, mut candidacies, mut leaders) =
         (vec![Node::default(); log.nodes.len()], BTreeSet::new(), BTreeSet::new());
-    let mut is_damaged = false;
+    let (mut elections, mut is_damaged) = (BTreeSet::new(), false);
     let is_sign = |(event, line): &(usize, &Line)| {
         let node = &mut nodes[usize::from(line.node)];
         is_damaged |= line.gap != Gap::None;
@@ -55,11 +55,13 @@ pub(super) fn of_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> Vec<bool
             (Kind::Send, Some(request)) if request.class.is_binding() => {
                 let key = (request.from, request.term);
                 let is_odd = match request.class {
+                    class if class.is_from_leader() && !elections.contains(&request.term) => true,
                     _ if heard.contains(&key) => request.term < node.unheard_term,
                     Class::Vote => request.term > node.term + 1 || has_unknown_entry(request, survey, &leaders),
                     _ => !candidacies.contains(&key),
                 };
                 candidacies.extend((request.class == Class::Vote).then_some(key));
+                elections.extend((request.class == Class::Vote).then_some(request.term));
                 node.term = node.term.max(request.term);
                 node.unheard_term = node.unheard_term.max(if heard.contains(&key) { 0 } else { request.term });
                 is_odd
