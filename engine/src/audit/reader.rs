@@ -30,6 +30,8 @@ pub struct Reader {
     copies: IndexSet<u64>,
     calls: IndexSet<u64>,
     lives: IndexSet<u64>,
+    /// For each message, the number of its copies without an identity. It saves a search among `copies`.
+    plain_copies: Vec<u32>,
     runs: Runs,
     other_lines: usize,
     /// Whether a message in Maelstrom's form was skipped, because its line does not say who printed it.
@@ -313,6 +315,7 @@ impl Reader {
         let Log { messages, unknown_names, .. } = &mut self.log;
         if line.message as usize == messages.len() {
             messages.push(Message::new((from, to), &sent.type_name, &sent.fields, &self.names, unknown_names));
+            self.plain_copies.push(NONE);
         }
         let is_request = messages[line.message as usize].class.is_request();
         let call = match sent.call {
@@ -323,7 +326,11 @@ impl Reader {
         let caller_first = if is_request { ends(from, to) } else { ends(to, from) };
         line.call = call.map_or(NONE, |call| number(&mut self.calls, call.fingerprint(caller_first)));
         line.has_id = sent.id.or(call).is_some();
-        line.copy = number(&mut self.copies, sent.id.or(call).map_or(key, |id| id.fingerprint(key)));
+        let plain = &mut self.plain_copies[line.message as usize];
+        if !line.has_id && *plain == NONE {
+            *plain = number(&mut self.copies, key);
+        }
+        line.copy = sent.id.or(call).map_or(*plain, |id| number(&mut self.copies, id.fingerprint(key)));
         Ok(())
     }
 

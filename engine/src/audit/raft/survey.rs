@@ -2,7 +2,7 @@
 
 use super::signs;
 use super::stretch::{Past, Stretch};
-use super::terms::Terms;
+use super::terms::{Term, Terms};
 use crate::audit::json::UNBOUNDED;
 use crate::audit::message::{Class, Message};
 use crate::audit::{Detail, Gap, Kind};
@@ -173,22 +173,24 @@ impl Survey {
 
     /// Returns whether a stretch without starts has term 1 from its beginning, and the whole election of each leader.
     fn begins_with_first_election(&self, stretch: &Stretch<'_>) -> bool {
-        let paired = stretch.messages().filter(|(_, line, _)| stretch.is_paired(line)).map(|(.., message)| message);
-        let is_first =
-            |request: &Message| request.class.is_request() && request.class.is_election() && request.term <= 1;
-        let (mut leaders, mut all) = (BTreeSet::new(), paired.peekable());
-        let has_asked_all = |leader: &Message| {
-            let peers = self.terms.get(leader.from.into(), leader.term).map_or(&[][..], |record| &record.peers);
-            peers.len() > 1 && peers.iter().all(|peer| peer.is_voter)
+        let mut paired = stretch.messages().filter(|(_, line, _)| stretch.is_paired(line)).peekable();
+        let is_first = |own: &Message| own.class.is_request() && own.class.is_election() && own.term <= 1;
+        let has_asked_all = |event: usize, leader: &Message| {
+            self.terms.get(leader.from.into(), leader.term).is_some_and(|Term { candidacy, peers, .. }| {
+                candidacy.is_some_and(|asked| asked < event)
+                    && peers.len() > 1
+                    && peers.iter().all(|peer| peer.is_voter)
+            })
         };
-        let fits = |message: &Message| match message.class {
+        let mut leaders = BTreeSet::new();
+        let fits = |(event, _, message): (usize, _, &Message)| match message.class {
             Class::Vote => message.log_term.is_none_or(|term| term == 0 || leaders.contains(&term)),
-            class => !class.is_from_leader() || !leaders.insert(message.term) || has_asked_all(message),
+            class => !class.is_from_leader() || !leaders.insert(message.term) || has_asked_all(event, message),
         };
         let mut receipts = stretch.messages().filter(|(_, line, _)| line.kind == Kind::Receive);
         !stretch.is_guessed
-            && all.peek().is_some_and(|first| is_first(first))
-            && all.all(fits)
+            && paired.peek().is_some_and(|(.., first)| is_first(first))
+            && paired.all(fits)
             && receipts.all(|(_, line, _)| stretch.is_paired(line) || self.sent == 0)
     }
 
