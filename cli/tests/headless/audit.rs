@@ -63,7 +63,7 @@ fn a_log_whose_commits_stop_gets_the_facts() {
     let (code, report, _) = outcome(&["audit", &log]);
     assert!(code == 0 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
     let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
-    assert_eq!(report["stall"][1]["at"]["line"], 4);
+    assert_eq!(report["stall"][1]["at"]["line"], 5);
 }
 
 #[test]

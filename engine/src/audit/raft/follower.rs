@@ -84,11 +84,12 @@ impl<'a> Auditor<'a> {
         // A refusal has the node's own term, which can be later than that of its request.
         let is_early_refusal = reply.agrees != Some(true) && unknown_until > 0 && reply.term <= unknown_until + 1;
         let may_lack_requests = !candidates.are_named && (!is_matched || is_early_refusal);
-        if reply.agrees != Some(false) {
+        // A refusal that a stopped node may have printed does not show that this node has refused.
+        if reply.agrees != Some(false) || self.mark.origin == Origin::Open && !candidates.are_named {
             candidates.requests.iter().for_each(|request| self.may_accept(request));
-            if candidates.requests.is_empty() && self.mark.origin != Origin::Foreign {
-                self.blind(self.me, self.nodes[self.me].heard_term);
-            }
+        }
+        if reply.agrees != Some(false) && candidates.requests.is_empty() && self.mark.origin != Origin::Foreign {
+            self.blind(self.me, self.nodes[self.me].heard_term);
         }
         let origins = candidates.requests.iter().map(|request| request.origin);
         let is_of_this_life = |request: &Request<'_>| self.marks.of(request.event).life == self.mark.life;

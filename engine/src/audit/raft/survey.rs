@@ -238,8 +238,14 @@ fn horizons(stretch: &Stretch<'_>) -> Vec<i64> {
             continue;
         }
         if line.kind == Kind::Send && horizons[node] == UNBOUNDED {
-            // A node is no candidate when it restarts, so it has entered this term since.
-            horizons[node] = highest.max(message.term - i64::from(asks && has_restarted[node])).max(1);
+            let term = match message.class.is_request() {
+                // A node is no candidate when it restarts, so it has entered this term since.
+                true if asks && has_restarted[node] => message.term - 1,
+                // A thread can print a request after its node has moved on.
+                true => message.term + 1,
+                false => message.term,
+            };
+            horizons[node] = highest.max(term).max(1);
         }
         highest = highest.max(message.term);
         if !elections.contains(&message.term) {
