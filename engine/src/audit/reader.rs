@@ -34,8 +34,8 @@ pub struct Reader {
     plain_copies: Vec<u32>,
     runs: Runs,
     other_lines: usize,
-    /// Whether a message in Maelstrom's form was skipped, because its line does not say who printed it.
-    has_bare_envelopes: bool,
+    /// Whether a message was skipped, because its line does not say who printed it.
+    lacks_kinds: bool,
     file: File,
 }
 
@@ -94,13 +94,13 @@ impl Reader {
 
     /// Puts the events of all files into order. An error is one sentence.
     pub fn finish(self) -> Result<Log, String> {
-        let Reader { mut log, messages, copies, calls, runs, other_lines, has_bare_envelopes, .. } = self;
+        let Reader { mut log, messages, copies, calls, runs, other_lines, lacks_kinds, .. } = self;
         (log.copies, log.calls) = (copies.len(), calls.len());
         drop((messages, copies, calls));
         if log.messages.is_empty() {
             let example = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote","fields":{"term":1}}"#;
             let name = if let [file] = &log.files[..] { file } else { "the log" };
-            return Err(if has_bare_envelopes {
+            return Err(if lacks_kinds {
                 format!(
                     r#"{name} does not say whether a message is sent or received; add "kind":"send" or "kind":"receive""#
                 )
@@ -226,7 +226,13 @@ impl Reader {
                 if let Some(gap) = gap.take_if(|_| record::records(&object, "").is_some()) {
                     self.file.damage.add(self.file.line, gap, false);
                 }
-                found |= self.object(&object, &text[rest..start], time)?;
+                let is_read = self.object(&object, &text[rest..start], time)?;
+                let lacks_kind = !is_read && record::lacks_kind(&object);
+                if lacks_kind {
+                    self.file.damage.add(self.file.line, Gap::Message, false);
+                }
+                self.lacks_kinds |= lacks_kind;
+                found |= is_read || lacks_kind;
                 rest = start + values.byte_offset();
                 next = rest;
             }
@@ -241,7 +247,6 @@ impl Reader {
     fn object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, String> {
         let time = record::time(object).unwrap_or(time);
         let Some(mut records) = record::records(object, before) else {
-            self.has_bare_envelopes |= record::is_envelope(object);
             // A logging library or a container has wrapped the line.
             return object.iter().try_fold(false, |found, (_, value)| Ok(self.wrapped(value, time)? || found));
         };

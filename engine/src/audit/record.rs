@@ -114,8 +114,14 @@ pub(super) fn records<'a>(line: &'a [Member<'a>], before: &str) -> Option<Record
 }
 
 /// Returns whether `line` has the form of Maelstrom's messages.
-pub(super) fn is_envelope(line: &[Member<'_>]) -> bool {
+fn is_envelope(line: &[Member<'_>]) -> bool {
     ["src", "dest", "body"].iter().all(|name| field(line, &[name]).is_some())
+}
+
+/// Returns whether `line` is a message, but does not say whether that is sent or received.
+pub(super) fn lacks_kind(line: &[Member<'_>]) -> bool {
+    let has_message = is_envelope(line) || ["from", "to", "fields"].iter().all(|name| field(line, &[name]).is_some());
+    has_message && field(line, &["kind", "event"]).and_then(Json::text).is_none_or(str::is_empty)
 }
 
 /// Returns the kind of event that a text such as "Received" or "Sending" announces.

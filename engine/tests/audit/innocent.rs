@@ -109,6 +109,9 @@ fn a_damaged_line_may_be_the_missing_reply() {
     let more = whole.call(0, 1, append(1, (1, 1), &[1], 1), appended(1, true)).commit(0, 2);
     for damaged in 0..more.lines.len() {
         let mut script = more.clone();
+        let mut without_kind = more.clone();
+        without_kind.lines[damaged].1 = more.lines[damaged].1.replace(r#""kind":"receive","#, "");
+        assert_eq!(broken(&[&without_kind.text()]), None, "line {damaged}");
         let line = &mut script.lines[damaged].1;
         line.truncate(line.len() - 2);
         assert_eq!(broken(&[&script.text()]), None, "line {damaged}");
