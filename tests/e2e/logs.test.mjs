@@ -88,7 +88,7 @@ test("unknown names get a form, which works with the keyboard, and JavaScript ma
   assert.equal(await form.count(), 0);
   const log = example.replaceAll("VoteGranted", "<b>Voted");
   await openLogs(page, { "a.log": log });
-  await headline(page, /^No broken rule/);
+  await headline(page, /^Broken rule: One leader per term/);
   const menu = form.getByRole("combobox", { name: /^<b>Voted a field of RequestVoteReply/ });
   await menu.selectOption("voteGranted");
   await assertAccessible(page);
@@ -104,7 +104,7 @@ test("unknown names get a form, which works with the keyboard, and JavaScript ma
     return [undefined, { names: { "<b>Voted": "voteGranted" } }, { names: "Voted" }].map((options) => {
       try {
         const { finding, unknown_names } = audit(log, options);
-        return finding?.rule ?? unknown_names[0].name;
+        return unknown_names[0]?.name ?? finding.rule;
       } catch (error) {
         return error.message;
       }

@@ -97,11 +97,11 @@ fn a_suspicion_opens_at_its_causes_and_accuses_no_node() {
 fn a_name_keeps_its_place_in_the_form_once_it_has_a_meaning() {
     let opened = Opened::read(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Voted").into())]).unwrap();
     let [(voted, None)] = &opened.names[..] else { panic!("{:?}", opened.names) };
-    assert!(opened.focus().is_none() && voted.name == "Voted");
+    assert_eq!((opened.focus().unwrap().rule, &*voted.name), ("One leader per term", "Voted"));
     let renamed = opened.renamed(vec![(voted.clone(), Some("voteGranted"))]).unwrap();
     assert_eq!(
         (words::verdict(&renamed.report).0.as_str(), renamed.names.len()),
         ("Broken rule: One vote per term", 1)
     );
-    assert!(renamed.renamed(vec![(voted.clone(), None)]).unwrap().focus().is_none());
+    assert_eq!(renamed.renamed(vec![(voted.clone(), None)]).unwrap().focus(), opened.focus());
 }
