@@ -17,7 +17,8 @@ fn a_thread_logs_a_request_after_its_node_has_moved_on() {
 #[test]
 fn handlers_reply_in_another_order() {
     let both = Script::led(3).pass(0, 1, append(1, (1, 1), &[1], 0)).pass(0, 1, append(1, (0, 0), &[1], 0));
-    both.pass(1, 0, appended(1, true)).pass(1, 0, appended(1, false)).elect(2, 2, (1, 1), &[1]).is_innocent();
+    let answered = both.pass(1, 0, appended(1, true)).pass(1, 0, appended(1, false));
+    answered.call(0, 2, append(1, (0, 0), &[1], 0), appended(1, true)).elect(2, 2, (1, 1), &[1]).is_innocent();
     let old = Script::led(3).pass(0, 1, append(1, (0, 0), &[], 0));
     old.elect(2, 2, (0, 0), &[1]).pass(1, 0, appended(1, true)).is_innocent();
 }
@@ -108,6 +109,9 @@ fn a_damaged_line_may_be_the_missing_reply() {
     let more = whole.call(0, 1, append(1, (1, 1), &[1], 1), appended(1, true)).commit(0, 2);
     for damaged in 0..more.lines.len() {
         let mut script = more.clone();
+        let mut without_kind = more.clone();
+        without_kind.lines[damaged].1 = more.lines[damaged].1.replace(r#""kind":"receive","#, "");
+        assert_eq!(broken(&[&without_kind.text()]), None, "line {damaged}");
         let line = &mut script.lines[damaged].1;
         line.truncate(line.len() - 2);
         assert_eq!(broken(&[&script.text()]), None, "line {damaged}");
@@ -118,8 +122,8 @@ fn a_damaged_line_may_be_the_missing_reply() {
 fn another_run_begins_with_term_1_again() {
     let run = Script::led(3).elect(1, 2, (0, 0), &[0, 2]).text();
     let without_starts: String = run.split_inclusive('\n').skip(3).collect();
-    let joined = read(&[&without_starts.repeat(2)]).unwrap().audit();
-    assert!(joined.finding.is_some() && joined.unchecked[0].starts_with("This result assumes one cluster"));
+    let joined = read(&[&without_starts.repeat(2)]).unwrap().report();
+    assert!(joined.audit.finding.is_none() && joined.suspicions[0].guess.contains("one cluster"), "{joined:?}");
     assert_eq!(broken(&[&run.repeat(2)]), None);
     assert_eq!(broken(&[&without_starts, &without_starts]), None);
     for heading in ["=== RUN   TestElection", "Test: one client (4A) ...", r#"{"Output":"=== RUN   TestA\n"}"#] {
@@ -206,4 +210,34 @@ fn a_vote_and_a_pre_vote_are_pending_at_once() {
 fn a_reply_with_a_match_index_has_the_term_from_before_its_request() {
     let reply = with(appended(1, true), "MatchIndex", json!(1));
     Script::led(3).elect(0, 2, (0, 0), &[1]).call(0, 2, append(2, (0, 0), &[2], 0), reply).commit(0, 1).is_innocent();
+}
+
+#[test]
+fn a_refusal_repeats_the_term_of_its_request() {
+    let moved_on = Script::led(3).elect(2, 3, (0, 0), &[1]);
+    moved_on.call(0, 1, append(1, (0, 0), &[], 0), appended(1, false)).is_innocent();
+}
+
+#[test]
+fn an_unknown_field_reports_entries_whose_own_reply_was_lost() {
+    let named = |message, name, call: u8| with(message, name, json!(call));
+    let entries = named(append(1, (0, 0), &[1, 1], 0), "msg_id", 1);
+    let lost = Script::led(3).pass(0, 1, entries).send(1, 0, named(appended(1, true), "in_reply_to", 1));
+    let (heartbeat, reply) =
+        (named(append(1, (0, 0), &[], 0), "msg_id", 2), named(appended(1, true), "in_reply_to", 2));
+    lost.clone().call(0, 1, heartbeat.clone(), with(reply.clone(), "NextIndex", json!(3))).commit(0, 2).is_innocent();
+    assert_eq!(broken(&[&lost.call(0, 1, heartbeat, reply).commit(0, 2).text()]), Some("Commits have a majority"));
+}
+
+#[test]
+fn the_nodes_start_with_an_entry_from_bootstrapping() {
+    for (term, first) in [(1, (0, 1)), (1, (1, 1)), (2, (1, 1)), (2, (1, 3))] {
+        let started = (0..3).fold(Script { nodes: 3, ..Script::default() }, |script, node| script.local("start", node));
+        let elected = started.commit(0, first.1).elect(0, term, first, &[1, 2]);
+        let run =
+            elected.call(0, 1, append(term, first, &[term], first.1), appended(term, true)).commit(0, first.1 + 1);
+        run.is_innocent();
+        let audit = read(&[&format!("=== RUN   TestA\n{}", run.text()).repeat(2)]).unwrap().audit();
+        assert_eq!((audit.finding, audit.unchecked), (None, Vec::new()), "{first:?}");
+    }
 }
