@@ -1,4 +1,4 @@
-// The adversary alone, without fixed runs and searches: it finds mistakes for which no run was written, and accuses no
+// The adversary alone, without fixed runs: it finds mistakes for which no run was written, and accuses no
 // program of what its task does not demand.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
@@ -8,10 +8,10 @@ import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 
 const STUDENTS = new URL("students/", import.meta.url);
 
-/** Returns a shipped exercise with only its random runs. `changes` replace fields of `random`. */
+/** Returns a shipped exercise without its fixed runs. `changes` replace fields of `random`. */
 function randomRuns(id, changes = {}) {
   const exercise = JSON.parse(exerciseFile(`${id}.json`));
-  return { ...exercise, runs: [], searches: [], random: { ...exercise.random, ...changes } };
+  return { ...exercise, runs: [], random: { ...exercise.random, ...changes } };
 }
 
 const mistake = (id, start) => wrongSolution(id, MISTAKES[id].find(({ name }) => name.startsWith(start)));
@@ -36,25 +36,27 @@ test("a long absence comes only if the exercise allows it", () => {
 test("the cluster has only the sizes that the exercise allows", () => {
   const code = solution("election").replace("ctx.majority", "2");
   assert.equal(verdictOf(code, { exercise: randomRuns("election", { seeds: 5 }) }).property, "Leaders have a majority");
-  const { passed, sentence } = verdictOf(code, { exercise: randomRuns("election", { seeds: 5, nodes: [3, 3], down: 1 }) });
+  const small = randomRuns("election", { seeds: 5, nodes: [3, 3], down: 1 });
+  const { passed, sentence } = verdictOf(code, { exercise: { ...small, searches: small.searches.slice(0, 1) } });
   assert.ok(passed, sentence);
 });
 
 test("no node crashes unless the exercise names that fault", () => {
   const code = mistake("election", "forgets its vote");
-  const { passed, sentence } = verdictOf(code, { exercise: randomRuns("election", { seeds: 15, faults: ["pause", "drop"] }) });
+  const exercise = randomRuns("election", { seeds: 15, faults: ["pause", "drop"] });
+  const { passed, sentence } = verdictOf(code, { exercise: { ...exercise, searches: exercise.searches.slice(1) } });
   assert.ok(passed, sentence);
 });
 
 test("an exercise whose safety may depend on time has no untimed runs", () => {
-  const { sentence } = verdictOf(solution("election"), { exercise: randomRuns("election", { seeds: 2, faults: ["crash"] }) });
+  const { sentence } = verdictOf(solution("election"), { exercise: { ...randomRuns("election", { seeds: 2 }), searches: [] } });
   assert.match(sentence, /^Passed.*after the last fault\.$/);
 });
 
 test("consensus is not owed once restarts have erased every proposal", () => {
   const steps = [{ at_ms: 10, do: "partition", groups: [[0]] }, { at_ms: 100, do: "propose", node: 0, value: "x", retry: false }];
   const restart = [{ at_ms: 200, do: "crash", node: 0 }, { do: "restart", node: 0 }, { do: "heal" }];
-  const exercise = { ...randomRuns("paxos"), random: undefined, runs: [{}, { script: [...steps, ...restart] }] };
+  const exercise = { ...randomRuns("paxos"), random: undefined, searches: [], runs: [{}, { script: [...steps, ...restart] }] };
   const { passed, sentence } = verdictOf(solution("paxos"), { exercise });
   assert.ok(passed, sentence);
 });
@@ -76,7 +78,7 @@ test("a follower whose write a crash cancels does not make the commit of a later
     { do: "settle" },
   ];
   const manual = { network: { model: "asynchronous", scheduler: "manual" }, disk: { min_us: 4000, max_us: 4000 }, clients: null };
-  const exercise = { ...randomRuns("raft-log"), random: undefined, runs: [{}, { ...manual, script, stop: { events: 500 } }] };
+  const exercise = { ...randomRuns("raft-log"), random: undefined, searches: [], runs: [{}, { ...manual, script, stop: { events: 500 } }] };
   const { passed, sentence } = verdictOf(solution("raft-log"), { exercise });
   assert.ok(passed, sentence);
 });

@@ -41,7 +41,7 @@ test("a failure is printed with its steps, and the wrong one is marked", () => {
 test("a long run is printed with its times, and without its repeated steps", () => {
   write("idle.js", wrongSolution("raft-log", MISTAKES["raft-log"].find(({ name }) => name.startsWith("never commits"))));
   const { stdout } = command("exercise", "raft-log", "idle.js");
-  assert.match(stdout, /^ +\d+\. +\d+ ms {2}n\d (crashes|restarts)[^]*^\d+ steps are left out/m);
+  assert.match(stdout, /^ +\d+\. +\d+ ms {2}n\d receives Append[^]*^\d+ steps are left out/m);
   assert.ok(stdout.split("\n").length < 110);
 });
 

@@ -313,7 +313,7 @@ export const MISTAKES = {
     {
       name: "acknowledges its whole log after a heartbeat without entries",
       base: REFUSALS,
-      reason: /Commits are durable/,
+      reason: /Commits have a majority|Commits are durable/,
       edits: [...EMPTY_HEARTBEATS, ["term: state.term, match }", "term: state.term, match: state.log.length }"]],
     },
     {

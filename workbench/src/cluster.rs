@@ -6,7 +6,6 @@ use crate::data::{Disk, Message, State};
 use crate::description::AnyRule;
 use crate::handler::{self, Act, Budget, Handled, Sent};
 use crate::names::intern;
-use crate::program::Loaded;
 use crate::reply::{Action, Outcome};
 use crate::run_rules::{RunObserver, Stamp};
 use crate::{interpreter, limits};
@@ -15,8 +14,7 @@ use consensus_engine::checker::internal::{Observer, States, Step};
 use consensus_engine::erased::cluster::{self, Cluster};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{
-    Chooser, ClientId, Command, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum,
-    Value, Variable, Wait,
+    Chooser, Command, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
 };
 use consensus_engine::simulation::World;
 use slab::Slab;
@@ -57,14 +55,6 @@ pub fn shows_log(world: &World, node: NodeId) -> bool {
         let member = &nodes.members[node.index()];
         member.state.clone().or_else(|| nodes.started_from(node, &member.disk)).is_some_and(|state| state.view.has_log)
     })
-}
-
-/// Returns whether a program has a handler for reads.
-pub fn answers_reads(program: Loaded, nodes: u8) -> bool {
-    let (code, read) = (program.code(), Command { client: ClientId(0), serial: 1, value: Value(0) });
-    let start = Call { nodes: nodes.into(), me: NodeId(0), input: Input::Start(&Disk::default()) };
-    let Outcome::Done(state, _) = &start.reply(code, &[]).outcome else { return false };
-    !code.idle && Call { input: Input::Read(state, read), ..start }.reply(code, &[]).handler == "onRead"
 }
 
 /// One node.

@@ -1,15 +1,18 @@
 //! Loads programs as protocols. Code from a link or a file runs only after the host has allowed it.
 
-use crate::call::Code;
+use crate::call::{Call, Code, Input};
 use crate::cluster::Nodes;
+use crate::data::Disk;
 use crate::description::{Description, PROBLEMS};
 use crate::handlers::Handlers;
 use crate::interpreter::{self, Interpreter, failure, located};
 use crate::limits;
+use crate::reply::Outcome;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::erased::cluster::Cluster;
 use consensus_engine::erased::handlers::ErasedProtocol;
 use consensus_engine::erased::program::{Program, ProgramFailure, Source};
+use consensus_engine::protocol::{self, ClientId, Command, NodeId};
 use consensus_engine::scenario::program::set_loader;
 use serde_json::{Value, json};
 use std::cell::RefCell;
@@ -29,8 +32,12 @@ pub struct Loaded {
 }
 
 impl Loaded {
-    pub(crate) fn code(&self) -> &'static Code {
-        self.code
+    /// Returns whether the program has a handler for reads.
+    pub(crate) fn answers_reads(&self, nodes: u8) -> bool {
+        let read = Command { client: ClientId(0), serial: 1, value: protocol::Value(0) };
+        let start = Call { nodes: nodes.into(), me: NodeId(0), input: Input::Start(&Disk::default()) };
+        let Outcome::Done(state, _) = &start.reply(self.code, &[]).outcome else { return false };
+        !self.code.idle && Call { input: Input::Read(state, read), ..start }.reply(self.code, &[]).handler == "onRead"
     }
 
     pub(crate) fn description(&self) -> &'static Description {

@@ -1,6 +1,4 @@
-//! What the generators of faults share: that of the swarm, and that of an exercise's random runs.
-//!
-//! Each of them draws its own numbers. Seeds stand in reports and verdicts, so neither may change its draws.
+//! What the generators of faults share. Seeds stand in reports, so none of these functions may change its draws.
 
 use crate::protocol::NodeId;
 use crate::scenario::Verb;

@@ -1,7 +1,6 @@
 //! What an exercise allows its adversary to do: the field `random`, and what the other tests of the file take for granted.
 
 use super::draw::{Odds, one_of};
-use crate::cluster::answers_reads;
 use crate::description::Description;
 use crate::plan::Plan;
 use crate::program::Loaded;
@@ -127,10 +126,7 @@ impl Powers {
         sizes.sort_unstable();
         sizes.dedup();
         let (network, info) = (scenario.network, scenario.protocol);
-        let has_no_clock = !plan.searches.is_empty()
-            || plan.walks.is_some()
-            || network.model == Model::Asynchronous
-            || faults.contains(&Fault::Pause);
+        let has_no_clock = !plan.searches.is_empty() || plan.walks.is_some() || network.model == Model::Asynchronous;
         let is_linearizable = info.promises.contains(&Name::Linearizability.text());
         Ok(Powers {
             seeds,
@@ -141,7 +137,7 @@ impl Powers {
             requests: object.integer("requests", "a number", 0, MOST_REQUESTS)?.unwrap_or(0),
             down: object.integer("down", "a number of nodes", 0, u64::from(sizes[sizes.len() - 1]) - 1)?.unwrap_or(0),
             ignores_time: has_no_clock && network.model != Model::Synchronous && network.links == Links::AnyOrder,
-            has_reads: is_linearizable && !is_exact && answers_reads(program, scenario.nodes),
+            has_reads: is_linearizable && !is_exact && program.answers_reads(scenario.nodes),
             is_exact,
             sizes,
             faults,
