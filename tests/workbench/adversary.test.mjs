@@ -50,7 +50,7 @@ test("no node crashes unless the exercise names that fault", () => {
 
 test("an exercise whose safety may depend on time has no untimed runs", () => {
   const { sentence } = verdictOf(solution("election"), { exercise: { ...randomRuns("election", { seeds: 2 }), searches: [] } });
-  assert.match(sentence, /^Passed.*after the last fault\.$/);
+  assert.match(sentence, /^Passed.*to make progress\.$/);
 });
 
 test("consensus is not owed once restarts have erased every proposal", () => {

@@ -71,7 +71,7 @@ pub fn MessageLog() -> Html {
                 if let Some(finding) = finding {
                     <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
                 }
-                { super::link::manual("histories.html#message-logs", "message logs", "link", words::HOW.into()) }
+                { super::link::manual("logging.html", "logging your Raft", "link", words::HOW.into()) }
                 <span class="soft">{ words::PRIVATE }</span>
             </p>
             if let Some(names) = names {

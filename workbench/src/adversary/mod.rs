@@ -210,11 +210,11 @@ impl Adversary {
             most => format!(" with up to {most} commands"),
         };
         format!(
-            "Random runs: {} on {}{commands}{}; progress was due {} ms after the last fault.{untimed}",
+            "Random runs: {} on {}{commands}{}; each had at least {} ms after the last fault to make progress.{untimed}",
             self.timed.runs,
             self.powers.sizes_in_words(),
             self.powers.faults_in_words(),
-            self.powers.deadline_ms(),
+            2 * self.powers.deadline_ms(),
         )
     }
 }

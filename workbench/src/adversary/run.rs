@@ -23,6 +23,9 @@ const USUAL_COMMANDS: u64 = 5;
 /// The most steps of a script. They have to fit into a link.
 const STEPS: usize = 600;
 
+/// The letters of the adversary's values. The page colours a value by its letter, and the clients of a scenario begin at "a".
+const LETTERS: [char; 8] = ['p', 'q', 'r', 's', 't', 'u', 'v', 'w'];
+
 /// A message in flight between two nodes.
 #[derive(Clone, Copy)]
 pub struct Message {
@@ -121,7 +124,11 @@ impl Run {
         let has_register = powers.has_reads && self.world.clients().machine() == StateMachine::Register;
         let is_deposed = self.leaders().split_last().is_some_and(|(_, older)| older.contains(&node));
         let reads = has_register && self.commands > 1 && Odds(if is_deposed { 14 } else { 8 }).hit(random);
-        if reads { "read".to_owned() } else { format!("v{}", self.commands) }
+        let (round, letter) = ((self.commands - 1) / LETTERS.len() as u64, (self.commands - 1) % LETTERS.len() as u64);
+        match (reads, LETTERS[letter as usize]) {
+            (true, _) => "read".to_owned(),
+            (false, letter) => format!("{letter}{}", round + 1),
+        }
     }
 
     /// Counts a fault, unless the exercise allows no further one. Returns whether it does.
