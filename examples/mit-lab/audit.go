@@ -7,7 +7,8 @@
 //	further down:       rf.peers = audited
 //	at the top of Kill: rf.auditCrash()
 //
-// Undo them before you hand in your solution.
+// Write nil for &applyCh if your messages number the entries from 0.
+// Undo the edits before you hand in your solution.
 
 package raft
 

@@ -48,9 +48,49 @@ test("no node crashes unless the exercise names that fault", () => {
   assert.ok(passed, sentence);
 });
 
-test("an exercise whose safety may depend on time has no untimed runs", () => {
-  const { sentence } = verdictOf(solution("election"), { exercise: { ...randomRuns("election", { seeds: 2 }), searches: [] } });
-  assert.match(sentence, /^Passed.*to make progress\.$/);
+/** Asserts that a program passes an exercise, and returns the verdict's sentence. */
+function assertPasses(code, exercise) {
+  const { passed, sentence } = verdictOf(code, { exercise });
+  assert.ok(passed, sentence);
+  return sentence;
+}
+
+test("an exercise whose searches fire no timer has no untimed runs, unless it asks for them", () => {
+  assert.doesNotMatch(assertPasses(solution("paxos"), randomRuns("paxos", { seeds: 2, untimed: undefined })), /further runs/);
+  assert.match(assertPasses(solution("election"), randomRuns("election", { seeds: 2, untimed: undefined })), /further runs/);
+});
+
+test("a timeout that doubles without end is no mistake", () => {
+  const backsOff = 'state.wait = 2 * (state.wait ?? 75);\n  ctx.setTimer("Retry", state.wait, 2 * state.wait);\n}';
+  const code = solution("paxos").replace('ctx.setTimer("Retry", 300, 600);\n}', backsOff);
+  assert.match(code, /state\.wait/);
+  assertPasses(code, randomRuns("paxos", { seeds: 30 }));
+});
+
+describe("a lecturer's goal is owed only when it can be met", () => {
+  const lab = (script, changes = {}) => ({
+    ...randomRuns("election", { seeds: 4, nodes: [3, 3], down: 1, until_ms: 2000, untimed: false, scenario: { script }, ...changes }),
+    searches: [],
+  });
+
+  test("the faults end before a late expect step", () => {
+    assertPasses(solution("election"), lab([{ at_ms: 15000, do: "expect", that: { leaders: 1 } }], { stays: undefined }));
+  });
+
+  test("a crash of the script counts against the nodes that stay down", () => {
+    assertPasses(solution("election"), lab([{ at_ms: 1500, do: "crash", node: 1 }]));
+  });
+
+  test("a majority stays up although nodes do not restart", () => {
+    const exercise = lab([], { down: 2 });
+    assertPasses(solution("election"), { ...exercise, contract: { ...exercise.contract, restarts: false } });
+  });
+});
+
+test("without further requests, only the nodes of the script get commands", () => {
+  const code = solution("broadcast").replace("ctx.deliver(command);", 'if (ctx.me !== 0) throw new Error("not the sender");\n$&');
+  const script = [{ at_ms: 100, do: "propose", node: 0, value: "x" }];
+  assertPasses(code, { ...randomRuns("broadcast", { seeds: 3, requests: 0, scenario: { script } }), searches: [] });
 });
 
 test("consensus is not owed once restarts have erased every proposal", () => {

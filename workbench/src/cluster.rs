@@ -105,6 +105,8 @@ pub struct Nodes {
     pub fuel: u64,
     /// Whether a state or a message has had more than half of the size that is allowed.
     pub has_large_data: bool,
+    /// Whether a timeout has had more than a quarter of the length that is allowed.
+    pub has_long_timeout: bool,
     failure: Option<ProgramFailure>,
 }
 
@@ -121,6 +123,7 @@ impl Nodes {
             breach: None,
             fuel: 0,
             has_large_data: false,
+            has_long_timeout: false,
             failure: None,
         }
     }
@@ -221,7 +224,11 @@ impl Nodes {
                 member.delivered += 1;
                 Effect::Deliver { position: member.delivered, command }
             }
-            Act::Other(effect) => effect,
+            Act::Other(effect) => {
+                self.has_long_timeout |=
+                    matches!(effect, Effect::SetTimer { max, .. } if max / 1000 > limits::TIMEOUT_MS / 4);
+                effect
+            }
         }
     }
 }

@@ -91,8 +91,9 @@ impl Exploration {
             ),
         };
         let mut sentence = format!(
-            "Search{title} on {} nodes{from} (requests: {requests} · {}): no violation of safety in {extent}.",
+            "Search{title} on {} node{}{from} (requests: {requests} · {}): no violation of safety in {extent}.",
             scenario.nodes,
+            if scenario.nodes == 1 { "" } else { "s" },
             answer.bounds_in_words(),
         );
         if self.search.model().cache().checked.chosen {

@@ -29,6 +29,7 @@ pub struct PlannedSearch {
     /// The number of steps of the script that are played first; `None` if the search begins at the start.
     pub after_steps: Option<usize>,
     pub request: CheckRequest,
+    fires_timers: bool,
 }
 
 /// What a trial does.
@@ -76,6 +77,11 @@ impl Plan {
             plan.random = Some(Powers::read(json, &path, scenario, program, &plan)?);
         }
         Ok(plan)
+    }
+
+    /// Returns whether a search or a walk fires timers at any moment.
+    pub fn skips_time(&self) -> bool {
+        self.walks.is_some() || self.searches.iter().any(|search| search.fires_timers)
     }
 
     /// Returns the size of the cluster in the scenario, and in each fixed run, search and walk.
@@ -163,7 +169,12 @@ fn search(json: &Value, path: &Path<'_>, base: &Base<'_>) -> Result<PlannedSearc
     })?;
     title.unwrap_or_default().clone_into(&mut scenario.title);
     let after_steps = object.integer("after_steps", "a number of steps", 1, scenario.script.len() as u64)?;
-    let text = object.required("bounds", "an object", Some)?.to_string();
+    let bounds = object.required("bounds", "an object", Some)?;
+    let fires_timers = match &bounds["timeouts"] {
+        Value::Object(by_timer) => by_timer.values().any(|count| *count != 0),
+        count => *count != 0,
+    };
+    let text = bounds.to_string();
     let mut request = CheckRequest::from_json(&text, &scenario).map_err(|sentence| object.says("bounds", sentence))?;
     match request.bounds.states {
         u64::MAX => request.bounds.states = STATES,
@@ -173,5 +184,5 @@ fn search(json: &Value, path: &Path<'_>, base: &Base<'_>) -> Result<PlannedSearc
         _ => {}
     }
     request.bounds.bytes = u64::MAX;
-    Ok(PlannedSearch { scenario, after_steps: after_steps.map(|steps| steps as usize), request })
+    Ok(PlannedSearch { scenario, after_steps: after_steps.map(|steps| steps as usize), request, fires_timers })
 }

@@ -24,7 +24,7 @@ use crate::attempt::is_unsafe;
 use crate::call;
 use consensus_engine::erased::table::Index;
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::Scenario;
+use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::simulation::Random;
 use novelty::Novelty;
 use run::Run;
@@ -209,13 +209,15 @@ impl Adversary {
             1 => " with one command".to_owned(),
             most => format!(" with up to {most} commands"),
         };
-        format!(
-            "Random runs: {} on {}{commands}{}; each had at least {} ms after the last fault to make progress.{untimed}",
-            self.timed.runs,
-            self.powers.sizes_in_words(),
-            self.powers.faults_in_words(),
-            2 * self.powers.deadline_ms(),
-        )
+        let progress = match self.powers.scenario.network.model {
+            Model::Asynchronous => String::new(),
+            _ => format!(
+                "; each had at least {} ms after the last fault to make progress",
+                2 * self.powers.deadline_ms()
+            ),
+        };
+        let (runs, sizes, faults) = (self.timed.runs, self.powers.sizes_in_words(), self.powers.faults_in_words());
+        format!("Random runs: {runs} on {sizes}{commands}{faults}{progress}.{untimed}")
     }
 }
 

@@ -6,17 +6,28 @@ use crate::plan::Plan;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
 use consensus_engine::properties::Name;
-use consensus_engine::protocol::{LivenessCondition, Problem};
+use consensus_engine::protocol::{LivenessCondition, MAX_NODES, NodeId, Problem};
 use consensus_engine::scenario::fields::{Object, list, pick};
 use consensus_engine::scenario::json::{Path, unsigned};
 use consensus_engine::scenario::{
-    Clients, Condition, Links, Model, Scenario, Scheduler, StateMachine, Stop, Verb, bounds,
+    Clients, Condition, Links, Model, Scenario, Scheduler, StateMachine, Step, Stop, Verb, bounds,
 };
 use consensus_engine::simulation::Random;
 use serde_json::Value;
 
-const FIELDS: &[&str] =
-    &["seeds", "scenario", "nodes", "faults", "most_faults", "until_ms", "requests", "down", "goal", "stays"];
+const FIELDS: &[&str] = &[
+    "seeds",
+    "scenario",
+    "nodes",
+    "faults",
+    "most_faults",
+    "until_ms",
+    "requests",
+    "down",
+    "goal",
+    "stays",
+    "untimed",
+];
 
 /// The default end of the faults.
 const UNTIL_MS: u64 = 2_000;
@@ -126,7 +137,15 @@ impl Powers {
         sizes.sort_unstable();
         sizes.dedup();
         let (network, info) = (scenario.network, scenario.protocol);
-        let has_no_clock = !plan.searches.is_empty() || plan.walks.is_some() || network.model == Model::Asynchronous;
+        // Rounds and connections have no meaning without time.
+        let can_skip_time = network.model != Model::Synchronous && network.links == Links::AnyOrder;
+        let skips_time = plan.skips_time() || network.model == Model::Asynchronous;
+        let untimed = object.given("untimed", "true or false", Value::as_bool)?;
+        if untimed == Some(true) && !can_skip_time {
+            return Err(
+                object.says("untimed", "untimed runs need links in any order, and a model that is not synchronous")
+            );
+        }
         let is_linearizable = info.promises.contains(&Name::Linearizability.text());
         Ok(Powers {
             seeds,
@@ -136,7 +155,7 @@ impl Powers {
             until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(UNTIL_MS),
             requests: object.integer("requests", "a number", 0, MOST_REQUESTS)?.unwrap_or(0),
             down: object.integer("down", "a number of nodes", 0, u64::from(sizes[sizes.len() - 1]) - 1)?.unwrap_or(0),
-            ignores_time: has_no_clock && network.model != Model::Synchronous && network.links == Links::AnyOrder,
+            ignores_time: untimed.unwrap_or(skips_time && can_skip_time),
             has_reads: is_linearizable && !is_exact && program.answers_reads(scenario.nodes),
             is_exact,
             sizes,
@@ -197,13 +216,31 @@ impl Powers {
         (self.requests + proposals as u64 + clients.unwrap_or(0)).min(MOST_REQUESTS)
     }
 
-    /// Returns how many of `nodes` nodes may stay crashed.
+    /// Returns whether a client may send a command to `node` in an untimed run. If only the script sends commands, it names the
+    /// nodes.
+    pub fn may_ask(&self, node: NodeId) -> bool {
+        // `leader` and `follower` are numbers beyond the cluster.
+        let names = |other: NodeId| other == node || other.index() >= MAX_NODES;
+        let is_named = |step: &Step| matches!(step.verb, Verb::Propose { node, .. } | Verb::ProposeOnce { node, .. } if names(node));
+        self.requests > 0
+            || self.scenario.clients.is_some_and(|it| it.count > 0)
+            || self.scenario.script.iter().any(is_named)
+    }
+
+    /// Returns how many of `nodes` nodes the adversary may leave crashed, in addition to those that the script does.
     pub fn most_down(&self, nodes: u8) -> u64 {
+        let has_goals = self.is_exact || self.stays.is_some();
         let spare = match self.scenario.protocol.liveness_condition {
-            LivenessCondition::Majority if self.restarts() => (nodes - 1) / 2,
+            LivenessCondition::Majority if self.restarts() || has_goals => (nodes - 1) / 2,
+            LivenessCondition::AllNodes if has_goals => 0,
             _ => nodes - 1,
         };
-        self.down.min(spare.into())
+        let scripted = self.scenario.script.iter().fold(0, |down: u64, step| match step.verb {
+            Verb::Crash { .. } => down + 1,
+            Verb::Restart { .. } => down.saturating_sub(1),
+            _ => down,
+        });
+        self.down.min(u64::from(spare).saturating_sub(scripted))
     }
 
     /// Names the sizes of the cluster: "3 to 5 nodes".
@@ -222,7 +259,8 @@ impl Powers {
 
     /// Returns a clause about the faults, if there are any.
     pub fn faults_in_words(&self) -> String {
-        let names: Vec<&str> = self.faults.iter().map(|fault| FAULTS[*fault as usize].0).collect();
+        let can_happen = |fault: &&Fault| **fault != Fault::Crash || self.restarts() || self.down > 0;
+        let names: Vec<&str> = self.faults.iter().filter(can_happen).map(|fault| FAULTS[*fault as usize].0).collect();
         if names.is_empty() {
             String::new()
         } else {

@@ -146,7 +146,7 @@ impl Run {
     pub fn advance(&mut self, until_us: u64) -> bool {
         self.moment = None;
         let next = self.world.next_at().unwrap_or(u64::MAX);
-        let is_due = self.add_planned(next.min(until_us)) || next <= until_us;
+        let is_due = self.add_planned(next.min(until_us)) > 0 || next <= until_us;
         if !is_due || !self.world.step() {
             self.waited_us = self.waited_us.max(until_us);
             return false;
@@ -178,17 +178,17 @@ impl Run {
 
     /// Adds a step at a time after the present.
     pub fn add_at(&mut self, at_us: u64, verb: Verb) {
-        self.add_planned(at_us);
+        self.add_planned(at_us - 1);
         self.waited_us = self.waited_us.max(at_us);
         // Once steps are removed from a failing run, others can become impossible.
         append_step(&mut self.world, Step { at_us: Some(at_us), verb, optional: true });
     }
 
-    /// Adds the steps of the exercise that are due by `until_us`, and returns whether there was one.
-    pub fn add_planned(&mut self, until_us: u64) -> bool {
+    /// Adds the steps of the exercise that are due by `until_us`, and returns their number.
+    pub fn add_planned(&mut self, until_us: u64) -> usize {
         let due = self.planned.iter().take_while(|step| step.at_us <= Some(until_us)).count();
         self.planned.drain(..due).for_each(|step| append_step(&mut self.world, step));
-        due > 0
+        due
     }
 
     /// Returns the time of the exercise's last step that is not due yet, µs.
@@ -219,12 +219,13 @@ impl Run {
         self.now().div_ceil(USUAL_MS * MS).max(1) * commands.div_ceil(USUAL_COMMANDS).max(1) * nodes
     }
 
-    /// Returns whether the run is about to exceed a limit of programs, only because it is longer or busier than usual. Such a
-    /// run is given up: a program that keeps every repeated request is wasteful, but not wrong.
+    /// Returns whether the run is about to exceed a limit of programs, only because it is longer or busier than usual, or has
+    /// skipped time. Such a run is given up: a program that keeps every repeated request, or backs off, is not wrong.
     pub fn nears_a_limit(&self) -> bool {
+        let Some(nodes) = Nodes::of(&self.world) else { return false };
         let is_usual = self.now() <= USUAL_MS * MS && self.world.clients().history().len() as u64 <= USUAL_COMMANDS;
-        !is_usual
-            && Nodes::of(&self.world).is_some_and(|nodes| nodes.fuel > limits::RUN_FUEL / 2 || nodes.has_large_data)
+        !is_usual && (nodes.fuel > limits::RUN_FUEL / 2 || nodes.has_large_data)
+            || self.world.network().manual() && nodes.has_long_timeout
     }
 
     /// Returns the run up to its present event.

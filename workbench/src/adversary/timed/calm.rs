@@ -32,7 +32,7 @@ fn last_proposal(run: &mut Run, down: NodeSet, powers: &Powers, random: &mut Ran
 /// A run after its faults.
 pub struct Calm {
     pub run: Run,
-    /// The number of steps that end the faults.
+    /// The number of steps that end the faults, and of the exercise's steps after them.
     kept: usize,
     /// The times of the next look, of the deadline, and of the end of the run, µs.
     look_us: u64,
@@ -63,14 +63,15 @@ impl Calm {
             .chain(restarted.map(|node| Verb::Restart { node, disk_lost: false }))
             .chain(last_proposal(&mut run, lasting, powers, &mut random))
             .collect();
-        let last_us = run.last_planned_us().unwrap_or(0).max(run.now() + 1);
-        let calm_us = last_us.next_multiple_of(MS).max(if powers.is_exact { powers.until_ms * MS } else { 0 });
-        let kept = ends.len();
-        run.add_planned(calm_us);
+        let calm_us = (run.now() + 1).next_multiple_of(MS).max(if powers.is_exact { powers.until_ms * MS } else { 0 });
+        let last_us = run.last_planned_us().unwrap_or(0).next_multiple_of(MS);
+        let mut kept = ends.len();
+        run.add_planned(calm_us - 1);
         let crash = victim.map(|node| Verb::Crash { node });
         crash.into_iter().chain(ends).for_each(|verb| run.add_at(calm_us, verb));
+        kept += run.add_planned(u64::MAX);
 
-        let mut stable_us = calm_us.max(run.world.scenario().network.gst_us);
+        let mut stable_us = calm_us.max(last_us).max(run.world.scenario().network.gst_us);
         let mut allowed_ms = powers.deadline_ms();
         if powers.goal.is_none() {
             let late_us = run.world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);

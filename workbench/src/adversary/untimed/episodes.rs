@@ -181,7 +181,7 @@ impl Episodes {
             Problem::Replication | Problem::Broadcast => (Odds(11), self.shape.burst),
         };
         let spare = powers.untimed_commands().saturating_sub(self.run.commands);
-        if spare > 0 && (!has_timer || requests.hit(&mut self.random)) {
+        if spare > 0 && powers.may_ask(node) && (!has_timer || requests.hit(&mut self.random)) {
             for _ in 0..self.random.within(burst.div_ceil(2), burst).min(spare) {
                 let value = self.run.next_command(node, powers, &mut self.random);
                 self.run.plan(Verb::ProposeOnce { node, value });
