@@ -165,7 +165,7 @@ impl RunObserver {
             let (_, began) = self.reads.iter().find(|(known, _)| known == read)?;
             let others: NodeSet =
                 NodeId::all(past.len()).filter(|it| *it != node && past[it.index()] >= *began).collect();
-            (past.len() - others.len() - 1 >= majority(past.len())).then(|| {
+            (past.len() - others.len() > majority(past.len())).then(|| {
                 let (heard, all) = (only(others), past.len());
                 format!(
                     "{node} answers a read, but among {all} nodes it has news from {heard} since the read began; the \
