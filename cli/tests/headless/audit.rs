@@ -67,13 +67,17 @@ fn a_log_whose_commits_stop_gets_the_facts() {
 
 #[test]
 fn unknown_names_are_listed_and_can_be_mapped() {
-    let log = repository("engine/tests/audit/logs/unrecognised.jsonl");
+    let known = repository("engine/tests/audit/logs/unrecognised.jsonl");
+    let (code, report, _) = outcome(&["audit", &known]);
+    assert!(code == 3 && report.contains("by their words: CandidateTerm=term, "), "{report}");
+    let text = std::fs::read_to_string(known).unwrap().replace("Candidate", "Nominee").replace("Voter", "Elector");
+    let log = file("unknown-names.log", &text);
     let (code, report, _) = outcome(&["audit", &log]);
-    assert!(code == 2 && report.contains("Unknown fields: CandidateTerm, ") && report.contains("--name"), "{report}");
-    let (code, report, _) = outcome(&["audit", &log, "--name", "CandidateTerm=term", "--name", "voter_term=Term"]);
+    assert!(code == 2 && report.contains("Unknown fields: NomineeTerm, ") && report.contains("--name"), "{report}");
+    let (code, report, _) = outcome(&["audit", &log, "--name", "NomineeTerm=term", "--name", "elector_term=Term"]);
     assert!(code == 3 && report.contains("One vote per term"), "{report}");
-    assert!(bad(&["audit", &log, "--name", "CandidateTerm"]).contains("write NAME=MEANING"));
-    assert!(bad(&["audit", &log, "--name", "CandidateTerm=epoch"]).contains("a field can mean term, "));
+    assert!(bad(&["audit", &log, "--name", "NomineeTerm"]).contains("write NAME=MEANING"));
+    assert!(bad(&["audit", &log, "--name", "NomineeTerm=epoch"]).contains("a field can mean term, "));
 }
 
 #[test]

@@ -13,6 +13,8 @@ pub(super) struct Conventions {
     /// By how much `leaderCommit`, and the index in a line of the kind commit, may exceed the index that they mean.
     pub leader_commit_offset: i64,
     pub commit_line_offset: i64,
+    /// What the audit has added to all terms, because the program's first election is in term 0.
+    pub term_shift: i64,
     /// The lowest term of a request for votes.
     pub first_term: i64,
     /// Whether the program may leave `success` false in its replies to heartbeats.
@@ -25,13 +27,19 @@ pub(super) fn learn(log: &mut Log) -> Conventions {
     forget_unset_answers(log);
     let messages = &mut log.messages[..];
     fill_in_entries(messages);
+    let may_count_from_0 = !counts_entries_from_1(messages);
     // No entry has the index that precedes the first one, whatever term a message gives it.
     let before_first = of(messages, Class::Append).filter_map(|append| append.index).fold(0, i64::min).max(-1);
     for class in [Class::Vote, Class::Append] {
         forget_unset_fields(messages, class, before_first);
     }
-    for message in messages.iter_mut().filter(|message| message.index.is_some_and(|index| index <= before_first)) {
-        message.log_term = message.log_term.map(|_| 0);
+    let term_shift = i64::from(counts_terms_from_0(messages));
+    if term_shift > 0 {
+        messages.iter_mut().for_each(raise_terms);
+    }
+    for message in messages.iter_mut() {
+        let is_empty = message.index.is_some_and(|index| index <= before_first);
+        message.log_term = message.log_term.map(|term| if is_empty { 0 } else { term.max(0) });
     }
     let messages = &log.messages[..];
     let empty = |class| of(messages, class).filter(|message| message.log_term == Some(0)).find_map(|own| own.index);
@@ -41,8 +49,9 @@ pub(super) fn learn(log: &mut Log) -> Conventions {
     Conventions {
         vote_excess: i64::from(offset.is_none_or(|offset| offset > 0)),
         vote_deficit: i64::from(offset.is_some_and(|offset| offset < 0)),
-        leader_commit_offset: i64::from(before_first < 0 && !commits_nothing),
-        commit_line_offset: i64::from(before_first < 0 && !commits_index_0),
+        leader_commit_offset: i64::from(may_count_from_0 && !commits_nothing),
+        commit_line_offset: i64::from(may_count_from_0 && !commits_index_0),
+        term_shift,
         first_term: of(messages, Class::Vote).map(|vote| vote.term).min().unwrap_or(1).max(1),
         ignores_heartbeats: ignores_heartbeats(log),
     }
@@ -50,6 +59,38 @@ pub(super) fn learn(log: &mut Log) -> Conventions {
 
 fn of(messages: &[Message], class: Class) -> impl Iterator<Item = &Message> + Clone {
     messages.iter().filter(move |message| message.class == class)
+}
+
+/// Returns whether the first entry certainly has the index 1. Otherwise a commit may count entries, and so exceed their index.
+fn counts_entries_from_1(messages: &[Message]) -> bool {
+    let appends = of(messages, Class::Append);
+    let is_of_etcd = |append: &Message| append.type_name().starts_with("Msg");
+    let follows_nothing = |append: &Message| append.index == Some(0) && append.log_term.is_some_and(|term| term <= 0);
+    // In a log that is cut, an entry of term 0 can look like the empty beginning.
+    let has_term_0 = appends.clone().any(|append| append.index > Some(1) && append.log_term == Some(0));
+    appends.clone().all(|append| append.index.is_none_or(|index| index >= 0))
+        && appends.clone().any(|append| is_of_etcd(append) || follows_nothing(append) && !has_term_0)
+}
+
+/// Returns whether a node leads term 0.
+fn counts_terms_from_0(messages: &[Message]) -> bool {
+    let requests = messages.iter().filter(|message| message.class.is_binding());
+    // Another field may replace a term that is always 0.
+    let is_unset = requests.clone().all(|own| own.term == 0) && requests.clone().any(|own| own.has_unknown_fields);
+    // A program can also send a request that it has not filled in.
+    let has_election = of(messages, Class::Vote).any(|vote| vote.term == 0);
+    let is_filled = |append: &Message| append.index.is_some_and(|index| index != 0) || append.entries > Some(0);
+    !is_unset && of(messages, Class::Append).any(|append| append.term == 0 && (has_election || is_filled(append)))
+}
+
+/// Adds 1 to the terms of a message, because the term 0 means "none" in the rules.
+fn raise_terms(message: &mut Message) {
+    if message.class.is_raft() || message.term > 0 {
+        // A reply with a term from before the first one says no more than a reply with the first one.
+        message.term = message.term.max(0) + 1;
+    }
+    message.log_term = message.log_term.map(|term| term + 1);
+    message.entry_terms.iter_mut().for_each(|(_, term)| *term += 1);
 }
 
 /// Finds the replies that have the name of their request, and whose encoding omits an answer that is false.

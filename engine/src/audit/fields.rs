@@ -2,7 +2,9 @@
 
 use super::count;
 use super::json::{Json, Member, plain, spells};
+use super::message::Class;
 use super::names::{FIELD_COUNT, Field, Names};
+use super::synonyms::{self, Synonym};
 
 /// Separates the type, the names and the values in the result of [`text`].
 pub(super) const SEPARATOR: char = '\0';
@@ -13,8 +15,8 @@ const MOST_LETTERS: usize = 40;
 pub(super) struct Fields<'a> {
     /// For each meaning, the precedence of its name, and its value.
     known: [Option<(usize, &'a Json<'a>)>; FIELD_COUNT],
-    /// The other names. A member of an object has the form `outer.inner`.
-    pub unknown: Vec<String>,
+    /// The other names, with their values. A member of an object has the form `outer.inner`.
+    unknown: Vec<(String, &'a Json<'a>)>,
 }
 
 impl<'a> Fields<'a> {
@@ -32,11 +34,35 @@ impl<'a> Fields<'a> {
     }
 
     fn add(&mut self, key: &str, value: &'a Json<'a>, names: &Names) {
-        let Some((field, precedence)) = names.field(key) else { return self.unknown.push(key.to_owned()) };
+        let Some((field, precedence)) = names.field(key) else { return self.unknown.push((key.to_owned(), value)) };
         let known = &mut self.known[field as usize];
         if known.is_none_or(|(other, _)| precedence < other) {
             *known = Some((precedence, value));
         }
+    }
+
+    /// Gives each meaning that is still missing to the one unknown name whose words have it, and returns those names.
+    pub fn add_synonyms(&mut self, class: Class, names: &Names) -> Vec<Synonym> {
+        let has_answer = self.answer().is_some() || self.get(Field::Reject).is_some();
+        let is_missing = |field| match field {
+            Field::VoteGranted | Field::Success => !has_answer,
+            _ => self.get(field).is_none(),
+        };
+        let open = self.unknown.iter().filter(|(name, _)| !names.is_ignored(name));
+        let read = open.filter_map(|(name, value)| Some((synonyms::of_field(name, value, class)?, *value)));
+        let all = Vec::from_iter(read.filter(|(synonym, _)| is_missing(synonym.field)));
+        let is_unique = |field| all.iter().filter(|(other, _)| other.field == field).count() == 1;
+        let mut added = Vec::new();
+        for (synonym, value) in all.iter().filter(|(synonym, _)| is_unique(synonym.field)) {
+            self.known[synonym.field as usize] = Some((usize::MAX, value));
+            self.unknown.retain(|(name, _)| *name != synonym.name);
+            added.push(synonym.clone());
+        }
+        added
+    }
+
+    pub fn unknown(&self) -> impl Iterator<Item = &str> {
+        self.unknown.iter().map(|(name, _)| &**name)
     }
 
     pub fn get(&self, field: Field) -> Option<&'a Json<'a>> {

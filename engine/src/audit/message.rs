@@ -3,6 +3,7 @@
 use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, plain};
 use super::names::{Field, Names, UnknownName};
+use super::synonyms::{self, Synonyms};
 use crate::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
 
@@ -81,7 +82,7 @@ pub(super) struct Message {
     pub changes_members: bool,
     /// The term, or 0 if the message has none.
     pub term: i64,
-    /// The candidate's last index, the index before the entries, a snapshot's last index, or the index that a reply confirms.
+    /// The candidate's last index, the index before the entries, the last index of a snapshot's message, or the index that a reply confirms.
     pub index: Option<i64>,
     /// The term of the entry at `index`, or 0 in an empty log.
     pub log_term: Option<i64>,
@@ -95,22 +96,28 @@ pub(super) struct Message {
 }
 
 impl Message {
-    /// Reads a message, and adds the names that may hide a missing part of it to `unknown`.
+    /// Reads a message, and adds the names that may hide a missing part of it to `unknown`. Adds the names that it
+    /// reads by their words to `synonyms`.
     pub fn new(
         (from, to): (u16, u16),
         type_name: &str,
         members: &[Member<'_>],
         names: &Names,
         unknown: &mut Vec<UnknownName>,
+        synonyms: &mut Synonyms,
     ) -> Message {
-        let (meaning, fields) = (names.of_type(type_name), Fields::new(members, names));
+        let (meaning, mut fields) = (names.of_type(type_name), Fields::new(members, names));
         let name = plain(meaning.unwrap_or(type_name));
+        for synonym in suggested_class(&name).map(|class| fields.add_synonyms(class, names)).unwrap_or_default() {
+            note(unknown, synonym.is_doubtful.then_some(&*synonym.name), Some(type_name));
+            synonyms.add(synonym);
+        }
         // etcd and its ports use one structure for all messages.
         let is_etcd = name.starts_with("msg");
         let etcd_index = fields.number(Field::Index).filter(|_| is_etcd);
         let named = if meaning == Some("other") { Some(Class::Other) } else { class(&name, members, &fields) };
         let has_term = fields.number(Field::Term).is_some();
-        let may_have_term = || has_term || fields.unknown.iter().any(|name| plain(name).contains("term"));
+        let may_have_term = || has_term || fields.unknown().any(|name| plain(name).contains("term"));
         let class = match named {
             Some(class) if has_term || fields.answer().is_some() || class == Class::Other => class,
             _ if may_have_term() => Class::Unknown,
@@ -120,7 +127,7 @@ impl Message {
         let index = match class {
             Class::Vote => last.or(etcd_index),
             Class::Append => previous.or(etcd_index),
-            Class::Snapshot => fields.number(Field::LastIncludedIndex).or(last),
+            Class::Snapshot => fields.number(Field::LastIncludedIndex).or(last).map(|last| last + tail(members)),
             Class::SnapshotReply => fields.number(Field::LastIncludedIndex).filter(|index| *index > 0),
             // A field that a program never sets is 0.
             Class::AppendReply => fields.number(Field::MatchIndex).or(etcd_index).filter(|index| *index > 0),
@@ -141,19 +148,19 @@ impl Message {
             class,
             agrees,
             is_bare: !has_sender && last.or(previous).or(commit).is_none() && entries.is_none(),
-            has_unknown_fields: !fields.unknown.is_empty(),
+            has_unknown_fields: fields.unknown().next().is_some(),
             has_list: members.iter().any(|(_, value)| value.list().is_some()),
             changes_members: false,
             term: fields.number(Field::Term).unwrap_or(0),
             index,
-            log_term: fields.number(log_term).or(fields.number(Field::LogTerm)).map(|term| term.max(0)),
+            log_term: fields.number(log_term).or(fields.number(Field::LogTerm)),
             commit,
             entries: None,
             entry_terms: SmallVec::new(),
             commands: SmallVec::new(),
         };
         if let Some(entries) = entries.filter(|_| class == Class::Append) {
-            let in_entries = message.read_entries(entries, names);
+            let in_entries = message.read_entries(entries, names, synonyms);
             note(unknown, in_entries.iter().map(String::as_str), Some(type_name));
         }
         if named.is_none() {
@@ -162,13 +169,13 @@ impl Message {
         if named != Some(Class::Other) && (!has_term && class != Class::Other || message.lacks_fields())
             || named.is_some_and(Class::is_raft) && class == Class::Other
         {
-            note(unknown, fields.unknown.iter().map(String::as_str), Some(type_name));
+            note(unknown, fields.unknown(), Some(type_name));
         }
         message
     }
 
     /// Reads the entries, or their number. Returns the unknown names in an entry that has no term.
-    fn read_entries(&mut self, entries: &Json<'_>, names: &Names) -> Vec<String> {
+    fn read_entries(&mut self, entries: &Json<'_>, names: &Names, synonyms: &mut Synonyms) -> Vec<String> {
         let Some(list) = entries.list() else {
             self.entries = if entries.is_empty() { Some(0) } else { entries.integer().and_then(|n| n.try_into().ok()) };
             return Vec::new();
@@ -176,9 +183,18 @@ impl Message {
         self.entries = Some(list.len() as u32);
         self.changes_members = list.iter().any(fields::names_members);
         let (mut terms, mut commands) = (SmallVec::new(), SmallVec::with_capacity(list.len()));
+        let first = list.first().and_then(Json::object).unwrap_or_default();
+        let lacks_term = Fields::new(first, names).get(Field::Term).is_none();
+        let synonym = lacks_term.then(|| synonyms::of_entry_term(first)).flatten();
+        let term_name = synonym.filter(|own| !names.is_ignored(&own.name)).map(|synonym| {
+            let name = plain(&synonym.name);
+            synonyms.add(synonym);
+            name
+        });
         for (nth, entry) in (1..).zip(list) {
             let fields = Fields::new(entry.object().unwrap_or_default(), names);
-            let Some(term) = fields.number(Field::Term) else { return fields.unknown };
+            let term = fields.number(Field::Term).or_else(|| entry.get(term_name.as_ref()?)?.integer());
+            let Some(term) = term else { return fields.unknown().map(str::to_owned).collect() };
             let own_index = fields.number(Field::Index).filter(|index| *index > 0);
             if own_index.zip(self.index).is_some_and(|(own, previous)| own != previous + i64::from(nth)) {
                 // The entries do not begin where the paper says.
@@ -253,13 +269,35 @@ impl Message {
     }
 }
 
+/// Returns the number of entries that a snapshot's message carries along.
+fn tail(members: &[Member<'_>]) -> i64 {
+    let lists = members.iter().filter_map(|(_, value)| value.list());
+    lists.filter(|list| list.iter().all(|item| item.object().is_some())).map(|list| list.len() as i64).sum()
+}
+
+fn names_reply(name: &str) -> bool {
+    ["reply", "resp", "result"].iter().any(|word| name.contains(word))
+        || ["ack", "res", "ok"].iter().any(|end| name.ends_with(end))
+}
+
+/// Returns the class that the plain name of a type suggests, whatever fields the message has.
+fn suggested_class(name: &str) -> Option<Class> {
+    let classes = [
+        ("vote", Class::Vote, Class::VoteReply),
+        ("snap", Class::Snapshot, Class::SnapshotReply),
+        ("append", Class::Append, Class::AppendReply),
+        ("heartbeat", Class::Append, Class::AppendReply),
+    ];
+    let (_, request, reply) = classes.into_iter().find(|(word, ..)| name.contains(word))?;
+    Some(if names_reply(name) { reply } else { request })
+}
+
 /// Returns the class that the plain name of a type stands for, if the audit knows a word in it.
 fn class(name: &str, members: &[Member<'_>], fields: &Fields<'_>) -> Option<Class> {
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
     let is_given = |field| fields.get(field).is_some();
     let has_answer = fields.answer().is_some();
-    let is_reply =
-        has_answer || has(&["reply", "resp", "result"]) || ["ack", "res", "ok"].iter().any(|end| name.ends_with(end));
+    let is_reply = has_answer || names_reply(name);
     let has_sender = name.starts_with("msg") || is_given(Field::Sender);
     let either = |request, reply| if is_reply { reply } else { request };
     Some(match () {

@@ -2,8 +2,8 @@
 //! `docs/histories.md` describes the format and what a log can prove.
 //!
 //! - `reader` finds the `json` in the lines of files and the `damage` among them, and `record` finds the events in that JSON;
-//! - `names`, `fields` and `message` say what a message means in Raft, and `conventions` how its program counts;
-//! - `runs` separates the runs of clusters, and `order` puts the events of each into a causal order;
+//! - `names`, `synonyms`, `fields` and `message` say what a message means in Raft, and `conventions` how its program counts;
+//! - `runs` separates the runs of clusters, and `pairing` and `order` put the events of each into a causal order;
 //! - `raft` judges the events, and `report` holds the result.
 
 mod conventions;
@@ -13,11 +13,13 @@ mod json;
 mod message;
 mod names;
 mod order;
+mod pairing;
 mod raft;
 mod reader;
 mod record;
 mod report;
 mod runs;
+mod synonyms;
 
 pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownName};
 pub use reader::{MOST_BYTES, MOST_EVENTS, MOST_NODES, Reader};
@@ -27,6 +29,7 @@ use conventions::Conventions;
 use damage::Gap;
 use message::{Class, Message};
 use runs::Run;
+use synonyms::Synonyms;
 
 /// Stands for a number that a [`Line`] lacks. An `Option` would take twice the memory.
 const NONE: u32 = u32::MAX;
@@ -139,6 +142,7 @@ pub struct Log {
     runs: Vec<Run>,
     conventions: Conventions,
     unknown_names: Vec<UnknownName>,
+    synonyms: Synonyms,
     notices: Vec<String>,
     /// Whether the log has the output of a test runner. It may then be a part of a longer one.
     has_tests: bool,

@@ -127,6 +127,11 @@ impl Names {
         own.or_else(|| FIELDS.iter().find_map(usual))
     }
 
+    /// Returns whether the user has said that the field `key` is not part of Raft.
+    pub(super) fn is_ignored(&self, key: &str) -> bool {
+        self.types.iter().any(|(name, meaning)| *meaning == "other" && are_equal(name, key))
+    }
+
     /// Returns the meaning that the user has given to a type.
     pub(super) fn of_type(&self, type_name: &str) -> Option<&'static str> {
         self.types.iter().rfind(|(name, _)| are_equal(without_package(name), type_name)).map(|(_, meaning)| *meaning)

@@ -6,7 +6,7 @@ use super::message::{Class, Message};
 use super::names::Names;
 use super::record::{self, Call, Record, Records, Sent};
 use super::runs::Runs;
-use super::{Detail, Kind, Line, Log, NONE, conventions, count, order};
+use super::{Detail, Kind, Line, Log, NONE, conventions, count, order, pairing};
 use crate::input;
 use indexmap::IndexSet;
 use std::io::{BufRead, BufReader, Read};
@@ -117,10 +117,13 @@ impl Reader {
         }
         (log.runs, log.has_tests, log.has_uneven_runs) = (runs.all, runs.has_tests, runs.are_uneven);
         log.conventions = conventions::learn(&mut log);
+        log.synonyms.check_entries(&log.messages);
+        log.notices.extend(log.synonyms.notices());
         // Clients and other layers have types of their own.
         if log.is_raft() && log.messages.iter().all(|message| message.class != Class::Unknown) && log.has_replies() {
             log.unknown_names.retain(|unknown| unknown.field_of.is_some());
         }
+        pairing::match_replies_by_meaning(&mut log);
         order::arrange(&mut log);
         Ok(log)
     }
@@ -308,6 +311,7 @@ impl Reader {
         }
         self.log.lines.push(line);
         self.file.events += 1;
+        self.runs.take_lone_start_for_restart(&mut self.log.lines);
         Ok(())
     }
 
@@ -317,9 +321,16 @@ impl Reader {
         let ends = |first: u16, second: u16| mix(first.into(), &second.to_le_bytes());
         let key = fingerprint_of_members(mix(ends(from, to), sent.type_name.as_bytes()), &sent.fields);
         line.message = number(&mut self.messages, key);
-        let Log { messages, unknown_names, .. } = &mut self.log;
+        let Log { messages, unknown_names, synonyms, .. } = &mut self.log;
         if line.message as usize == messages.len() {
-            messages.push(Message::new((from, to), &sent.type_name, &sent.fields, &self.names, unknown_names));
+            messages.push(Message::new(
+                (from, to),
+                &sent.type_name,
+                &sent.fields,
+                &self.names,
+                unknown_names,
+                synonyms,
+            ));
             self.plain_copies.push(NONE);
         }
         let is_request = messages[line.message as usize].class.is_request();

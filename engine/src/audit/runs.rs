@@ -1,9 +1,14 @@
 //! Decides to which run of a cluster each line belongs.
 //!
 //! A `cluster` in the line decides alone. Otherwise a run begins where a node has a second `start`, or where a test begins.
+//! In the course's tests, a second `start` of a single node is a restart with a disk that the node has never written.
 
 use super::json::mix;
+use super::{Detail, Kind, Line};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// After this many receipts by a node that has started again, and as many by the others, their cluster has certainly gone on.
+const LEAST_RECEIPTS: usize = 10;
 
 /// A run of a cluster.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,6 +39,18 @@ struct Latest {
     has_started: bool,
 }
 
+/// The second start of a node, which has begun the present run and is its only start so far.
+#[derive(Debug)]
+struct LoneStart {
+    node: u16,
+    /// The state before that start.
+    present: Present,
+    latest: BTreeMap<u16, Latest>,
+    /// The number of lines since, and the numbers of receipts among them: by other nodes, and by this node.
+    lines: usize,
+    receipts: [usize; 2],
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Runs {
     pub all: Vec<Run>,
@@ -41,6 +58,9 @@ pub(super) struct Runs {
     pub has_tests: bool,
     /// Whether the files of one cluster have different numbers of runs, so that it is unknown which belong together.
     pub are_uneven: bool,
+    /// Whether the log has a heading of the course's tester, which never takes a node's disk away.
+    is_of_course: bool,
+    lone_start: Option<LoneStart>,
     present: Present,
     /// The run in which a file begins.
     first: u32,
@@ -54,6 +74,7 @@ pub(super) struct Runs {
 
 impl Runs {
     pub fn begin_file(&mut self) {
+        self.lone_start = None;
         self.present = Present { number: self.first, ..Present::default() };
     }
 
@@ -71,6 +92,7 @@ impl Runs {
         if begins(&["=== RUN"]) {
             self.begin_run();
         } else if begins(&["Test (", "Test: "]) {
+            self.is_of_course = true;
             // The course's tester prints this line after the nodes have started.
             if !self.present.has_starts && !self.present.has_heading {
                 self.next();
@@ -81,7 +103,7 @@ impl Runs {
         } else {
             return;
         }
-        self.has_tests = true;
+        (self.has_tests, self.lone_start) = (true, None);
     }
 
     /// Begins a run at a line that precedes the starts of its nodes.
@@ -92,6 +114,7 @@ impl Runs {
 
     /// Begins another run, unless the present one has no message yet.
     fn next(&mut self) {
+        self.lone_start = None;
         if self.present.has_messages && self.clusters.is_empty() {
             self.present = Present { number: self.present.number + 1, ..Present::default() };
         }
@@ -117,6 +140,7 @@ impl Runs {
     /// Returns the run of any other line.
     pub fn of_node(&mut self, node: u16, file: u32, is_start: bool, is_message: bool) -> u32 {
         let Present { number, has_starts, has_heading, .. } = self.present;
+        self.lone_start.take_if(|_| is_start);
         match self.latest.get(&node) {
             // The order of two files of one node is unknown, and they may be of different clusters.
             Some(latest) if latest.file != file && latest.run >= number => {
@@ -125,7 +149,12 @@ impl Runs {
             }
             // A line of the node before its start is that of an earlier run.
             Some(latest) if is_start && latest.run == number && (latest.has_started || !has_starts && !has_heading) => {
+                let (present, latest) = (self.present, self.latest.clone());
                 self.next();
+                let have_all_started = latest.values().all(|own| own.run != number || own.has_started);
+                if self.is_of_course && have_all_started && self.present.number != number {
+                    self.lone_start = Some(LoneStart { node, present, latest, lines: 0, receipts: [0; 2] });
+                }
             }
             _ => {}
         }
@@ -138,5 +167,19 @@ impl Runs {
             self.all.resize(run as usize + 1, Run { follows_run: run > self.first, ..Run::default() });
         }
         run
+    }
+
+    /// Counts the last of `lines`. Joins the present run to the one before, if the cluster goes on after a lone start.
+    pub fn take_lone_start_for_restart(&mut self, lines: &mut [Line]) {
+        let Some((start, line)) = self.lone_start.as_mut().zip(lines.last()) else { return };
+        start.lines += 1;
+        start.receipts[usize::from(line.node == start.node)] += usize::from(line.kind == Kind::Receive);
+        let goes_on = |start: &mut LoneStart| start.receipts.iter().all(|receipts| *receipts >= LEAST_RECEIPTS);
+        let Some(start) = self.lone_start.take_if(goes_on).filter(|_| self.clusters.is_empty()) else { return };
+        let first = lines.len() - start.lines;
+        lines[first].detail = Detail::None;
+        lines[first..].iter_mut().for_each(|line| line.run = start.present.number);
+        self.all.truncate(start.present.number as usize + 1);
+        (self.present, self.latest) = (start.present, start.latest);
     }
 }

@@ -91,8 +91,8 @@ fn a_double_vote_without_a_restart_points_to_stepping_down() {
 
 #[test]
 fn unknown_names_are_listed_until_they_have_a_meaning() {
-    let text = log!("unrecognised.jsonl");
-    let names = ["CandidateTerm", "CandidateLastLogIndex", "CandidateLastLogTerm", "VoterTerm"];
+    let text = &log!("unrecognised.jsonl").replace("Candidate", "Nominee").replace("Voter", "Elector");
+    let names = ["NomineeTerm", "NomineeLastLogIndex", "NomineeLastLogTerm", "ElectorTerm"];
     assert_eq!(unknown_names(&report(text)), names);
     let meanings = Vec::from_iter(names.into_iter().zip(["term", "lastLogIndex", "last_log_term", "Term"]));
     let mapped = report_with(text, &meanings);
@@ -105,17 +105,17 @@ fn a_type_an_error_and_a_nested_field_can_be_mapped() {
         .replace("AppendEntriesArgs", "Replicate")
         .replace(r#""Success": true"#, r#""Err": "OK""#)
         .replace(r#""Success": false"#, r#""Err": "ErrMismatch""#)
-        .replace(r#""PrevLogIndex""#, r#""PrevLogEntry": {"Index""#)
+        .replace(r#""PrevLogIndex""#, r#""Anchor": {"Index""#)
         .replace(r#""PrevLogTerm""#, r#""Term""#)
         .replace(r#", "Entries""#, r#"}, "Entries""#);
     let meanings = [
         ("Replicate", "AppendEntries"),
         ("Err", "error"),
-        ("PrevLogEntry.Index", "prevLogIndex"),
-        ("PrevLogEntry.Term", "prevLogTerm"),
+        ("Anchor.Index", "prevLogIndex"),
+        ("Anchor.Term", "prevLogTerm"),
     ];
     assert_eq!(unknown_names(&report(&text)), ["Replicate", "Err"]);
-    assert_eq!(unknown_names(&report_with(&text, &meanings[..2])), ["PrevLogEntry.Index", "PrevLogEntry.Term"]);
+    assert_eq!(unknown_names(&report_with(&text, &meanings[..2])), ["Anchor.Index", "Anchor.Term"]);
     for known in 0..meanings.len() {
         assert_eq!(report_with(&text, &meanings[..known]).audit.finding, None);
     }
@@ -174,6 +174,13 @@ fn a_run_whose_commits_stop_gets_the_last_commit_and_what_repeats() {
         (0..200).fold(committed(), |script, _| script.call(0, 2, append(1, (1, 1), &[], 1), appended(1, false)));
     let refusals = "Since its own last commit, node 2 refuses an AppendEntries of node 0 200 times, always with the previous index 1.";
     assert_eq!(facts(stuck.text() + "--- FAIL: TestAgree\n" + &committed().text())[1], refusals);
+
+    let probe = |script: Script, index| script.call(0, 2, append(1, (1, index), &[], 1), appended(1, false));
+    let slow = (10..30).rev().fold(committed(), probe).text();
+    assert!(facts(slow)[1].ends_with("20 times, with 20 previous indices from 10 to 29, mostly one entry apart."));
+
+    let beat = |script: Script, _| script.call(0, 1, append(1, (1, 1), &[1], 1), appended(1, true));
+    assert!(facts((0..20).fold(committed(), beat).text())[1].ends_with("The acceptances come from node 1."));
 
     let unheard = (0..20).fold(committed(), |script, _| script.send(0, 1, append(1, (1, 1), &[1], 1))).text();
     assert!(facts(unheard)[1].contains("20 AppendEntries for a log that reaches index 2, and receives 0 acceptances"));

@@ -1,6 +1,7 @@
 //! The audit of message logs: what it reads, what it finds, and above all what it does not take for a mistake.
 
 mod cases;
+mod dialects;
 mod innocent;
 mod lab;
 mod reading;

@@ -173,3 +173,22 @@ fn a_mistake_is_found_in_the_second_of_two_files() {
     let twice = Script::led(3).elect(0, 2, (0, 0), &[1]).pass(2, 1, ask(2, (0, 0))).send(1, 2, vote(2, true));
     assert_eq!(broken(&[&replicated().text(), &twice.text()]), Some("One vote per term"));
 }
+
+#[test]
+fn a_commit_in_the_handler_of_a_request_that_is_then_refused() {
+    let committed = replicated().pass(0, 2, append(1, (1, 1), &[], 1)).commit(2, 1);
+    let sentence = "Node 2 commits index 1, but the messages of leaders allow it to commit only up to index 0.";
+    committed.send(2, 0, appended(1, false)).breaks("Commits are confirmed", sentence);
+    replicated().pass(0, 1, append(1, (1, 1), &[], 1)).commit(1, 1).send(1, 0, appended(1, true)).is_innocent();
+}
+
+#[test]
+fn a_later_leader_that_has_an_entry_does_not_explain_its_loss() {
+    let probe = |script: Script| script.pass(0, 1, append(2, (1, 1), &[2], 0)).send(1, 0, appended(2, false));
+    let refused = probe(replicated().elect(0, 2, (1, 1), &[2]));
+    refused.is_innocent();
+    let sentence = "Node 1 has a log that ends at index 0 of term 0, although it has stored index 1 of term 1 and no leader has \
+                    replaced it.";
+    refused.clone().send(1, 2, ask(3, (0, 0))).breaks("Acknowledged entries stay", sentence);
+    assert_eq!(broken(&[&probe(refused).text()]), Some("Acknowledged entries stay"));
+}

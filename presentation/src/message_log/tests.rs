@@ -95,9 +95,9 @@ fn a_suspicion_opens_at_its_causes_and_accuses_no_node() {
 
 #[test]
 fn a_name_keeps_its_place_in_the_form_once_it_has_a_meaning() {
-    let opened = Opened::read(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Voted").into())]).unwrap();
+    let opened = Opened::read(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Ballot").into())]).unwrap();
     let [(voted, None)] = &opened.names[..] else { panic!("{:?}", opened.names) };
-    assert_eq!((opened.focus().unwrap().rule, &*voted.name), ("One leader per term", "Voted"));
+    assert_eq!((opened.focus().unwrap().rule, &*voted.name), ("One leader per term", "Ballot"));
     let renamed = opened.renamed(vec![(voted.clone(), Some("voteGranted"))]).unwrap();
     assert_eq!(
         (words::verdict(&renamed.report).0.as_str(), renamed.names.len()),

@@ -58,6 +58,10 @@ pub(super) struct Node<'a> {
     pub own_term: i64,
     /// A refusal that breaks a rule, unless the node had been killed by then.
     pub refusal: Option<Box<Breach>>,
+    /// The index and the event of a commit that only a request without a reply allows.
+    pub early_commit: Option<(i64, usize)>,
+    /// The latest term whose leader its present life has certainly answered.
+    pub answered_term: i64,
 
     pub pending: Pending<'a>,
     /// Up to this term, the log may lack a receipt of the node.
@@ -214,7 +218,7 @@ impl<'a> Auditor<'a> {
         let (event, Mark { life, origin, .. }, node) = (self.event, self.mark, self.node());
         let interrupts = matches!(line.kind, Kind::Crash | Kind::Restart) && line.detail != Detail::FirstStart;
         if std::mem::replace(&mut node.life, life) != life {
-            (node.present, node.refusal) = (node.durable, None);
+            (node.present, node.refusal, node.early_commit, node.answered_term) = (node.durable, None, None, 0);
         }
         if interrupts && origin != Origin::Foreign {
             node.interrupted = Some(event);
@@ -318,6 +322,17 @@ impl<'a> Auditor<'a> {
 impl LogBound {
     pub fn evidence(&self) -> [usize; 2] {
         [self.request.unwrap_or(self.event), self.event]
+    }
+
+    /// Returns whether the sender of an AppendEntries has the very entry `last`, and so cannot remove it.
+    pub fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
+        let is_append = |message: &Message| message.class == Class::Append;
+        let EntryId { term, index } = self.last;
+        let is_exact = log.message(self.request.unwrap_or(self.event)).is_some_and(is_append)
+            && self.term_at(log, index) == Some(term);
+        // Only one leader writes entries of a term, so a log with a later one of them has the earlier ones.
+        let shown = append.index.and_then(|previous| append.term_at(previous.max(index)));
+        is_exact && is_append(append) && term > 0 && shown == Some(term)
     }
 
     /// Returns the term of the node's entry at `index`, if the message behind the bound shows it.

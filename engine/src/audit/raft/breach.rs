@@ -44,12 +44,35 @@ pub(super) enum Act {
     },
 }
 
+impl Act {
+    /// Subtracts `shift` from its terms, so that they are those of the program.
+    fn lower_terms(&mut self, shift: i64) {
+        let terms = match self {
+            Act::Local(_, act) => match act {
+                RaftAct::ActsInTerm { term, earlier, .. } => vec![term, earlier],
+                RaftAct::Votes { term, .. }
+                | RaftAct::Leads { term, .. }
+                | RaftAct::SharesTerm { term, .. }
+                | RaftAct::Commits { term, .. }
+                | RaftAct::Counts { term, .. } => vec![term],
+                RaftAct::Supports { theirs, own, .. } => vec![&mut theirs.term, &mut own.term],
+                RaftAct::Accepts { previous, own } => own.iter_mut().chain([&mut previous.term]).collect(),
+                RaftAct::ShowsLog { term, held, .. } => term.iter_mut().chain([&mut held.term]).collect(),
+                RaftAct::Follows { .. } => Vec::new(),
+            },
+            Act::Refuses { previous, term } => vec![&mut previous.term, term],
+            Act::Invents { last: entry, .. } | Act::Rewrites { entry } => vec![&mut entry.term],
+        };
+        terms.into_iter().for_each(|term| *term -= shift);
+    }
+}
+
 /// An act that breaks a rule, and the earlier events that prove it.
 #[derive(Clone)]
 pub(super) struct Breach {
     act: Act,
     event: usize,
-    evidence: Vec<usize>,
+    pub evidence: Vec<usize>,
     /// The events at which the node may have lost entries or a vote.
     pub shorter: Option<usize>,
     restart: Option<usize>,
@@ -64,8 +87,9 @@ impl Auditor<'_> {
         Box::new(Breach { act, event: self.event, evidence: evidence.to_vec(), shorter, restart })
     }
 
-    pub(super) fn finding(&self, Breach { act, event, mut evidence, shorter, restart }: Breach) -> Finding {
+    pub(super) fn finding(&self, Breach { mut act, event, mut evidence, shorter, restart }: Breach) -> Finding {
         use RaftRule::*;
+        act.lower_terms(self.log.conventions.term_shift);
         let (rule, mut sentence) = self.words(&act);
         if !self.log.nodes[self.me].starts_with(char::is_alphabetic) {
             sentence[..1].make_ascii_uppercase();
@@ -78,6 +102,11 @@ impl Auditor<'_> {
         let keeps_running = restart.is_none() && self.survey.shows_lives;
         match rule {
             Rule::Local(CommitsHaveAMajority) => sentence += " A reply acknowledges only what its own request covers.",
+            Rule::Local(CommitsAreConfirmed)
+                if self.log.message(event).is_some_and(|own| own.agrees == Some(false)) =>
+            {
+                sentence += " A request that it refuses confirms nothing.";
+            }
             Rule::Local(OneVotePerTerm) if keeps_running => {
                 sentence += " It has not restarted in between. A common cause is to clear votedFor when stepping down \
                              within a term; clear it only when the term grows.";

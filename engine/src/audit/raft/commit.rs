@@ -25,11 +25,29 @@ impl Auditor<'_> {
     pub(super) fn commit_line(&mut self, index: i64) -> Judgement {
         let node = &self.nodes[self.me];
         let logs_both_ends = self.survey.receives(Class::Append) && self.survey.sends(Class::Append);
-        if !self.is_own() || !node.has_peers || !logs_both_ends {
+        if !self.is_own() || !node.has_peers || !logs_both_ends || self.survey.highest_term == 0 {
             return Ok(());
         }
         let leads = node.own_term >= node.present.reached.term && node.own_term > node.leader_term;
-        self.commit(index, self.log.conventions.commit_line_offset, leads.then_some(node.own_term))
+        let (offset, leader_of) = (self.log.conventions.commit_line_offset, leads.then_some(node.own_term));
+        self.commit(index, offset, leader_of)?;
+        if !leads && index - offset > self.node().commit_bound {
+            self.node().early_commit = Some((index, self.event));
+        }
+        Ok(())
+    }
+
+    /// Judges a commit again that the node has logged before this reply. A request that it has refused allows no commit.
+    pub(super) fn judge_early_commit(&mut self) -> Judgement {
+        let Some((index, event)) = self.node().early_commit else { return Ok(()) };
+        let judgement = self.commit(index, self.log.conventions.commit_line_offset, None);
+        if self.node().pending.requests.is_empty() {
+            self.node().early_commit = None;
+        }
+        judgement.map_err(|mut breach| {
+            breach.evidence.push(event);
+            breach
+        })
     }
 
     /// Judges that the node regards `index` as committed, as the leader of a term or as a follower. It may mean `offset` less.

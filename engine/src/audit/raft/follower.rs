@@ -14,8 +14,19 @@ impl<'a> Auditor<'a> {
         let (event, origin, held) = (self.event, self.mark.origin, self.held());
         let (call, node) = (self.log.lines[event].call, self.node());
         let (reached, told) = (node.present.reached, node.told);
-        let request =
-            Request { event, message, call, origin, reached, held, told, is_counted: false, is_doubtful: false };
+        let knows_leader = node.answered_term == message.term;
+        let request = Request {
+            event,
+            message,
+            call,
+            origin,
+            reached,
+            held,
+            told,
+            knows_leader,
+            is_counted: false,
+            is_doubtful: false,
+        };
         for forgotten in node.pending.push(request) {
             self.coverage.overflow.get_or_insert(event);
             self.node().forgotten_until = self.node().forgotten_until.max(forgotten.message.term);
@@ -44,7 +55,7 @@ impl<'a> Auditor<'a> {
         node.led_by = Some(event);
         for own in [&mut node.present, &mut node.durable] {
             // Some programs remove a conflicting entry when they refuse.
-            own.held = own.held.filter(|held| message.term <= held.term);
+            own.held = own.held.filter(|held| message.term <= held.term || held.is_shared_by(self.log, message));
             if let Some(held) = own.held.as_mut().filter(|held| message.end() < held.last.index) {
                 held.shorter = Some(event).filter(|_| message.term == held.term).or(held.shorter);
             }
@@ -88,6 +99,10 @@ impl<'a> Auditor<'a> {
         if reply.agrees != Some(false) || self.mark.origin == Origin::Open && !candidates.are_named {
             candidates.requests.iter().for_each(|request| self.may_accept(request));
         }
+        if self.log.conventions.ignores_heartbeats {
+            let heartbeats = candidates.requests.iter().filter(|request| request.message.entries == Some(0));
+            heartbeats.for_each(|request| self.may_accept(request));
+        }
         if reply.agrees != Some(false) && candidates.requests.is_empty() && self.mark.origin != Origin::Foreign {
             self.blind(self.me, self.nodes[self.me].heard_term);
         }
@@ -115,7 +130,8 @@ impl<'a> Auditor<'a> {
         }
         if is_judged {
             self.mark.origin = Origin::Own;
-            return self.judge_reply(reply, &candidates, &agreed);
+            self.judge_reply(reply, &candidates, &agreed)?;
+            return self.judge_early_commit();
         }
         if self.mark.origin != Origin::Foreign && !candidates.has_trial {
             self.has_doubts = true;
@@ -146,6 +162,9 @@ impl<'a> Auditor<'a> {
             self.judge(RaftAct::ActsInTerm { term: highest, obeys, earlier }, &[event, oldest.event])?;
         }
         self.reach(term.max(reply.term));
+        if requests.iter().all(|own| own.message.class == Class::Append && own.message.term == reply.term) {
+            self.node().answered_term = reply.term;
+        }
         if obeys && let Some(refusal) = self.node().refusal.take() {
             return Err(refusal);
         }
@@ -210,18 +229,23 @@ impl<'a> Auditor<'a> {
         self.judge(act, &[own.map_or(request.event, |(_, event)| event), request.event])
     }
 
-    /// Judges the refusal of `request`, whose previous entry the node may have acknowledged to the same leader.
+    /// Judges the refusal of `request`, whose previous entry the node may have acknowledged.
     fn refuse(&mut self, reply: &Message, request: &Request<'_>) -> Judgement {
         let message = request.message;
-        let is_of_this_term = |event| self.log.message(event).is_some_and(|own| own.term == message.term);
-        let held = request.held.filter(|held| held.request.is_some_and(is_of_this_term) && self.held().is_some());
+        let stored_in = request.held.and_then(|held| self.log.message(held.request?)).map(|entries| entries.term);
+        // A correct node can refuse the first request of a new leader.
+        let Some(term) = stored_in.filter(|term| *term == message.term || request.knows_leader) else { return Ok(()) };
+        let held = request.held.filter(|_| self.held().is_some());
         let Some((held, previous)) = held.zip(message.entry_id().filter(|_| message.class == Class::Append)) else {
             return Ok(());
         };
-        // A correct node can refuse a request that another one has overtaken.
+        // A correct node can refuse a request that another one has overtaken. An unknown field may be a serial number that
+        // tells it so, and only a higher commit index then shows that the request is the latest one.
+        let is_newer = |commit: i64| commit > request.told || commit == request.told && !message.has_unknown_fields;
         let is_latest = self.node().led_by == Some(request.event)
+            && message.entries.is_some()
             && message.end() >= self.survey.terms.of(self.me, message.term).received
-            && message.commit.is_none_or(|commit| commit >= request.told);
+            && message.commit.map_or(!message.has_unknown_fields, is_newer);
         let has_it = previous.term > 0 && held.term_at(self.log, previous.index) == Some(previous.term);
         let is_unset = message.entries == Some(0) && self.log.conventions.ignores_heartbeats;
         if reply.term != message.term || !is_latest || !has_it || is_unset {
@@ -232,7 +256,7 @@ impl<'a> Auditor<'a> {
             return Ok(());
         }
         let [entries, stored] = held.evidence();
-        let mut breach = self.breach(Act::Refuses { previous, term: message.term }, &[entries, stored, request.event]);
+        let mut breach = self.breach(Act::Refuses { previous, term }, &[entries, stored, request.event]);
         breach.shorter = request.held.and_then(|held| held.shorter);
         // At the end of a test, killed nodes may refuse everything.
         if self.log.has_tests || self.stretch.has_lives() {

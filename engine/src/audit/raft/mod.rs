@@ -42,7 +42,9 @@ mod stretch;
 mod survey;
 mod terms;
 
+use super::names::Field;
 use super::{Audit, Finding, Log, Report, Suspicion};
+use crate::properties::local_rules::raft::RaftRule;
 use auditor::Auditor;
 use coverage::Coverage;
 use origin::Marks;
@@ -60,6 +62,11 @@ const ONE_RUN: (&str, &str) = (
 const OWN_LINES: (&str, &str) = (
     "This assumes that no stopped node has printed these lines, and that each reply answers a request that the log shows.",
     "To settle it, give each line its call, life and cluster, as the manual's file for Go does.",
+);
+
+const NAMES: (&str, &str) = (
+    "This assumes that the audit has guessed the meaning of the program's own names correctly.",
+    "To settle it, say what each guessed name means, or use the paper's names.",
 );
 
 /// How the lines are read whose meaning is open.
@@ -94,6 +101,7 @@ pub(super) fn report(log: &Log) -> Report {
         let (mut has_doubts, mut is_one_run) = (parts.len() > 1, parts.len() == 1);
         let mut marks = None;
         for part in parts {
+            past.has_survivors |= past.exists && !part.has_lives() && signs::of_survivors(&part);
             if finding.is_none() {
                 let pass = read(&part, &past, Reading::Strict, &mut coverage);
                 (has_doubts, is_one_run) = (has_doubts || pass.has_doubts, is_one_run && pass.is_one_run);
@@ -101,10 +109,15 @@ pub(super) fn report(log: &Log) -> Report {
             }
             past = past.after(&part);
         }
+        if let Some(finding) = finding.take_if(|finding| rests_on_doubtful_name(log, finding)) {
+            report.suspicions.push(Suspicion { finding, guess: NAMES.0, remedy: NAMES.1 });
+            continue;
+        }
         if finding.is_some() {
             break;
         }
-        if has_doubts {
+        // No reading is likely if several clusters print at once.
+        if has_doubts && !past.has_survivors {
             let pass = read(run, &before, Reading::Likely, &mut Coverage::default());
             let (guess, remedy) = if is_one_run { OWN_LINES } else { ONE_RUN };
             report.suspicions.extend(pass.finding.map(|finding| Suspicion { finding, guess, remedy }));
@@ -119,6 +132,13 @@ pub(super) fn report(log: &Log) -> Report {
     checked.retain(|_| finding.is_none());
     report.suspicions.truncate(MOST_SUSPICIONS);
     Report { audit: Audit { is_raft: true, finding, checked, unchecked }, ..report }
+}
+
+/// Returns whether a finding may depend on a field whose meaning is a guess.
+fn rests_on_doubtful_name(log: &Log, finding: &Finding) -> bool {
+    let of_elections = [RaftRule::OneVotePerTerm, RaftRule::LeadersHaveAMajority, RaftRule::OneLeaderPerTerm];
+    let needs_logs = of_elections.iter().all(|rule| rule.name() != finding.rule);
+    log.synonyms.doubts().any(|field| needs_logs || matches!(field, Field::Term | Field::VoteGranted))
 }
 
 fn read(stretch: &Stretch<'_>, past: &Past, reading: Reading, coverage: &mut Coverage) -> Pass {

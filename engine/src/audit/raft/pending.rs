@@ -22,6 +22,8 @@ pub(super) struct Request<'a> {
     pub reached: TermProof,
     pub held: Option<LogBound>,
     pub told: i64,
+    /// Whether the node had answered the leader of this term before.
+    pub knows_leader: bool,
     /// Whether a reply that may agree is counted for it. That reply may have answered another one.
     pub is_counted: bool,
     /// Whether a reply may answer it that is not certainly the node's own acceptance.

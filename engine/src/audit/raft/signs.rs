@@ -7,6 +7,9 @@ use crate::audit::message::{Class, Message};
 use crate::audit::{Detail, Gap, Kind, Line};
 use std::collections::BTreeSet;
 
+/// A leader that is elected before a stretch is still in office if it gets this many acceptances.
+const LEAST_ACCEPTANCES: usize = 3;
+
 /// What the lines of a node have shown so far.
 #[derive(Clone, Copy, Default)]
 struct Node {
@@ -82,6 +85,35 @@ pub(super) fn of_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> Vec<bool
     let mut has_sign = vec![false; log.nodes.len()];
     stretch.lines().filter(is_sign).for_each(|(_, line)| has_sign[usize::from(line.node)] = true);
     has_sign
+}
+
+/// Returns whether an earlier cluster lives on: a new cluster holds its first election and gets a leader, and afterwards
+/// nodes still accept the requests of a leader whose election precedes the stretch.
+pub(super) fn of_survivors(stretch: &Stretch<'_>) -> bool {
+    let (mut candidacies, mut is_new, mut has_leader) = (BTreeSet::new(), false, false);
+    // The links on which the latest request is that of such a leader.
+    let (mut old_links, mut acceptances) = (BTreeSet::new(), 0);
+    for (_, line, message) in stretch.messages() {
+        match (line.kind, message.class) {
+            (_, Class::Vote) => {
+                candidacies.insert((message.from, message.term));
+                is_new |= message.term <= stretch.log.conventions.first_term;
+            }
+            (Kind::Receive, class) if class.is_from_leader() && stretch.is_paired(line) => {
+                if candidacies.contains(&(message.from, message.term)) {
+                    has_leader |= is_new;
+                    old_links.remove(&(message.to, message.from));
+                } else if has_leader {
+                    old_links.insert((message.to, message.from));
+                }
+            }
+            (Kind::Send, Class::AppendReply) if message.agrees == Some(true) && stretch.is_paired(line) => {
+                acceptances += usize::from(old_links.remove(&(message.from, message.to)));
+            }
+            _ => {}
+        }
+    }
+    acceptances >= LEAST_ACCEPTANCES
 }
 
 /// Returns whether a candidate's last entry is of a term that has had no leader in this run.

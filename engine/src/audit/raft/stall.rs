@@ -5,7 +5,7 @@ use super::origin::{Marks, Origin};
 use super::stretch::Stretch;
 use crate::audit::message::{Class, Message};
 use crate::audit::{Fact, Kind, Log, NONE, count};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How often something must repeat to be a fact.
 const LEAST_ELECTIONS: usize = 3;
@@ -87,6 +87,7 @@ fn elections(run: &Stretch<'_>, marks: &Marks, since: usize) -> Vec<Fact> {
     let fact = |has_winner: bool| {
         let own = Vec::from_iter(terms.iter().filter(|(_, (_, is_won))| *is_won == has_winner));
         let [(first, (event, _)), .., (last, _)] = own[..] else { return None };
+        let [first, last] = [first, last].map(|term| term - run.log.conventions.term_shift);
         let elections = format!("After that, {} elections in the terms {first} to {last}", own.len());
         let sentence = match has_winner {
             true => format!("{elections} have a winner."),
@@ -130,7 +131,13 @@ fn refusals(run: &Stretch<'_>, marks: &Marks, since: &dyn Fn(u16) -> usize) -> V
         let all: usize = by_index.values().map(|repeats| repeats.times).sum();
         let (index, most) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
         let (follower, leader) = (log.name(from.into()), log.name(to.into()));
+        let indices = Vec::from_iter(by_index.keys().flatten());
+        let steps = indices.windows(2).filter(|pair| pair[1] - pair[0] == 1).count();
         let detail = match index {
+            _ if steps >= LEAST_MESSAGES && 2 * steps > indices.len() && 2 * most.times < all => {
+                let (number, lowest, highest) = (indices.len(), indices[0], indices[indices.len() - 1]);
+                format!(", with {number} previous indices from {lowest} to {highest}, mostly one entry apart")
+            }
             Some(index) if most.times == all => format!(", always with the previous index {index}"),
             Some(index) if most.times > 1 => format!(", {} times with the previous index {index}", most.times),
             _ => String::new(),
@@ -150,12 +157,14 @@ fn uncommitted(run: &Stretch<'_>, marks: &Marks, since: usize, committed: i64) -
         last: i64,
         accepted: usize,
         refused: usize,
+        acceptors: BTreeSet<u16>,
     }
     let mut leaders: BTreeMap<u16, Efforts> = BTreeMap::new();
     for (event, kind, message) in after(run, marks, since) {
         let is_ahead = message.last().is_some_and(|last| last.index > committed && last.term > 0);
         if kind == Kind::Send && is_ahead {
-            let new = Efforts { requests: Repeats { times: 0, first: event }, last: 0, accepted: 0, refused: 0 };
+            let requests = Repeats { times: 0, first: event };
+            let new = Efforts { requests, acceptors: BTreeSet::new(), last: 0, accepted: 0, refused: 0 };
             let efforts = leaders.entry(message.from).or_insert(new);
             efforts.requests.times += 1;
             efforts.last = efforts.last.max(message.last().map_or(0, |last| last.index));
@@ -163,17 +172,23 @@ fn uncommitted(run: &Stretch<'_>, marks: &Marks, since: usize, committed: i64) -
             leaders.get_mut(&message.to).filter(|_| kind == Kind::Receive && message.class == Class::AppendReply)
         {
             *(if message.agrees == Some(true) { &mut efforts.accepted } else { &mut efforts.refused }) += 1;
+            efforts.acceptors.extend((message.agrees == Some(true)).then_some(message.from));
         }
     }
     let rounds = LEAST_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
-    let fact = |(leader, Efforts { requests, last, accepted, refused }): (u16, Efforts)| {
-        let sentence = format!(
+    let fact = |(leader, Efforts { requests, last, accepted, refused, acceptors }): (u16, Efforts)| {
+        let mut sentence = format!(
             "After that, {} sends {} AppendEntries for a log that reaches index {last}, and receives {} and {}.",
             run.log.name(leader.into()),
             requests.times,
             count(accepted, "acceptance", "acceptances"),
             count(refused, "refusal", "refusals"),
         );
+        if !acceptors.is_empty() {
+            let names = Vec::from_iter(acceptors.into_iter().map(|node| run.log.name(node.into())));
+            let subject = if accepted == 1 { "The acceptance comes" } else { "The acceptances come" };
+            sentence += &format!(" {subject} from {}.", names.join(" and "));
+        }
         (requests.times >= rounds).then_some((requests.times, Fact { sentence, event: Some(requests.first) }))
     };
     most_frequent(leaders.into_iter().filter_map(fact).collect())

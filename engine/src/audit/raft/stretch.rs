@@ -28,6 +28,8 @@ pub(super) struct Past {
     pub unanswered: BTreeMap<(u16, u16), u32>,
     /// The highest index that those nodes may commit, if it is known.
     pub highest_index: Option<i64>,
+    /// Whether the nodes of an earlier run were never stopped, and still reach each other.
+    pub has_survivors: bool,
 }
 
 /// Returns the runs of `log`.
@@ -116,13 +118,14 @@ impl<'a> Stretch<'a> {
 impl Past {
     /// Returns what is left after `stretch`.
     pub fn after(self, stretch: &Stretch<'_>) -> Past {
+        let has_survivors = self.has_survivors;
         if stretch.events.end == stretch.log.len() {
-            return Past::default();
+            return Past { has_survivors, ..Past::default() };
         }
         let mut appends = stretch.messages().filter(|(_, _, message)| message.class == Class::Append);
         let has_run = appends.any(|(_, line, _)| stretch.is_paired(line)) && !stretch.is_guessed;
         let mut past = if has_run { Past { highest_index: Some(0), ..Past::default() } } else { self };
-        past.exists = true;
+        (past.exists, past.has_survivors) = (true, has_survivors);
         for (_, line, message) in stretch.messages() {
             count(&mut past.in_flight, line.copy, line.kind == Kind::Send);
             match (line.kind, message.class.is_request()) {

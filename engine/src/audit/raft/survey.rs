@@ -108,8 +108,8 @@ impl Survey {
         let is_disordered = !stretch.is_chronological && stretch.lines().all(|(_, line)| line.file == first_file);
         let has_strangers = (0..nodes).any(|node| is_active[node] && !survey.is_started[node]);
         let seems_mixed = || is_disordered || has_strangers || has_foreign_calls(stretch);
-        survey.is_mixed = !stretch.is_chronological
-            && (stretch.is_guessed || !survey.has_starts && stretch.may_hide_runs())
+        survey.is_mixed = past.has_survivors
+            || !stretch.is_chronological && (stretch.is_guessed || !survey.has_starts && stretch.may_hide_runs())
             || survey.has_starts && survey.is_fresh && may_follow_run && seems_mixed();
         survey
     }

@@ -1,5 +1,6 @@
 //! The audit's promise as a property: no disturbance of a correct Raft's log yields a finding, and mistakes are still found.
 
+mod dialect;
 mod node;
 mod tester;
 
@@ -46,7 +47,8 @@ fn disturb(mut lines: Vec<String>, random: &mut Random) -> Vec<String> {
 fn log(seed: u64, change: impl Fn(Style) -> Style) -> (Style, String) {
     let mut random = Random::stream(seed, 0);
     let style = change(Style::random(&mut random));
-    let lines = tester::run(style, random.within(1, 3) as usize, Random::stream(seed, 1));
+    let mut lines = tester::run(style, random.within(1, 3) as usize, Random::stream(seed, 1));
+    dialect::translate(&mut lines, &mut Random::stream(seed, 2));
     (style, disturb(lines, &mut random).join("\n"))
 }
 
