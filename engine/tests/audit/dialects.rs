@@ -81,7 +81,12 @@ fn the_first_election_can_be_in_term_0() {
 #[test]
 fn a_cut_log_does_not_show_whether_commits_count_from_1() {
     let led = started().elect(0, 1, (-1, -1), &[1]).call(0, 1, append(1, (-1, -1), &[1], -1), appended(1, true));
-    let next = led.commit(0, 1).elect(0, 2, (1, 0), &[1]).elect(0, 4, (1, 0), &[1]).elect(0, 6, (1, 0), &[1]);
+    let next = led.commit(0, 1).local("restart", 0).elect(0, 2, (1, 0), &[1]).elect(0, 4, (1, 0), &[1]).elect(
+        0,
+        6,
+        (1, 0),
+        &[1],
+    );
     next.call(0, 1, append(6, (1, 0), &[6], 0), appended(6, true)).commit(0, 2).is_innocent();
 }
 
@@ -106,20 +111,21 @@ fn a_caller_prints_other_fields_of_a_reply_than_its_handler() {
 #[test]
 fn a_serial_number_can_make_a_node_refuse_an_overtaken_request() {
     let numbered = |serial: u8| {
-        let mut request = append(1, (1, 1), &[], 0);
+        let mut request = append(1, (1, 2), &[], 1);
         request.1["Serial"] = serial.into();
         request
     };
-    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1], 0), appended(1, true));
+    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), appended(1, true));
     stored.call(0, 1, numbered(3), appended(1, true)).call(0, 1, numbered(2), appended(1, false)).is_innocent();
 }
 
 #[test]
 fn the_cluster_of_an_earlier_test_lives_on() {
     let beat = |script: Script, leader| script.call(leader, 1, append(2, (0, 0), &[], 0), appended(2, true));
-    let begun = || Script { nodes: 3, ..Script::default() }.elect(0, 1, (0, 0), &[1]);
-    let first = beat(begun().elect(0, 2, (0, 0), &[1]), 0);
-    let second = (0..4).fold(beat(begun().elect(2, 2, (0, 0), &[1]), 2), |script, _| beat(script, 0));
+    let empty = || Script { nodes: 3, ..Script::default() };
+    let first = beat(empty().elect(0, 1, (0, 0), &[1]).elect(0, 2, (0, 0), &[1]), 0);
+    let begun = beat(empty(), 0).elect(0, 1, (0, 0), &[1]);
+    let second = (0..4).fold(beat(begun.elect(2, 2, (0, 0), &[1]), 2), |script, _| beat(script, 0));
     let report = report(&format!("Test: one ...\n{}Test: two ...\n{}", first.text(), second.text()));
     assert_eq!((report.audit.finding, report.suspicions), (None, Vec::new()));
     assert!(report.audit.unchecked.iter().any(|sentence| sentence.contains("Another cluster")));

@@ -123,7 +123,7 @@ pub(super) fn report(log: &Log) -> Report {
             report.suspicions.extend(pass.finding.map(|finding| Suspicion { finding, guess, remedy }));
             marks = Some(pass.marks);
         }
-        if let Some(marks) = marks.filter(|_| is_described) {
+        if let Some(marks) = marks.filter(|_| is_described && !past.has_survivors) {
             report.stall = stall::facts(run, &marks);
         }
     }
