@@ -88,7 +88,7 @@ test("unknown names get a form, which works with the keyboard, and JavaScript ma
   assert.equal(await form.count(), 0);
   const log = example.replaceAll("VoteGranted", "<b>Voted");
   await openLogs(page, { "a.log": log });
-  await headline(page, /^Broken rule: One leader per term/);
+  await headline(page, /^Suspicion: One leader per term/);
   const menu = form.getByRole("combobox", { name: /^<b>Voted a field of RequestVoteReply/ });
   await menu.selectOption("voteGranted");
   await assertAccessible(page);
