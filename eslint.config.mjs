@@ -41,7 +41,7 @@ export default [
   },
   // Protocols run in the interpreter. Their handlers name all parameters, for the reader.
   {
-    files: ["www/exercises/**", "tests/workbench/solutions/**", "tests/workbench/from-lines/**"],
+    files: ["www/exercises/**", "tests/workbench/solutions/**", "tests/workbench/students/**", "tests/workbench/from-lines/**"],
     languageOptions: { globals: { protocol: false } },
     rules: { "no-unused-vars": ["error", { args: "none" }] },
   },

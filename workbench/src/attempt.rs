@@ -1,9 +1,9 @@
 //! One run of a trial, and what is wrong with it.
 
 use crate::cluster::{Nodes, broken_rule};
-use crate::description::AnyRule;
 use crate::goal::unmet_goal;
 use crate::progress::missing_progress;
+use crate::rules::AnyRule;
 use consensus_engine::checker::internal::Rule;
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::internal::failed_step;

@@ -1,13 +1,14 @@
 //! The nodes of a program in a simulated run.
 
+mod run_rules;
+
 use crate::call::{self, Call, Code, Input, Reply};
 use crate::command::{self, Show};
 use crate::data::{Disk, Message, State};
-use crate::description::AnyRule;
 use crate::handler::{self, Act, Budget, Handled, Sent};
 use crate::names::intern;
 use crate::reply::{Action, Outcome};
-use crate::run_rules::{RunObserver, Stamp};
+use crate::rules::AnyRule;
 use crate::{interpreter, limits};
 use consensus_engine::checker::cluster::history_events::HistoryEvent;
 use consensus_engine::checker::internal::{Observer, States, Step};
@@ -17,6 +18,7 @@ use consensus_engine::protocol::{
     Chooser, Command, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
 };
 use consensus_engine::simulation::World;
+use run_rules::{RunObserver, Stamp};
 use slab::Slab;
 use std::collections::VecDeque;
 use std::sync::Arc;

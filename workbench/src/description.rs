@@ -2,7 +2,7 @@
 
 use crate::limits;
 use crate::names::truncated;
-use crate::run_rules::RunRule;
+use crate::rules::{AnyRule, RunRule};
 use consensus_engine::checker::internal::{Observer, Rule};
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Name::{self, *};
@@ -31,30 +31,6 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("alive", Purpose::Alive),
     ("catch-up", Purpose::CatchUp),
 ];
-
-/// A local rule that a contract can name.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum AnyRule {
-    /// It judges runs and walks.
-    Engine(Rule),
-    Run(RunRule),
-}
-
-impl AnyRule {
-    /// Returns all of them.
-    pub fn all() -> impl Iterator<Item = AnyRule> {
-        let general = [Rule::CommitsAreDurable, Rule::CommittedEntriesStay, Rule::DecisionsAreChosen];
-        general.into_iter().chain(Rule::RAFT_COMMITS).map(AnyRule::Engine).chain(RunRule::ALL.map(AnyRule::Run))
-    }
-
-    /// Returns its name in contracts and verdicts.
-    pub fn name(self) -> &'static str {
-        match self {
-            AnyRule::Engine(rule) => rule.name(),
-            AnyRule::Run(rule) => rule.name(),
-        }
-    }
-}
 
 const CONTRACT: &[&str] = &["problem", "promises", "restarts", "needs", "deadline_ms", "rules"];
 

@@ -8,7 +8,7 @@
 //! - `interpreter`: the interface to the host; `description`: what a program declares; `program`: loading it;
 //! - `data`, `command`, `view`: states, disks, messages and commands, and what a state shows;
 //! - `call`, `reply`, `handler`: one call of the interpreter, its validation, and one handler within its limits;
-//! - `cluster`, `handlers`: the program in a run, and in a search; `run_rules`: rules of runs; `activity`: what a handler did.
+//! - `cluster`, `handlers`: the program in a run, and in a search; `rules`: the local rules; `activity`: what a handler did.
 //!
 //! Grading:
 //! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `adversary`: the random runs;
@@ -42,7 +42,7 @@ mod plan;
 mod program;
 mod progress;
 mod reply;
-mod run_rules;
+mod rules;
 mod schedule;
 mod shrinking;
 mod stages;

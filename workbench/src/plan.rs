@@ -1,6 +1,6 @@
 //! The runs, searches and walks that test one program: those of an exercise, or the usual ones for its problem.
 
-use crate::adversary::Powers;
+use crate::adversary::{OtherTests, Powers};
 use crate::program::Loaded;
 use crate::walks::PlannedWalks;
 use consensus_engine::checker::request::CheckRequest;
@@ -74,21 +74,19 @@ impl Plan {
         if let Some(json) = object.get("random") {
             let path = object.path_of("random");
             let scenario = base.with(json.get("scenario"), &Path::Field(&path, "scenario"))?;
-            plan.random = Some(Powers::read(json, &path, scenario, program, &plan)?);
+            plan.random = Some(Powers::read(json, &path, scenario, program, &plan.other_tests())?);
         }
         Ok(plan)
     }
 
-    /// Returns whether a search or a walk fires timers at any moment.
-    pub fn skips_time(&self) -> bool {
-        self.walks.is_some() || self.searches.iter().any(|search| search.fires_timers)
-    }
-
-    /// Returns the size of the cluster in the scenario, and in each fixed run, search and walk.
-    pub fn sizes(&self) -> impl Iterator<Item = u8> {
+    fn other_tests(&self) -> OtherTests {
         let scenarios = self.runs.iter().chain(self.searches.iter().map(|search| &search.scenario));
         let fixed = scenarios.chain([&self.scenario]).map(|scenario| scenario.nodes);
-        fixed.chain(self.walks.iter().flat_map(PlannedWalks::sizes))
+        OtherTests {
+            sizes: fixed.chain(self.walks.iter().flat_map(PlannedWalks::sizes)).collect(),
+            skip_time: self.walks.is_some() || self.searches.iter().any(|search| search.fires_timers),
+            events: self.events,
+        }
     }
 
     /// Returns the plan for a program without an exercise.

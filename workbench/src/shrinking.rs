@@ -6,9 +6,9 @@
 use crate::adversary::Ending;
 use crate::attempt::{Attempt, Finding, GOAL, Kind, Violation, is_unsafe, violation};
 use crate::cluster::Nodes;
-use crate::description::AnyRule;
 use crate::goal::lost_at;
 use crate::progress::deadline_ms;
+use crate::rules::AnyRule;
 use crate::schedule::{self, Player, Schedule};
 use consensus_engine::checker::internal::{Pass, Shrinker, halvings};
 use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};

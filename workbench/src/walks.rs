@@ -1,6 +1,7 @@
 //! The random walks of a trial: the engine takes them, and the contract's local rules judge them as they judge a run.
 
-use crate::description::{AnyRule, Description};
+use crate::description::Description;
+use crate::rules::AnyRule;
 use consensus_engine::checker::internal::BuiltInRule;
 use consensus_engine::checker::walks::{Outcome, Plan, Walks};
 use consensus_engine::scenario::Scenario;

@@ -1,6 +1,7 @@
 //! Learns from a whole log how its program fills in messages, and removes from them what they only seem to say.
 
-use super::message::{Class, Message};
+use super::class::Class;
+use super::message::Message;
 use super::{Kind, Log};
 
 /// How a program counts.

@@ -1,8 +1,8 @@
 //! Sorts the fields of a message by their meaning, and describes them.
 
+use super::class::Class;
 use super::count;
 use super::json::{Json, Member, plain, spells};
-use super::message::Class;
 use super::names::{FIELD_COUNT, Field, Names};
 use super::synonyms::{self, Synonym};
 

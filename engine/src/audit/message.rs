@@ -1,5 +1,6 @@
 //! A message of a log, and what it means in Raft.
 
+use super::class::Class;
 use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, plain};
 use super::names::{Field, Names, UnknownName};
@@ -9,60 +10,6 @@ use smallvec::SmallVec;
 
 /// The maximum number of unknown names in a report.
 const MOST_UNKNOWN: usize = 24;
-
-/// What a message is in Raft.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Class {
-    PreVote,
-    PreVoteReply,
-    Vote,
-    VoteReply,
-    Append,
-    AppendReply,
-    Snapshot,
-    SnapshotReply,
-    /// A leader's message that names no index of the log.
-    Heartbeat,
-    HeartbeatReply,
-    /// A message that seems to have a term, but is not understood. It may tell its receiver anything.
-    Unknown,
-    /// A message that Raft's rules do not cover.
-    Other,
-}
-
-impl Class {
-    pub fn is_from_leader(self) -> bool {
-        matches!(self, Class::Append | Class::Snapshot | Class::Heartbeat)
-    }
-
-    pub fn is_request(self) -> bool {
-        self.is_from_leader() || matches!(self, Class::PreVote | Class::Vote)
-    }
-
-    /// Returns whether it is a request that its sender makes in its own term.
-    pub fn is_binding(self) -> bool {
-        self.is_from_leader() || self == Class::Vote
-    }
-
-    pub fn is_raft(self) -> bool {
-        !matches!(self, Class::Unknown | Class::Other)
-    }
-
-    pub fn is_election(self) -> bool {
-        matches!(self, Class::PreVote | Class::PreVoteReply | Class::Vote | Class::VoteReply)
-    }
-
-    /// Returns whether a reply of this class can answer `request`. Programs share one type among several replies.
-    pub fn answers(self, request: Class) -> bool {
-        match self {
-            Class::PreVoteReply => request == Class::PreVote,
-            Class::VoteReply => request.is_election(),
-            Class::SnapshotReply => request == Class::Snapshot,
-            Class::HeartbeatReply => request == Class::Heartbeat,
-            _ => request.is_from_leader(),
-        }
-    }
-}
 
 #[derive(Clone, Debug)]
 pub(super) struct Message {
@@ -330,4 +277,14 @@ fn note<'a>(unknown: &mut Vec<UnknownName>, names: impl IntoIterator<Item = &'a 
             unknown.push(UnknownName { name: name.to_owned(), field_of });
         }
     }
+}
+
+/// Returns whether the messages leave open that a field such as `Logs` holds the leader's whole log.
+pub(super) fn may_hold_whole_logs(messages: &[Message]) -> bool {
+    let follows_entry = |own: &&Message| own.class == Class::Append && own.log_term > Some(0);
+    let mut appends = messages.iter().filter(follows_entry).filter(|own| own.entries > Some(0)).peekable();
+    let is_tail = |own: &Message| {
+        own.entries.map(i64::from) < own.index || own.entry_terms.first().map(|first| first.1) > own.log_term
+    };
+    appends.peek().is_some() && !appends.any(is_tail)
 }

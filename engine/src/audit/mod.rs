@@ -2,10 +2,11 @@
 //! `docs/histories.md` describes the format and what a log can prove.
 //!
 //! - `reader` finds the `json` in the lines of files and the `damage` among them, and `record` finds the events in that JSON;
-//! - `names`, `synonyms`, `fields` and `message` say what a message means in Raft, and `conventions` how its program counts;
+//! - `names`, `synonyms`, `fields`, `class` and `message` say what a message means in Raft, and `conventions` how its program counts;
 //! - `runs` separates the runs of clusters, and `pairing` and `order` put the events of each into a causal order;
 //! - `raft` judges the events, and `report` holds the result.
 
+mod class;
 mod conventions;
 mod damage;
 mod fields;
@@ -25,9 +26,10 @@ pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownName};
 pub use reader::{MOST_BYTES, MOST_EVENTS, MOST_NODES, Reader};
 pub use report::{Fact, Report, Suspicion};
 
+use class::Class;
 use conventions::Conventions;
 use damage::Gap;
-use message::{Class, Message};
+use message::Message;
 use runs::Run;
 use synonyms::Synonyms;
 

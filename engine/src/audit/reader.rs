@@ -1,8 +1,9 @@
 //! Reads the files of a log line by line, and finds the JSON among other output.
 
+use super::class::Class;
 use super::damage::{self, Damage, Gap};
 use super::json::{Json, Member, fingerprint_of_members, mix};
-use super::message::{Class, Message};
+use super::message::Message;
 use super::names::Names;
 use super::record::{self, Call, Record, Records, Sent};
 use super::runs::Runs;
@@ -117,7 +118,9 @@ impl Reader {
         }
         (log.runs, log.has_tests, log.has_uneven_runs) = (runs.all, runs.has_tests, runs.are_uneven);
         log.conventions = conventions::learn(&mut log);
-        log.synonyms.check_entries(&log.messages);
+        if super::message::may_hold_whole_logs(&log.messages) {
+            log.synonyms.doubt(super::names::Field::Entries);
+        }
         log.notices.extend(log.synonyms.notices());
         // Clients and other layers have types of their own.
         if log.is_raft() && log.messages.iter().all(|message| message.class != Class::Unknown) && log.has_replies() {

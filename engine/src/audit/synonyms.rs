@@ -1,7 +1,7 @@
 //! Understands a name that is not the paper's by its words, such as `CandidateTerm` or `PreLogIdx`.
 
+use super::class::Class;
 use super::json::{Json, Member, plain};
-use super::message::{Class, Message};
 use super::names::{FIELD_MEANINGS, Field};
 use smallvec::SmallVec;
 
@@ -134,16 +134,9 @@ impl Synonyms {
         }
     }
 
-    /// Doubts a name such as `Logs`, if the messages leave open whether it holds the leader's whole log.
-    pub fn check_entries(&mut self, messages: &[Message]) {
-        let follows_entry = |own: &&Message| own.class == Class::Append && own.log_term > Some(0);
-        let mut appends = messages.iter().filter(follows_entry).filter(|own| own.entries > Some(0)).peekable();
-        let is_tail = |own: &Message| {
-            own.entries.map(i64::from) < own.index || own.entry_terms.first().map(|first| first.1) > own.log_term
-        };
-        if appends.peek().is_some() && !appends.any(is_tail) {
-            self.0.iter_mut().filter(|own| own.field == Field::Entries).for_each(|own| own.is_doubtful = true);
-        }
+    /// Doubts every name that was read as `field`.
+    pub fn doubt(&mut self, field: Field) {
+        self.0.iter_mut().filter(|own| own.field == field).for_each(|own| own.is_doubtful = true);
     }
 
     /// Returns the meanings that rest on a doubtful name.

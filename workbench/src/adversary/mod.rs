@@ -18,7 +18,7 @@ mod run;
 mod timed;
 mod untimed;
 
-pub use powers::Powers;
+pub use powers::{OtherTests, Powers};
 
 use crate::attempt::is_unsafe;
 use crate::call;

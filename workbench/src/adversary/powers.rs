@@ -2,7 +2,6 @@
 
 use super::draw::{Odds, one_of};
 use crate::description::Description;
-use crate::plan::Plan;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
 use consensus_engine::properties::Name;
@@ -67,6 +66,16 @@ const FAULTS: &[(&str, Fault)] = &[
     ("delay", Fault::Delay),
 ];
 
+/// What the fixed runs, the searches and the walks of an exercise take for granted.
+pub struct OtherTests {
+    /// The sizes of their clusters.
+    pub sizes: Vec<u8>,
+    /// Whether one of them fires timers at any moment.
+    pub skip_time: bool,
+    /// The bound on the events of a run.
+    pub events: u64,
+}
+
 /// The limits of the random runs of an exercise.
 #[derive(Clone)]
 pub struct Powers {
@@ -100,13 +109,13 @@ pub struct Powers {
 }
 
 impl Powers {
-    /// Reads the field `random` of an exercise, whose runs build on `scenario`. `plan` has the other tests of the exercise.
+    /// Reads the field `random` of an exercise, whose runs build on `scenario`.
     pub fn read(
         json: &Value,
         path: &Path<'_>,
         scenario: Scenario,
         program: Loaded,
-        plan: &Plan,
+        others: &OtherTests,
     ) -> Result<Powers, String> {
         let object = Object::open(json, path, "random", FIELDS)?;
         if scenario.network.scheduler != Scheduler::Random {
@@ -132,14 +141,16 @@ impl Powers {
                 sizes.collect()
             }
             None if is_exact || stays.is_some() => vec![scenario.nodes],
-            None => plan.sizes().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect(),
+            None => {
+                others.sizes.iter().copied().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect()
+            }
         };
         sizes.sort_unstable();
         sizes.dedup();
         let (network, info) = (scenario.network, scenario.protocol);
         // Rounds and connections have no meaning without time.
         let can_skip_time = network.model != Model::Synchronous && network.links == Links::AnyOrder;
-        let skips_time = plan.skips_time() || network.model == Model::Asynchronous;
+        let skips_time = others.skip_time || network.model == Model::Asynchronous;
         let untimed = object.given("untimed", "true or false", Value::as_bool)?;
         if untimed == Some(true) && !can_skip_time {
             return Err(
@@ -149,7 +160,7 @@ impl Powers {
         let is_linearizable = info.promises.contains(&Name::Linearizability.text());
         Ok(Powers {
             seeds,
-            events: plan.events,
+            events: others.events,
             description: program.description(),
             most_faults: object.integer("most_faults", "a number", 1, 100)?.unwrap_or(100),
             until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(UNTIL_MS),

@@ -1,41 +1,22 @@
 //! Goes through the events of a stretch, and keeps the obligations and the permissions of its nodes.
 
 use super::Reading;
-use super::breach::{Act, Breach};
+use super::act::{Act, Breach};
+use super::bounds::{LogBound, TermProof};
 use super::coverage::Coverage;
-use super::entries::Commands;
 use super::origin::{Mark, Marks, Origin};
 use super::pending::Pending;
 use super::stretch::Stretch;
 use super::survey::Survey;
 use super::terms::Vote;
+use crate::audit::class::Class;
 use crate::audit::json::UNBOUNDED;
-use crate::audit::message::{Class, Message};
+use crate::audit::message::Message;
 use crate::audit::{Detail, Finding, Gap, Kind, Line, Log};
 use crate::properties::local_rules::raft::{EntryId, RaftAct};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) type Judgement = Result<(), Box<Breach>>;
-
-/// A lower bound of a node's log. It holds until a leader of a later term may have changed the log.
-#[derive(Clone, Copy)]
-pub(super) struct LogBound {
-    /// The latest term whose leader cannot remove `last`.
-    pub term: i64,
-    pub last: EntryId,
-    /// The receipt of the entries. `None` for the node's own entries, which may still be waiting for its disk.
-    pub request: Option<usize>,
-    pub event: usize,
-    /// The latest receipt since then of an AppendEntries or a snapshot that ends before `last`.
-    pub shorter: Option<usize>,
-}
-
-/// A term that a node has reached, and the event that shows it.
-#[derive(Clone, Copy, Default)]
-pub(super) struct TermProof {
-    pub term: i64,
-    pub event: usize,
-}
 
 /// The term and the log that a node certainly has.
 #[derive(Clone, Copy, Default)]
@@ -85,6 +66,13 @@ pub(super) struct Node<'a> {
     pub led_by: Option<usize>,
     /// Whether it has received a request, or asked for a vote. Otherwise it may be the only voter.
     pub has_peers: bool,
+}
+
+/// The commands that leaders have sent.
+#[derive(Default)]
+pub(super) struct Commands {
+    /// The hash of each entry's command, and the first event that has it.
+    pub known: BTreeMap<EntryId, (u32, u32)>,
 }
 
 pub(super) struct Auditor<'a> {
@@ -316,27 +304,5 @@ impl<'a> Auditor<'a> {
 
     pub fn node(&mut self) -> &mut Node<'a> {
         &mut self.nodes[self.me]
-    }
-}
-
-impl LogBound {
-    pub fn evidence(&self) -> [usize; 2] {
-        [self.request.unwrap_or(self.event), self.event]
-    }
-
-    /// Returns whether the sender of an AppendEntries has the very entry `last`, and so cannot remove it.
-    pub fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
-        let is_append = |message: &Message| message.class == Class::Append;
-        let EntryId { term, index } = self.last;
-        let is_exact = log.message(self.request.unwrap_or(self.event)).is_some_and(is_append)
-            && self.term_at(log, index) == Some(term);
-        // Only one leader writes entries of a term, so a log with a later one of them has the earlier ones.
-        let shown = append.index.and_then(|previous| append.term_at(previous.max(index)));
-        is_exact && is_append(append) && term > 0 && shown == Some(term)
-    }
-
-    /// Returns the term of the node's entry at `index`, if the message behind the bound shows it.
-    pub fn term_at(&self, log: &Log, index: i64) -> Option<i64> {
-        log.message(self.request.unwrap_or(self.event))?.term_at(index)
     }
 }

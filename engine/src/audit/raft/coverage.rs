@@ -1,7 +1,8 @@
 //! Reports which rules can be checked in a log, and what the log lacks for the others.
 
-use super::breach::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
-use crate::audit::message::{Class, Message};
+use super::act::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 use crate::audit::{Kind, Log, Suspicion};
 use crate::properties::local_rules::raft::RaftRule;
 

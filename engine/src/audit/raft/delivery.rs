@@ -5,7 +5,8 @@
 
 use super::stretch::{Past, Stretch};
 use super::survey::Survey;
-use crate::audit::message::{Class, Message};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 use crate::audit::{Gap, Kind, Line};
 use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,18 +1,11 @@
 //! Judges where the entries of a log come from.
 
+use super::act::Act;
 use super::auditor::{Auditor, Judgement};
-use super::breach::Act;
 use super::origin::Origin;
-use crate::audit::message::{Class, Message};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 use crate::properties::local_rules::raft::EntryId;
-use std::collections::BTreeMap;
-
-/// The commands that leaders have sent.
-#[derive(Default)]
-pub(super) struct Commands {
-    /// The hash of each entry's command, and the first event that has it.
-    known: BTreeMap<EntryId, (u32, u32)>,
-}
 
 impl Auditor<'_> {
     /// Returns whether the node may have `entry` in its log.

@@ -1,12 +1,14 @@
 //! Judges a node's replies. A violation or an obligation counts only if it holds for each request that a reply may answer.
 
 use super::Reading;
-use super::auditor::{Auditor, Judgement, TermProof};
-use super::breach::Act;
+use super::act::Act;
+use super::auditor::{Auditor, Judgement};
+use super::bounds::TermProof;
 use super::origin::Origin;
 use super::pending::{Candidates, Request};
+use crate::audit::class::Class;
 use crate::audit::json::UNBOUNDED;
-use crate::audit::message::{Class, Message};
+use crate::audit::message::Message;
 use crate::properties::local_rules::raft::RaftAct;
 
 impl<'a> Auditor<'a> {

@@ -1,11 +1,13 @@
 //! Judges a node's requests, and counts the replies that it may have received.
 
-use super::auditor::{Auditor, Judgement, TermProof};
+use super::auditor::{Auditor, Judgement};
+use super::bounds::TermProof;
 use super::origin::Origin;
 use super::pending::Request;
 use super::terms::Reach;
 use crate::audit::NONE;
-use crate::audit::message::{Class, Message};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 use crate::properties::local_rules::raft::RaftAct;
 
 impl Auditor<'_> {

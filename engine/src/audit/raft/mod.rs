@@ -21,12 +21,14 @@
 //! |---|---|
 //! | `stretch` | Which events are certainly of one run? |
 //! | `survey` | Which nodes take part, and from which term on does the log have all their events? |
-//! | `origin`, `delivery`, `signs` | Which life of a node has printed a line? |
+//! | `origin`, `delivery`, `survey::signs` | Which life of a node has printed a line? |
 //! | `pending` | Which requests may a reply answer? |
-//! | `auditor`, `follower`, `leader`, `commit`, `entries` | Does a line break a rule? |
+//! | `auditor`, `act`, `bounds`, `follower`, `leader`, `commit`, `entries` | Does a line break a rule? |
 //! | `breach`, `coverage`, `stall` | What does the report say? |
 
+mod act;
 mod auditor;
+mod bounds;
 mod breach;
 mod commit;
 mod coverage;
@@ -36,7 +38,6 @@ mod follower;
 mod leader;
 mod origin;
 mod pending;
-mod signs;
 mod stall;
 mod stretch;
 mod survey;
@@ -49,7 +50,7 @@ use auditor::Auditor;
 use coverage::Coverage;
 use origin::Marks;
 use stretch::{Past, Stretch};
-use survey::Survey;
+use survey::{Survey, signs};
 
 /// The maximum number of suspicions in a report.
 const MOST_SUSPICIONS: usize = 3;

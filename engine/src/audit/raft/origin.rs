@@ -4,7 +4,7 @@ use super::Reading;
 use super::delivery::{self, Proof};
 use super::stretch::{self, Past, Stretch};
 use super::survey::Survey;
-use crate::audit::message::Class;
+use crate::audit::class::Class;
 use crate::audit::{Detail, Gap, Kind, Line, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,10 +3,11 @@
 //! A reply of Figure 2 does not name its request, and handlers run concurrently. A reply may therefore answer any pending
 //! request from its receiver, and a request stays pending until the replies account for it under every matching.
 
-use super::auditor::{LogBound, TermProof};
+use super::bounds::{LogBound, TermProof};
 use super::origin::Origin;
 use crate::audit::NONE;
-use crate::audit::message::{Class, Message};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 
 /// With more pending requests, the older half is forgotten.
 const MOST_PENDING: usize = 256;

@@ -3,7 +3,8 @@
 
 use super::origin::{Marks, Origin};
 use super::stretch::Stretch;
-use crate::audit::message::{Class, Message};
+use crate::audit::class::Class;
+use crate::audit::message::Message;
 use crate::audit::{Fact, Kind, Log, NONE, count};
 use std::collections::{BTreeMap, BTreeSet};
 

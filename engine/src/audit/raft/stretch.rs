@@ -1,7 +1,8 @@
 //! Divides a log into stretches within which no run can begin, and says what one stretch leaves to the next.
 
+use crate::audit::class::Class;
 use crate::audit::json::UNBOUNDED;
-use crate::audit::message::{Class, Message};
+use crate::audit::message::Message;
 use crate::audit::{Detail, Kind, Line, Log, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

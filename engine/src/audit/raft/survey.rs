@@ -1,10 +1,12 @@
 //! What the audit must know of a whole stretch before it judges the first event.
 
-use super::signs;
+pub(super) mod signs;
+
 use super::stretch::{Past, Stretch};
 use super::terms::{Term, Terms};
+use crate::audit::class::Class;
 use crate::audit::json::UNBOUNDED;
-use crate::audit::message::{Class, Message};
+use crate::audit::message::Message;
 use crate::audit::{Detail, Gap, Kind};
 use crate::properties::local_rules::raft::EntryId;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,6 +1,6 @@
 //! The moves of a timed run. Most of them aim at the node that has just acted, the leader, or a node that is recovering.
 
-use super::shape::FEW_COMMANDS;
+use super::shape::{FEW_COMMANDS, Move};
 use super::storm::Storm;
 use crate::adversary::draw::{Odds, any_of, one_of};
 use crate::adversary::powers::{Fault, Powers};
@@ -9,49 +9,6 @@ use consensus_engine::scenario::{Action, Verb};
 
 /// The most messages that one move drops.
 const LOST: usize = 12;
-
-/// A move.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Move {
-    /// Clients send commands.
-    Request,
-    /// A fault ends.
-    Recover,
-    Crash,
-    /// A node crashes, and restarts at once.
-    Bounce,
-    /// All nodes do.
-    Blackout,
-    Pause,
-    Partition,
-    Cut,
-    /// Messages of a node that are under way do not arrive.
-    Lose,
-}
-
-impl Move {
-    /// Returns the moves that the exercise allows, and how often each is made.
-    pub fn weights(powers: &Powers) -> impl Iterator<Item = (Move, usize)> {
-        let restarts = powers.allows(Fault::Crash) && powers.restarts();
-        let all = [
-            (Move::Request, 8, powers.requests > 0),
-            (Move::Recover, 4, true),
-            (Move::Crash, 4, powers.allows(Fault::Crash)),
-            (Move::Bounce, 3, restarts),
-            (Move::Blackout, 1, restarts),
-            (Move::Pause, 1, powers.allows(Fault::Pause)),
-            (Move::Partition, 5, powers.allows(Fault::Partition)),
-            (Move::Cut, 3, powers.allows(Fault::Cut)),
-            (Move::Lose, 3, powers.allows(Fault::Drop)),
-        ];
-        all.into_iter().filter_map(|(next, weight, is_allowed)| is_allowed.then_some((next, weight)))
-    }
-
-    /// Returns whether it counts as a fault.
-    pub fn is_fault(self) -> bool {
-        !matches!(self, Move::Request | Move::Recover)
-    }
-}
 
 impl Storm {
     /// Draws a target, and puts the steps of a move on the agenda.

@@ -1,7 +1,6 @@
 //! The shape of a timed run. Each run leaves out some of what the exercise allows, because one kind of fault often hides
 //! another: a node that crashes all the time never gets a long log.
 
-use super::moves::Move;
 use crate::adversary::draw::{Kinds, Odds, one_of};
 use crate::adversary::powers::{Fault, Powers};
 use consensus_engine::protocol::NodeId;
@@ -12,6 +11,49 @@ pub const FEW_COMMANDS: u64 = 8;
 
 /// The shortest long absence.
 pub const LONG_MS: u64 = 4_000;
+
+/// A move.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Move {
+    /// Clients send commands.
+    Request,
+    /// A fault ends.
+    Recover,
+    Crash,
+    /// A node crashes, and restarts at once.
+    Bounce,
+    /// All nodes do.
+    Blackout,
+    Pause,
+    Partition,
+    Cut,
+    /// Messages of a node that are under way do not arrive.
+    Lose,
+}
+
+impl Move {
+    /// Returns the moves that the exercise allows, and how often each is made.
+    pub fn weights(powers: &Powers) -> impl Iterator<Item = (Move, usize)> {
+        let restarts = powers.allows(Fault::Crash) && powers.restarts();
+        let all = [
+            (Move::Request, 8, powers.requests > 0),
+            (Move::Recover, 4, true),
+            (Move::Crash, 4, powers.allows(Fault::Crash)),
+            (Move::Bounce, 3, restarts),
+            (Move::Blackout, 1, restarts),
+            (Move::Pause, 1, powers.allows(Fault::Pause)),
+            (Move::Partition, 5, powers.allows(Fault::Partition)),
+            (Move::Cut, 3, powers.allows(Fault::Cut)),
+            (Move::Lose, 3, powers.allows(Fault::Drop)),
+        ];
+        all.into_iter().filter_map(|(next, weight, is_allowed)| is_allowed.then_some((next, weight)))
+    }
+
+    /// Returns whether it counts as a fault.
+    pub fn is_fault(self) -> bool {
+        !matches!(self, Move::Request | Move::Recover)
+    }
+}
 
 /// The habits of the adversary in one run, or in one branch of it.
 #[derive(Clone)]

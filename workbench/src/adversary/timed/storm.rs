@@ -1,8 +1,7 @@
 //! The part of a timed run that has faults: the adversary waits for a moment, makes a move, and waits again.
 
-use super::moves::Move;
 use super::noise::Noise;
-use super::shape::{LONG_MS, Shape};
+use super::shape::{LONG_MS, Move, Shape};
 use crate::adversary::draw::{Odds, one_of};
 use crate::adversary::moment::{Moment, Weight};
 use crate::adversary::powers::Powers;

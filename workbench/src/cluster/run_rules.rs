@@ -1,49 +1,16 @@
 //! The local rules that only runs are judged by, because they need more than the states of one step.
 
-use crate::cluster::{LastCall, Nodes};
+use super::{LastCall, Nodes};
 use crate::command;
 use crate::data::State;
 use crate::reply::{Action, Outcome};
+use crate::rules::RunRule;
 use consensus_engine::checker::internal::States;
 use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet, majority};
 use std::sync::Arc;
 
 /// The primary of [`RunRule::BackupsKeepDeliveries`].
 const PRIMARY: NodeId = NodeId(0);
-
-/// A local rule of runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RunRule {
-    /// A node begins to lead an epoch only if it has heard from a majority of nodes that had reached this epoch.
-    LeadersHaveAMajority,
-    /// Once node 0 has delivered a command, every other node has it in its log, and would have it after a restart.
-    BackupsKeepDeliveries,
-    /// A node answers a read only if it has news from some node of every majority since the read began. Otherwise such a
-    /// majority could have completed a write in the meantime.
-    ReadsAreConfirmed,
-    /// Once a majority has accepted a value in a ballot, higher ballots have no other value (Lamport 2001, P2a).
-    ChosenValuesStay,
-}
-
-impl RunRule {
-    /// All of them.
-    pub const ALL: [RunRule; 4] = [
-        RunRule::LeadersHaveAMajority,
-        RunRule::BackupsKeepDeliveries,
-        RunRule::ReadsAreConfirmed,
-        RunRule::ChosenValuesStay,
-    ];
-
-    /// Returns its name in contracts and verdicts.
-    pub fn name(self) -> &'static str {
-        match self {
-            RunRule::LeadersHaveAMajority => "Leaders have a majority",
-            RunRule::BackupsKeepDeliveries => "Backups keep what the primary delivers",
-            RunRule::ReadsAreConfirmed => "Reads are confirmed",
-            RunRule::ChosenValuesStay => "Chosen values stay",
-        }
-    }
-}
 
 /// What a message tells the rules about its sender.
 #[derive(Clone, Default)]

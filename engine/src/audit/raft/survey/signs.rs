@@ -1,9 +1,10 @@
 //! Looks for signs that nodes of an earlier run still print. The log may lack that run, as when a test is cut out of a longer
 //! output.
 
-use super::stretch::Stretch;
-use super::survey::Survey;
-use crate::audit::message::{Class, Message};
+use super::Survey;
+use crate::audit::class::Class;
+use crate::audit::message::Message;
+use crate::audit::raft::stretch::Stretch;
 use crate::audit::{Detail, Gap, Kind, Line};
 use std::collections::BTreeSet;
 
@@ -89,7 +90,7 @@ pub(super) fn of_earlier_run(stretch: &Stretch<'_>, survey: &Survey) -> Vec<bool
 
 /// Returns whether an earlier cluster lives on: a new cluster holds its first election and gets a leader, and afterwards
 /// nodes still accept the requests of a leader whose election precedes the stretch.
-pub(super) fn of_survivors(stretch: &Stretch<'_>) -> bool {
+pub fn of_survivors(stretch: &Stretch<'_>) -> bool {
     let (mut candidacies, mut is_new, mut has_leader) = (BTreeSet::new(), false, false);
     // The links on which the latest request is that of such a leader.
     let (mut old_links, mut acceptances) = (BTreeSet::new(), 0);

@@ -1,0 +1,48 @@
+//! What a node certainly has, with the events that prove it.
+
+use crate::audit::Log;
+use crate::audit::class::Class;
+use crate::audit::message::Message;
+use crate::properties::local_rules::raft::EntryId;
+
+/// A lower bound of a node's log. It holds until a leader of a later term may have changed the log.
+#[derive(Clone, Copy)]
+pub(super) struct LogBound {
+    /// The latest term whose leader cannot remove `last`.
+    pub term: i64,
+    pub last: EntryId,
+    /// The receipt of the entries. `None` for the node's own entries, which may still be waiting for its disk.
+    pub request: Option<usize>,
+    pub event: usize,
+    /// The latest receipt since then of an AppendEntries or a snapshot that ends before `last`.
+    pub shorter: Option<usize>,
+}
+
+/// A term that a node has reached, and the event that shows it.
+#[derive(Clone, Copy, Default)]
+pub(super) struct TermProof {
+    pub term: i64,
+    pub event: usize,
+}
+
+impl LogBound {
+    pub fn evidence(&self) -> [usize; 2] {
+        [self.request.unwrap_or(self.event), self.event]
+    }
+
+    /// Returns whether the sender of an AppendEntries has the very entry `last`, and so cannot remove it.
+    pub fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
+        let is_append = |message: &Message| message.class == Class::Append;
+        let EntryId { term, index } = self.last;
+        let is_exact = log.message(self.request.unwrap_or(self.event)).is_some_and(is_append)
+            && self.term_at(log, index) == Some(term);
+        // Only one leader writes entries of a term, so a log with a later one of them has the earlier ones.
+        let shown = append.index.and_then(|previous| append.term_at(previous.max(index)));
+        is_exact && is_append(append) && term > 0 && shown == Some(term)
+    }
+
+    /// Returns the term of the node's entry at `index`, if the message behind the bound shows it.
+    pub fn term_at(&self, log: &Log, index: i64) -> Option<i64> {
+        log.message(self.request.unwrap_or(self.event))?.term_at(index)
+    }
+}
