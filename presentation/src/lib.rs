@@ -62,6 +62,10 @@ pub mod internal {
         pub use crate::spacetime::axis::*;
     }
 
+    pub mod storyboard {
+        pub use crate::figure::storyboard::{Change, Entry, Panel, Row, Snapshot, Storyboard};
+    }
+
     pub mod drawing {
         pub use crate::drawing::*;
     }

@@ -17,6 +17,9 @@ pub struct Arguments {
     /// What to draw [default: rows, or spacetime if an option of that diagram is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
+    /// For a storyboard: a run with the same beginning, whose end becomes the last panel
+    #[arg(long, value_name = "RUN")]
+    otherwise: Option<String>,
     /// Mermaid is a sequence diagram of the interval [default: by the name of --output, otherwise svg]
     #[arg(long, value_enum)]
     format: Option<Format>,
@@ -62,6 +65,8 @@ pub struct Arguments {
 enum FigureName {
     Rows,
     Spacetime,
+    Storyboard,
+    Best,
 }
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
@@ -104,7 +109,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let request = Request {
         kind: arguments.figure.map(|name| match name {
             FigureName::Rows => Kind::Rows,
-            FigureName::Spacetime => Kind::Spacetime,
+            FigureName::Spacetime | FigureName::Storyboard | FigureName::Best => Kind::Spacetime,
         }),
         from: moment(arguments.from_ms, arguments.from_event),
         to: moment(arguments.to_ms, arguments.to_event),
@@ -121,6 +126,11 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let left_at = recording.left_at_us;
     let mut session = crate::input::session(recording)?;
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
+    options.storyboard = match arguments.figure {
+        Some(FigureName::Best) => Options::best(&session).1.storyboard,
+        name => matches!(name, Some(FigureName::Storyboard)),
+    };
+    options.otherwise = arguments.otherwise.map(|source| Source { source }.recording()).transpose()?;
     let figure = Figure::with(&session, shown, &request, &options)?;
     let bytes = match format {
         Format::Svg => figure.svg().into_bytes(),

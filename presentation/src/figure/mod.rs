@@ -29,6 +29,7 @@
 //! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is refused. |
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
+mod best;
 mod closing;
 mod document;
 mod excerpt;
@@ -41,6 +42,7 @@ mod point;
 mod rows;
 mod sheet;
 mod spacetime;
+pub(crate) mod storyboard;
 mod svg;
 mod symbol;
 pub mod words;
@@ -60,6 +62,7 @@ use sheet::Sheet;
 use spacetime::rounds::Drawn;
 use std::cell::OnceCell;
 use std::ops::Range;
+use storyboard::Storyboard;
 
 /// The fewest and the most entries that a row can be asked to show, and the default.
 pub const COLUMNS: (u64, u64, u64) = (4, 60, 12);
@@ -138,6 +141,7 @@ pub struct Figure<'a> {
     /// The indices of the chosen kinds of message.
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
+    storyboard: Option<Storyboard>,
     /// The finished figure and the advice, once they are made.
     drawn: OnceCell<(Document, Vec<String>)>,
 }
@@ -160,7 +164,8 @@ impl<'a> Figure<'a> {
 
     /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
     pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
-        let kind = request.kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
+        let kind = options.storyboard.then_some(Kind::Spacetime).or(request.kind);
+        let kind = kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
         let script_end = end_of_script(session.world(), request);
         let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
         if request.kind() == Kind::Rows && options.ask_for_spacetime() {
@@ -193,6 +198,7 @@ impl<'a> Figure<'a> {
             ends_with_script: script_end.is_some(),
             kinds,
             range,
+            storyboard: None,
             drawn,
         };
         if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
@@ -204,7 +210,7 @@ impl<'a> Figure<'a> {
         match from {
             Some(Moment::Time(from)) if from > shown => Err(words::begins_too_late(world, shown)),
             Some(Moment::Event(from)) if from >= world.events() => Err(words::begins_too_late(world, shown)),
-            _ => Ok(Figure { shown, ..figure }),
+            _ => Figure { shown, ..figure }.with_storyboard(),
         }
     }
 
@@ -222,6 +228,9 @@ impl<'a> Figure<'a> {
         self.drawn.get_or_init(|| {
             let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
             let (mut sheet, mut advice) = match self.request.kind() {
+                _ if let Some(board) = &self.storyboard => {
+                    (board.draw(self.options.width_mm.unwrap_or(WIDTH_MM.2)), Vec::new())
+                }
                 Kind::Rows => {
                     (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), self.advice_on_rows())
                 }

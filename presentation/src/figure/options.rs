@@ -2,6 +2,7 @@
 
 use super::words;
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::scenario::Recording;
 
 /// The least, the greatest and the default width of a space–time diagram, mm.
 pub const WIDTH_MM: (u64, u64, u64) = (80, 400, 160);
@@ -23,6 +24,11 @@ pub struct Options {
     pub whole_point: bool,
     /// Whether each column is one round of messages. By default it is, unless a beginning is given or the rounds do not fit.
     pub rounds: bool,
+    /// Whether the figure is a storyboard, whatever the request's kind: the logs at two to six turning points. Of the other
+    /// choices, it has only the width and `whole_point`.
+    pub storyboard: bool,
+    /// For a storyboard: a run with the same beginning, whose end becomes the last panel.
+    pub otherwise: Option<Recording>,
 }
 
 impl Options {

@@ -42,6 +42,11 @@ pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only th
 pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
     "only the space–time diagram has a width, a choice of messages and a bare form";
 pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of an interval, and not the rows";
+pub(super) const STORYBOARD_HAS_NO_MESSAGES: &str =
+    "a storyboard shows logs, so it has no messages, no axis and no bare form";
+pub(super) const ONLY_STORYBOARDS_PART: &str = "only a storyboard can show another ending";
+pub(super) const NO_COMMON_BEGINNING: &str = "the other ending must belong to a run that begins like this one";
+pub(super) const NO_OTHER_ENDING: &str = "the two runs do not part, so there is no other ending";
 pub(super) const TOO_LONG_FOR_MERMAID: &str = "the interval is too long for a sequence diagram; choose a shorter one";
 
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";

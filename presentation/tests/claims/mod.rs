@@ -21,6 +21,7 @@ mod pictures;
 mod remedies;
 mod stage;
 mod stalls;
+mod storyboard;
 mod visitor;
 mod witness;
 mod wording;

@@ -194,7 +194,7 @@ fn role(cluster: &Cluster, node: &Node, part: Option<String>, epoch_word: &str, 
     [if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status }, more.join(", ")]
 }
 
-fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
+pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
     let (fill, stroke, name) = match node.status {
         Status::Leads => (Ink::Text, Stroke::solid(Ink::Text, 2.0), Ink::Paper),
         Status::Follows => (Ink::Paper, Stroke::solid(Ink::Text, 2.0), Ink::Text),

@@ -17,11 +17,11 @@ pub(super) const RECORDED: [&str; 8] =
     ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided", "promises"];
 const PROPOSAL: usize = 0;
 const PROMISED: usize = 1;
-const ACCEPTED_IN: usize = 2;
-const ACCEPTED: usize = 3;
+pub(crate) const ACCEPTED_IN: usize = 2;
+pub(crate) const ACCEPTED: usize = 3;
 const BALLOT: usize = 4;
 const PHASE: usize = 5;
-const DECIDED: usize = 6;
+pub(crate) const DECIDED: usize = 6;
 const PROMISES: usize = 7;
 
 /// What an acceptor has done in a ballot.

@@ -1,0 +1,313 @@
+//! What has happened from one snapshot to the next. The comment on each change says exactly when it is true.
+
+use super::snapshot::{DECISION, Entry, Snapshot};
+use super::turns;
+use crate::colour;
+use crate::protocols::ben_or::votes::Reason;
+use crate::protocols::broadcast::held_back;
+use crate::protocols::paxos::attempts::{Attempt, Attempts};
+use crate::protocols::picture::Picture;
+use crate::state::cluster::Status;
+use crate::state::run;
+use crate::state::waiting::is_committed;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The most groups of nodes of which one kind of change speaks. With more, it would list what the picture shows better.
+const GROUPS: usize = 2;
+
+/// An entry of a log: its position and its name.
+pub type Placed = (u64, Rc<str>);
+
+/// A clause of the sentence under a panel.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Change {
+    /// These faults or repairs, all of one kind, have happened one after the other.
+    Faults(Vec<Event>),
+    /// The network was partitioned, and has these sides then. The largest one is the first.
+    Partitioned(Vec<NodeSet>),
+    /// The nodes have begun to lie.
+    Lie(NodeSet),
+    /// The node has become the leader of the epoch.
+    Leads { node: NodeId, epoch: u64 },
+    /// The nodes have led, have had no fault since, and no longer lead.
+    StepDown(NodeSet),
+    /// Each of these epochs had a candidate and no leader when the next one began.
+    NoWinner(Vec<u64>),
+    /// The first node has entered this round.
+    Round(u64),
+    /// Each of the nodes has tossed a coin for its next estimate.
+    Toss(NodeSet),
+    /// These positions were committed for the first time.
+    Committed(RangeInclusive<u64>),
+    /// Each of the nodes had each of the entries, and has not now. `was_final`: one of them was committed.
+    Lose { nodes: NodeSet, entries: Vec<Placed>, was_final: bool },
+    /// Each of the nodes lacked several committed entries, and has them now.
+    CatchUp(NodeSet),
+    /// A proposer has begun the ballot, or has gone on with it. These acceptors have promised it so far.
+    Promised { proposer: NodeId, ballot: u64, nodes: NodeSet },
+    /// The ballot has got its value, in place of the `wanted` one because a promise reported it.
+    Adopts { proposer: NodeId, value: Rc<str>, wanted: Rc<str> },
+    /// These acceptors have accepted the value in the ballot so far. `chosen`: they are a quorum.
+    Accepted { proposer: NodeId, ballot: u64, nodes: NodeSet, value: Rc<str>, chosen: bool },
+    /// Each of the nodes has got each of the values: as a delivery, in its set, or as its estimate. Without values, the nodes
+    /// have got different ones.
+    Gain { nodes: NodeSet, values: Vec<Rc<str>> },
+    /// The nodes have decided the value.
+    Decide { nodes: NodeSet, value: Rc<str> },
+    /// The property was violated.
+    Violated(&'static str),
+    /// At the end, exactly these nodes have the entries, which are not committed.
+    Open { nodes: NodeSet, entries: Vec<Placed> },
+    /// At the end, each of the nodes has the entries, and others are committed in their places.
+    Stale { nodes: NodeSet, entries: Vec<Placed> },
+    /// At the end, the run is stalled or over, and no node has delivered these commands of waiting clients.
+    Undelivered(Vec<Rc<str>>),
+    /// At the end, the nodes run and have not delivered these messages, which another node has.
+    Lack { nodes: NodeSet, values: Vec<Rc<str>> },
+    /// At the end, the node holds messages back. The words say which and why.
+    HoldsBack(NodeId, String),
+}
+
+/// Returns the changes from the first snapshot to the last one in their order, and then what is open in the last one.
+pub fn along(snapshots: &[Snapshot]) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for change in snapshots.windows(2).flat_map(|pair| between(&pair[0], &pair[1])) {
+        if !changes.last_mut().is_some_and(|last| absorbs(last, &change)) {
+            changes.push(change);
+        }
+    }
+    if let [first, .., last] = snapshots {
+        changes.extend(still_open(first, last));
+        changes.extend(undelivered(last));
+    }
+    changes
+}
+
+/// Makes `change` say what `next` says as well, if one clause can.
+fn absorbs(change: &mut Change, next: &Change) -> bool {
+    use Change::*;
+    match (&mut *change, next) {
+        (Faults(own), Faults(more)) if own[0].kind == more[0].kind => own.extend(more),
+        (NoWinner(own), NoWinner(more)) => own.extend(more),
+        (Round(own), Round(later)) => *own = *later,
+        (Committed(own), Committed(more)) => *own = *own.start()..=*more.end(),
+        (
+            Promised { ballot, .. } | Accepted { ballot, .. },
+            Promised { ballot: same, .. } | Accepted { ballot: same, .. },
+        ) if ballot == same => {
+            *change = next.clone();
+        }
+        (Gain { nodes, values }, Gain { nodes: same, values: more })
+            if nodes == same && !values.is_empty() && !more.is_empty() =>
+        {
+            values.extend(more.iter().cloned());
+        }
+        (Gain { nodes, values }, Gain { nodes: more, values: others }) if values.is_empty() || others.is_empty() => {
+            (*nodes, *values) = (nodes.union(*more), Vec::new());
+        }
+        (Decide { nodes, value }, Decide { nodes: more, value: same }) if value == same => *nodes = nodes.union(*more),
+        (own, next) => return own == next,
+    }
+    true
+}
+
+fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let (world, events) = (&after.world, before.world.events()..after.world.events());
+    let liars = world.lying().difference(before.world.lying());
+    let mut changes = Vec::from_iter((!liars.is_empty()).then_some(Change::Lie(liars)));
+    let is_cut = |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
+    let last_cut = run::faults(world).rfind(|(_, fault)| is_cut(fault.kind)).map(|(event, _)| event);
+    let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
+    let newest = before.newest_epoch();
+    let was_contested = before.nodes(|node| node.status == Status::Asks && node.epoch == newest);
+    let has_led = world.leaderships().iter().any(|leadership| leadership.epoch == newest);
+    if has_leaders && after.newest_epoch() > newest && newest > 0 && !was_contested.is_empty() && !has_led {
+        changes.push(Change::NoWinner(vec![newest]));
+    }
+    let (mut struck, mut violations) = (NodeSet::default(), Vec::new());
+    for mark in world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)) {
+        let event = world.trace().events[mark.event as usize];
+        match mark.kind {
+            MilestoneKind::Fault if event.kind == EventKind::Partition && last_cut == Some(mark.event) => {
+                changes.push(Change::Partitioned(after.sides()));
+            }
+            MilestoneKind::Fault if turns::is_shown(&event) => {
+                struck.extend(matches!(event.kind, EventKind::Crash | EventKind::Wipe).then_some(event.node));
+                changes.push(Change::Faults(vec![event]));
+            }
+            MilestoneKind::Elected { epoch } if has_leaders => changes.push(Change::Leads { node: mark.node, epoch }),
+            MilestoneKind::Violated { property } if violations.is_empty() => {
+                violations.push(Change::Violated(property))
+            }
+            _ => {}
+        }
+    }
+    let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
+    let deposed = world.up().difference(struck).iter().filter(|node| has_leaders && is_deposed(node));
+    changes.extend(Some(deposed.collect::<NodeSet>()).filter(|nodes| !nodes.is_empty()).map(Change::StepDown));
+    match (&before.picture, &after.picture) {
+        (Picture::Attempts(before), Picture::Attempts(after)) => {
+            changes.extend(after.shown().flat_map(|attempt| of_ballot(before, attempt)));
+        }
+        (_, Picture::Lists) => changes.extend(of_logs(before, after)),
+        (_, Picture::Orders(_)) => changes.extend(gains(before, after)),
+        _ => {
+            changes.extend(tosses(before, after));
+            changes.extend((after.newest_epoch() > newest.max(1)).then(|| Change::Round(after.newest_epoch())));
+            changes.extend(gains(before, after));
+        }
+    }
+    let decided =
+        after.entries().filter(|(node, place, _)| *place == DECISION && before.entry(*node, DECISION).is_none());
+    let decided = grouped(decided.map(|(node, _, entry)| (entry.name.clone(), node)));
+    for (nodes, values) in decided {
+        changes.extend(values.into_iter().map(|value| Change::Decide { nodes, value }));
+    }
+    changes.extend(violations);
+    changes
+}
+
+/// Returns the things that have the same nodes, by those nodes.
+fn grouped<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) -> IndexMap<NodeSet, Vec<T>> {
+    let mut holders: IndexMap<T, NodeSet> = IndexMap::new();
+    for (thing, node) in pairs {
+        holders.entry(thing).or_default().insert(node);
+    }
+    let mut groups: IndexMap<NodeSet, Vec<T>> = IndexMap::new();
+    for (thing, nodes) in holders {
+        groups.entry(nodes).or_default().push(thing);
+    }
+    groups
+}
+
+fn has(snapshot: &Snapshot, node: NodeId, place: u64, entry: &Entry) -> bool {
+    snapshot.entry(node, place).is_some_and(|own| own.name == entry.name)
+}
+
+fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let gone = || before.entries().filter(|(node, place, entry)| !has(after, *node, *place, entry));
+    let lost = grouped(gone().map(|(node, place, entry)| ((place, entry.name.clone()), node)));
+    let lose = |(nodes, entries): (NodeSet, Vec<Placed>)| {
+        let is_among = |node, place| nodes.contains(node) && entries.iter().any(|(own, _)| *own == place);
+        let was_final = gone().any(|(node, place, entry)| entry.is_final && is_among(node, place));
+        Change::Lose { nodes, entries, was_final }
+    };
+    let mut changes: Vec<Change> = lost.into_iter().map(lose).collect();
+    let (old, new) = (before.world.frontier(), after.world.frontier());
+    let lacking = |snapshot: &Snapshot, node| {
+        (1..=old).filter(|place| snapshot.entry(node, *place).is_none_or(|entry| !entry.is_final)).count()
+    };
+    let caught_up = after.nodes(|node| lacking(before, node.id) > 1 && lacking(after, node.id) == 0);
+    changes.extend((!caught_up.is_empty()).then_some(Change::CatchUp(caught_up)));
+    changes.extend((new > old).then(|| Change::Committed(old + 1..=new)));
+    changes
+}
+
+fn of_ballot(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
+    let Attempt { proposer, ballot, chosen, .. } = *attempt;
+    let earlier = before.shown().find(|earlier| earlier.ballot == ballot);
+    // Returns the acceptors that have promised, and those that have accepted.
+    let answers = |attempt: &Attempt| {
+        let acceptors = || NodeId::all(attempt.acceptors.len()).zip(&attempt.acceptors);
+        let promised: NodeSet = acceptors().filter(|(_, own)| own.promised).map(|(node, _)| node).collect();
+        (promised, acceptors().filter(|(_, own)| own.accepted.is_some()).map(|(node, _)| node).collect::<NodeSet>())
+    };
+    let ((promised, accepted), was) = (answers(attempt), earlier.map(answers));
+    let mut changes = Vec::new();
+    if was.is_none_or(|(was, _)| was != promised) && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
+        changes.push(Change::Promised { proposer, ballot, nodes: promised });
+    }
+    let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
+    if attempt.gave_up() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
+        let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
+        changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));
+    }
+    if !accepted.is_empty() && was.is_none_or(|(_, was)| was != accepted) {
+        changes.push(Change::Accepted { proposer, ballot, nodes: accepted, value, chosen });
+    }
+    changes
+}
+
+/// Returns the names of what a node has delivered, or has in its set, or estimates.
+fn values(snapshot: &Snapshot, node: NodeId) -> BTreeSet<&Rc<str>> {
+    snapshot.rows[node.index()].range(..DECISION).map(|(_, entry)| &entry.name).collect()
+}
+
+fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    // Returns the last round at whose end a node has tossed a coin.
+    let last_toss = |snapshot: &Snapshot, node: NodeId| {
+        let Picture::Votes(votes) = &snapshot.picture else { return None };
+        let mut own = votes.rounds.iter().zip(&votes.votes[node.index()]);
+        own.rfind(|(_, vote)| vote.as_ref().is_some_and(|vote| vote.next == Some(Reason::Coin)))
+            .map(|(round, _)| round.0)
+    };
+    let nodes = after.nodes(|node| last_toss(after, node.id) > last_toss(before, node.id));
+    (!nodes.is_empty()).then_some(Change::Toss(nodes))
+}
+
+fn gains(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let had: Vec<_> = run::nodes(&before.world).map(|node| values(before, node)).collect();
+    let new =
+        after.entries().filter(|(node, place, entry)| *place != DECISION && !had[node.index()].contains(&entry.name));
+    let groups = grouped(new.map(|(node, _, entry)| (entry.name.clone(), node)));
+    if groups.len() > GROUPS {
+        return vec![Change::Gain {
+            nodes: groups.keys().flat_map(|nodes| nodes.iter()).collect(),
+            values: Vec::new(),
+        }];
+    }
+    groups.into_iter().map(|(nodes, values)| Change::Gain { nodes, values }).collect()
+}
+
+/// Returns the entries that have spread since `first` and are not committed, or the messages that running nodes lack.
+fn still_open(first: &Snapshot, last: &Snapshot) -> Vec<Change> {
+    let running = run::running(&last.world);
+    match last.picture {
+        Picture::Lists => {
+            let open = last.entries().filter(|(_, place, entry)| !entry.is_final && *place > last.world.frontier());
+            let groups = grouped(open.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
+            let has_spread = |(nodes, entries): &(NodeSet, Vec<Placed>)| {
+                let had = |node, (place, name): &Placed| first.entry(node, *place).is_some_and(|own| own.name == *name);
+                entries.iter().any(|entry| nodes.iter().any(|node| !had(node, entry)))
+            };
+            let spread = groups.into_iter().filter(has_spread).take(GROUPS);
+            let is_beaten = |place: u64, entry: &Entry| {
+                let mut others = last.rows.iter().filter_map(|row| row.get(&place));
+                others.any(|other| other.is_final && other.name != entry.name)
+            };
+            let stale = last.entries().filter(|(_, place, entry)| !entry.is_final && is_beaten(*place, entry));
+            let stale = grouped(stale.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
+            let stale = stale.into_iter().take(1).map(|(nodes, entries)| Change::Stale { nodes, entries });
+            spread.map(|(nodes, entries)| Change::Open { nodes, entries }).chain(stale).collect()
+        }
+        Picture::Orders(_) => {
+            let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&last.world, node)?));
+            let own: Vec<_> = run::nodes(&last.world).map(|node| values(last, node)).collect();
+            let lacking = last.entries().flat_map(|(.., entry)| {
+                let nodes = running.iter().filter(|node| !own[node.index()].contains(&entry.name));
+                nodes.map(|node| (entry.name.clone(), node))
+            });
+            let mut groups: Vec<_> = grouped(lacking).into_iter().collect();
+            groups.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
+            let lacks = groups.into_iter().take(GROUPS).map(|(nodes, values)| Change::Lack { nodes, values });
+            lacks.chain(running.iter().find_map(holds_back)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn undelivered(last: &Snapshot) -> Option<Change> {
+    let world = &last.world;
+    let is_over = last.stall.is_some() || world.ended().is_some();
+    let waiting = run::pending_operations(world).filter(|operation| !is_committed(world, operation.command));
+    let mut names: Vec<Rc<str>> =
+        waiting.map(|operation| colour::name(operation.command, world.values()).into()).collect();
+    names.reverse();
+    (is_over && !names.is_empty() && matches!(last.picture, Picture::Orders(_))).then_some(Change::Undelivered(names))
+}

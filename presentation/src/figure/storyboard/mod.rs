@@ -1,0 +1,147 @@
+//! A storyboard: a run as two to six panels of logs at its turning points, as in Figure 8 of the Raft paper.
+//!
+//! ```text
+//! turns      finds the moments at which a panel could stand: before each fault, epoch and new leader
+//! snapshot   reads what each node holds at such a moment
+//! selection  keeps the snapshots that show something that their neighbours do not
+//! change     says what has happened from one snapshot to the next
+//! columns    chooses the columns that all panels share
+//! panel      draws one panel
+//! ```
+//!
+//! The sentence under a panel is made of [changes](Change), which `tests/figures/storyboard.rs` checks against the engine.
+
+mod change;
+mod columns;
+mod panel;
+mod selection;
+mod snapshot;
+mod turns;
+mod words;
+
+pub use change::Change;
+pub use snapshot::{Entry, Row, Snapshot};
+
+use super::pixels;
+use super::sheet::{self, Sheet};
+use crate::protocols::broadcast;
+use crate::protocols::picture::Picture;
+use crate::state::run;
+use crate::state::violation::BrokenGuarantee;
+use columns::Columns;
+use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
+use snapshot::Reader;
+
+/// The most entries of a log that a storyboard reads.
+const MOST_ENTRIES: u64 = 1000;
+/// The most nodes for which it is the default figure.
+const MOST_NODES: u8 = 9;
+/// The distance of two panels, across and down.
+const APART: (i32, i32) = (16, 12);
+
+/// One moment of a storyboard.
+#[non_exhaustive]
+pub struct Panel {
+    pub snapshot: Snapshot,
+    /// What has led to it since the panel that it `follows`, in order, and then what is still open.
+    pub changes: Vec<Change>,
+    /// The index of that panel. It is the one before, unless this is another ending.
+    pub follows: Option<usize>,
+}
+
+/// The panels of a run.
+#[non_exhaustive]
+pub struct Storyboard {
+    pub panels: Vec<Panel>,
+}
+
+/// Returns whether a storyboard is the best figure of a run: it has had a fault or a liar, and is not too large.
+pub fn suits(world: &World) -> bool {
+    let has_faults = !world.lying().is_empty() || run::faults(world).any(|(_, fault)| turns::is_shown(&fault));
+    has_faults && world.scenario().nodes <= MOST_NODES && world.frontier() <= MOST_ENTRIES
+}
+
+impl Storyboard {
+    /// Tells the run from event `from` to the cursor. The last panel shows the end of `otherwise`, which is a run with the same
+    /// beginning. An error is one sentence.
+    pub fn of(session: &Session, from: u32, otherwise: Option<&Session>) -> Result<Storyboard, String> {
+        if [Some(session), otherwise].into_iter().flatten().any(|run| run.world().frontier() > MOST_ENTRIES) {
+            return Err(words::too_long(MOST_ENTRIES));
+        }
+        let fork = otherwise.map(|other| turns::fork(session.world(), other.world(), from)).transpose()?;
+        let mut reader = Reader::default();
+        let snapshots = reader.read(session, &turns::between(session, from, fork));
+        let kept = selection::choose(&snapshots, fork);
+        let starts = [0].into_iter().chain(kept.iter().copied());
+        let panel = |(index, (start, end)): (usize, (usize, &usize))| Panel {
+            snapshot: snapshots[*end].clone(),
+            changes: change::along(&snapshots[start..=*end]),
+            follows: index.checked_sub(1),
+        };
+        let mut panels: Vec<Panel> = starts.zip(&kept).enumerate().map(panel).collect();
+        if let Some((other, fork)) = otherwise.zip(fork) {
+            let ending = reader.read(other, &turns::between(other, fork, None));
+            let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
+            let changes = change::along(&ending);
+            panels.extend(ending.into_iter().last().map(|snapshot| Panel { snapshot, changes, follows }));
+        }
+        Ok(Storyboard { panels })
+    }
+
+    /// Returns the panel with which the marks of `panel` compare it.
+    fn before(&self, panel: &Panel) -> Option<&Snapshot> {
+        panel.follows.map(|index| &self.panels[index].snapshot)
+    }
+
+    /// Draws the panels for a page of this width.
+    pub(super) fn draw(&self, width_mm: u64) -> Sheet {
+        let width = sheet::width_of(width_mm);
+        let (across, columns) = self.arrange(width);
+        let panel_width = share(width, across);
+        let mut sheet = Sheet { width, width_mm: Some(width_mm), when: words::when(self), ..Sheet::default() };
+        let indices: Vec<usize> = (0..self.panels.len()).collect();
+        for line in indices.chunks(across) {
+            let title_height = line.iter().map(|index| panel::title_height(self, *index, panel_width)).max();
+            let top = sheet.height;
+            for (left, index) in (0..).step_by((panel_width + APART.0) as usize).zip(line) {
+                let (drawing, height) = panel::draw(self, *index, &columns, (panel_width, title_height.unwrap_or(0)));
+                sheet.drawing.append_group(drawing, pixels::point((left, top)));
+                sheet.height = sheet.height.max(top + height + APART.1);
+                sheet.description += &words::description(self, *index);
+            }
+        }
+        sheet.height += panel::key(&mut sheet.drawing, self, &columns, (width, sheet.height));
+        self.conclude(&mut sheet);
+        sheet
+    }
+
+    /// Returns how many panels stand side by side, and their columns. It is as many as leave no column out, but two if they can.
+    fn arrange(&self, width: i32) -> (usize, Columns) {
+        let count = self.panels.len();
+        let with = |across: usize| (across, Columns::of(self, share(width, across)));
+        // A last line with a single panel wastes its width.
+        let even = (3..=count).rev().filter(|across| count == *across || count % across != 1);
+        let mut fitting = even.filter(|across| share(width, *across) >= panel::NARROWEST).map(with);
+        let fewest = if share(width, 2) >= panel::NARROWEST { 2 } else { 1 };
+        fitting.find(|(_, columns)| columns.is_whole()).unwrap_or_else(|| with(fewest))
+    }
+
+    /// Adds what needs more than a clause: the liars, a violation, the order of deliveries, and why the run stalls.
+    fn conclude(&self, sheet: &mut Sheet) {
+        let mut snapshots = self.panels.iter().map(|panel| &panel.snapshot);
+        sheet.broken = snapshots.clone().rev().find_map(|snapshot| BrokenGuarantee::of(&snapshot.world));
+        let Some(last) = snapshots.next_back() else { return };
+        sheet.name_liars(&last.world);
+        if let Picture::Orders(orders) = &last.picture {
+            sheet.notes.extend(broadcast::words::order(orders));
+        }
+        let stalls = self.panels.iter().enumerate().rev();
+        sheet.notes.extend(stalls.filter_map(|(index, panel)| words::stall(index, &panel.snapshot)).take(1));
+    }
+}
+
+/// Returns the width of each of `across` panels.
+fn share(width: i32, across: usize) -> i32 {
+    (width + APART.0) / across as i32 - APART.0
+}

@@ -1,0 +1,262 @@
+//! Draws one panel, and the key of all panels.
+
+use super::columns::{CELL, Column, Columns, GAP, NODE};
+use super::snapshot::{Entry, Snapshot};
+use super::{Storyboard, words};
+use crate::colour::COLOURS;
+use crate::drawing::{Drawing, Form, Ink, Stroke, Style};
+use crate::figure::pixels::{self, At};
+use crate::figure::rows::draw_node;
+use crate::protocols::picture::Picture;
+use crate::state::cluster::{Node, Status};
+use crate::text::{BOLD, Font, SMALL};
+use consensus_engine::protocol::NodeId;
+
+/// The least width of a panel.
+pub const NARROWEST: i32 = 200;
+/// The height of a row, of a cell, and of a line of text.
+const ROW: i32 = 26;
+const HEIGHT: i32 = 20;
+const LINE: i32 = 15;
+const SENTENCE: Font = Font(12, false);
+
+/// How a place differs from the panel before.
+#[derive(Clone, Copy, PartialEq)]
+enum Mark {
+    New,
+    /// Its entry is gone. Another one may stand there.
+    Lost,
+}
+
+fn mark(before: Option<&Snapshot>, now: &Snapshot, node: NodeId, place: u64) -> Option<Mark> {
+    match (before?.entry(node, place), now.entry(node, place)) {
+        (None, None) => None,
+        (Some(old), Some(new)) if old.name == new.name => {
+            (old.epoch != new.epoch && now.numbers(new)).then_some(Mark::New)
+        }
+        // An estimate or an accepted value is meant to change.
+        (Some(_), new) if new.is_none() || now.picture == Picture::Lists => Some(Mark::Lost),
+        _ => Some(Mark::New),
+    }
+}
+
+pub fn title_height(board: &Storyboard, index: usize, width: i32) -> i32 {
+    LINE * BOLD.wrap(&words::title(board, index), width).len() as i32
+}
+
+/// Draws a panel of this width and with this much space for its title. Returns it with its height.
+pub fn draw(board: &Storyboard, index: usize, columns: &Columns, (width, title_height): At) -> (Drawing, i32) {
+    let panel = &board.panels[index];
+    let (snapshot, mut drawing) = (&panel.snapshot, Drawing::default());
+    paragraph(&mut drawing, &words::title(board, index), BOLD, (width, 0));
+    let top = title_height + LINE + 2;
+    let middle = |node: NodeId| top + ROW * i32::from(node.0) + ROW / 2;
+    draw_sides(&mut drawing, snapshot, (columns.width(), top));
+    let mut x = NODE + GAP;
+    if columns.epoch_width > 0 {
+        let at = x + (columns.epoch_width - GAP) / 2;
+        pixels::centred(&mut drawing, (at, top - LINE / 2), words::epoch_heading(snapshot), SMALL, Ink::Soft);
+        for node in snapshot.cluster.nodes.iter().filter(|node| node.up()) {
+            pixels::centred(&mut drawing, (at, middle(node.id)), &words::epoch(snapshot, node), SMALL, Ink::Text);
+        }
+        x += columns.epoch_width;
+    }
+    for column in &columns.columns {
+        pixels::centred(&mut drawing, (x + column.width / 2, top - LINE / 2), &column.heading, SMALL, Ink::Soft);
+        for node in snapshot.cluster.nodes.iter().map(|node| node.id) {
+            let (at, place) = ((x, middle(node)), *column.places.start());
+            if column.is_gap {
+                if snapshot.rows[node.index()].range(column.places.clone()).next().is_some() {
+                    draw_gap(&mut drawing, at);
+                }
+                continue;
+            }
+            if let Some(entry) = snapshot.entry(node, place) {
+                draw_entry(&mut drawing, snapshot, entry, columns, column, at);
+            }
+            if let Some(mark) = mark(board.before(panel), snapshot, node, place) {
+                draw_mark(&mut drawing, mark, at, column.width, snapshot.entry(node, place).is_none());
+            }
+        }
+        x += column.width + GAP;
+    }
+    for node in &snapshot.cluster.nodes {
+        draw_named_node(&mut drawing, &as_drawn(snapshot, node), (NODE / 2, middle(node.id)));
+        pixels::text(&mut drawing, (x, middle(node.id)), &words::remark(snapshot, node.id), SMALL, Ink::Alarm);
+    }
+    let below = top + ROW * snapshot.rows.len() as i32 + 4;
+    let height = paragraph(&mut drawing, &words::sentence(panel), SENTENCE, (width, below));
+    (drawing, height)
+}
+
+/// Returns a node as its disc shows it. In a protocol without leaders, only faults set a node apart.
+fn as_drawn(snapshot: &Snapshot, node: &Node) -> Node {
+    let has_role = matches!(node.status, Status::Leads | Status::Asks);
+    let has_roles = matches!(snapshot.picture, Picture::Lists | Picture::Orders(_));
+    Node { status: if has_role && !has_roles { Status::Follows } else { node.status }, ..node.clone() }
+}
+
+/// Draws a node with a smaller name than the rows give it.
+fn draw_named_node(drawing: &mut Drawing, node: &Node, (x, y): At) {
+    draw_node(drawing, node, (x, y), NODE / 2 - 2, false);
+    if node.status == Status::Crashed {
+        pixels::rect(drawing, (x - 8, y - 5), (16, 10), 2, Style::filled(Ink::Paper));
+    }
+    let ink = if node.status == Status::Leads { Ink::Paper } else { Ink::Text };
+    pixels::centred(drawing, (x, y), &node.id.to_string(), CELL, ink);
+}
+
+/// Writes a text below the height `top`, and returns the height below it.
+fn paragraph(drawing: &mut Drawing, text: &str, font: Font, (width, mut top): At) -> i32 {
+    for line in font.wrap(text, width) {
+        pixels::text(drawing, (0, top + LINE / 2), &line, font, Ink::Text);
+        top += LINE;
+    }
+    top
+}
+
+/// Shades the rows that are cut off from the largest side. The nodes keep their places, so a side need not be in one piece.
+fn draw_sides(drawing: &mut Drawing, snapshot: &Snapshot, (width, top): At) {
+    let sides = snapshot.sides();
+    let side = |node: u8| sides.iter().position(|side| side.contains(NodeId(node)));
+    for node in (0..snapshot.rows.len() as u8).filter(|node| side(*node) != Some(0)) {
+        pixels::rect(drawing, (0, top + ROW * i32::from(node)), (width, ROW), 0, Style::filled(Ink::Shade));
+    }
+    for node in (1..snapshot.rows.len() as u8).filter(|node| side(node - 1) != side(*node)) {
+        let y = top + ROW * i32::from(node);
+        pixels::line(drawing, (0, y), (width, y), Stroke::dashed(Ink::Alarm, 1.2));
+    }
+}
+
+fn draw_entry(
+    drawing: &mut Drawing,
+    snapshot: &Snapshot,
+    entry: &Entry,
+    columns: &Columns,
+    column: &Column,
+    (x, y): At,
+) {
+    let colour = match entry.colour {
+        // The last colour is grey.
+        _ if columns.shows_epochs => Some(((entry.epoch - 1) % u64::from(COLOURS - 1)) as u8),
+        own => own.filter(|_| column.places.start() == column.places.end()),
+    };
+    draw_box(drawing, (x, y), column.width, Ink::of_command(colour), entry.is_final, entry.differs);
+    let (text, corner) = columns.texts(snapshot, entry, &column.places);
+    let corner_width = SMALL.width(&corner);
+    pixels::centred(drawing, (x + (column.width - corner_width) / 2, y), &text, CELL, Ink::Text);
+    pixels::text(drawing, (x + column.width - corner_width - 2, y - 3), &corner, SMALL, Ink::Text);
+}
+
+fn draw_box(drawing: &mut Drawing, (x, y): At, width: i32, ink: Ink, is_final: bool, differs: bool) {
+    let style = match (is_final, differs) {
+        (_, true) => Style::tinted(ink, Stroke::solid(Ink::Alarm, 3.0)),
+        (true, _) => Style::tinted(ink, Stroke::solid(ink, 1.2)),
+        (false, _) => Style::outlined(Stroke::dashed(ink, 1.4)),
+    };
+    pixels::rect(drawing, (x, y - HEIGHT / 2), (width, HEIGHT), 3, style);
+}
+
+fn draw_gap(drawing: &mut Drawing, (x, y): At) {
+    for right in [1, 4, 7] {
+        pixels::circle(drawing, (x + right, y), 1, Style::filled(Ink::Soft));
+    }
+}
+
+fn draw_mark(drawing: &mut Drawing, mark: Mark, (x, y): At, width: i32, is_empty: bool) {
+    let (top, stroke) = (y - HEIGHT / 2, Stroke::solid(Ink::Alarm, 2.0));
+    match mark {
+        Mark::New => {
+            let corners = [(x, top), (x + 8, top), (x, top + 8)].map(pixels::point);
+            drawing.add(Form::Polygon(corners.to_vec()), Style::filled(Ink::Text));
+        }
+        Mark::Lost if is_empty => pixels::cross(drawing, (x + width / 2, y), 4, stroke),
+        Mark::Lost => {
+            pixels::circle(drawing, (x + 2, top + 2), 5, Style::filled(Ink::Paper));
+            pixels::cross(drawing, (x + 2, top + 2), 3, stroke);
+        }
+    }
+}
+
+/// A sign in the key.
+#[derive(Clone, Copy, PartialEq)]
+enum Sign {
+    Node(Status),
+    Box {
+        is_final: bool,
+        differs: bool,
+    },
+    Mark(Mark),
+    Side,
+    Gap,
+    /// The meaning stands alone.
+    None,
+}
+
+/// Returns the signs that the panels use, with their meanings.
+fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
+    let first = &board.panels[0].snapshot;
+    let mut used = Vec::new();
+    for panel in &board.panels {
+        let snapshot = &panel.snapshot;
+        used.extend(snapshot.cluster.nodes.iter().map(|node| Sign::Node(as_drawn(snapshot, node).status)));
+        used.extend(snapshot.cluster.divided().then_some(Sign::Side));
+        for column in columns.columns.iter().filter(|column| !column.is_gap) {
+            for node in snapshot.cluster.nodes.iter().map(|node| node.id) {
+                let place = *column.places.start();
+                used.extend(
+                    snapshot.entry(node, place).map(|own| Sign::Box { is_final: own.is_final, differs: own.differs }),
+                );
+                used.extend(mark(board.before(panel), snapshot, node, place).map(Sign::Mark));
+            }
+        }
+    }
+    used.extend((!columns.is_whole()).then_some(Sign::Gap));
+    let [open, settled] = words::looks(&first.picture);
+    let statuses = [Status::Leads, Status::Asks, Status::Crashed, Status::Paused];
+    let mut all: Vec<(Sign, &str)> = statuses.map(|status| (Sign::Node(status), words::status(first, status))).to_vec();
+    all.extend([
+        (Sign::Side, words::CUT_OFF),
+        (Sign::Box { is_final: true, differs: false }, settled),
+        (Sign::Box { is_final: false, differs: false }, open),
+        (Sign::Box { is_final: true, differs: true }, words::DIFFERS),
+        (Sign::Mark(Mark::New), words::NEW),
+        (Sign::Mark(Mark::Lost), words::LOST),
+        (Sign::Gap, words::OMITTED),
+    ]);
+    let all = all.into_iter().filter(|(sign, _)| used.contains(sign)).map(|(sign, meaning)| (sign, meaning.to_owned()));
+    all.chain(words::reading(first, columns.shows_epochs, columns.has_corners).map(|words| (Sign::None, words)))
+        .collect()
+}
+
+/// Draws the key below the height `top`, and returns its height.
+pub fn key(drawing: &mut Drawing, board: &Storyboard, columns: &Columns, (width, top): At) -> i32 {
+    const SIGN: i32 = 18;
+    let (mut x, mut y) = (0, top + HEIGHT / 2);
+    for (sign, meaning) in signs(board, columns) {
+        let indent = if sign == Sign::None { 0 } else { SIGN + 5 };
+        if x > 0 && x + indent + SMALL.width(&meaning) > width {
+            (x, y) = (0, y + HEIGHT + 2);
+        }
+        match sign {
+            Sign::Node(status) => {
+                let node = Node { status, ..board.panels[0].snapshot.cluster.nodes[0].clone() };
+                draw_node(drawing, &node, (x + SIGN / 2, y), SIGN / 2 - 1, false);
+            }
+            Sign::Box { is_final, differs } => draw_box(drawing, (x, y), SIGN, Ink::Soft, is_final, differs),
+            Sign::Mark(mark) => draw_mark(drawing, mark, (x + 5, y + if mark == Mark::New { 6 } else { 0 }), 8, true),
+            Sign::Side => {
+                pixels::rect(drawing, (x, y - 7), (SIGN, 14), 0, Style::filled(Ink::Shade));
+                pixels::line(drawing, (x, y - 7), (x + SIGN, y - 7), Stroke::dashed(Ink::Alarm, 1.2));
+            }
+            Sign::Gap => draw_gap(drawing, (x + 5, y)),
+            Sign::None => {}
+        }
+        for (line, text) in SMALL.wrap(&meaning, width - x - indent).iter().enumerate() {
+            y += if line > 0 { LINE } else { 0 };
+            pixels::text(drawing, (x + indent, y), text, SMALL, Ink::Soft);
+        }
+        x += indent + SMALL.width(&meaning) + 12;
+    }
+    y + HEIGHT / 2 - top
+}

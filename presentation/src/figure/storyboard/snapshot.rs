@@ -1,0 +1,189 @@
+//! What each node holds at one moment, in the same form for every protocol.
+
+use super::MOST_ENTRIES;
+use crate::colour::Label;
+use crate::perspective::Perspective;
+use crate::protocols::logs::{self, Logs, Look};
+use crate::protocols::past::Past;
+use crate::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
+use crate::protocols::picture::Picture;
+use crate::state::cluster::{Cluster, Node, Status};
+use crate::state::run;
+use consensus_engine::diagnosis::{Diagnosis, diagnose};
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
+use indexmap::IndexSet;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The place of a decision, which is the last one of a row.
+pub const DECISION: u64 = u64::MAX;
+
+/// The time without progress after which a run that could go on is called stalled, µs.
+const STALL_US: u64 = 1_000_000;
+
+/// A command or a value that a node holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Entry {
+    /// Empty for a no-op.
+    pub name: Rc<str>,
+    pub colour: Option<u8>,
+    /// The epoch in which it was written or accepted; 0 if it has none.
+    pub epoch: u64,
+    /// Whether it is committed, chosen or delivered. The node may not know that yet.
+    pub is_final: bool,
+    /// Whether another node has committed another command in its place.
+    pub differs: bool,
+}
+
+impl Entry {
+    fn of_cell(cell: &logs::Cell) -> Entry {
+        let logs::Cell { ref text, colour, epoch, look, differs, .. } = *cell;
+        Entry { name: text.clone(), colour, epoch, is_final: look >= Look::Unheard, differs }
+    }
+
+    fn of_value(label: &Label, is_final: bool) -> Entry {
+        Entry { name: label.text.clone(), colour: Some(label.colour), epoch: 0, is_final, differs: false }
+    }
+}
+
+/// What a node holds, by its place: the position in a log or among deliveries, or the number of a value.
+pub type Row = BTreeMap<u64, Entry>;
+
+/// A run at one moment.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Snapshot {
+    pub world: World,
+    pub cluster: Cluster,
+    pub picture: Picture,
+    /// By node.
+    pub rows: Vec<Row>,
+    /// Why the run makes no progress, if it does not.
+    pub stall: Option<Diagnosis>,
+}
+
+impl Snapshot {
+    pub(super) fn nodes(&self, wanted: impl Fn(&Node) -> bool) -> NodeSet {
+        self.cluster.nodes.iter().filter(|node| wanted(node)).map(|node| node.id).collect()
+    }
+
+    pub(super) fn entry(&self, node: NodeId, place: u64) -> Option<&Entry> {
+        self.rows[node.index()].get(&place)
+    }
+
+    pub(super) fn entries(&self) -> impl Iterator<Item = (NodeId, u64, &Entry)> {
+        let rows = run::nodes(&self.world).zip(&self.rows);
+        rows.flat_map(|(node, row)| row.iter().map(move |(place, entry)| (node, *place, entry)))
+    }
+
+    /// Returns the nodes that lead a log or number the messages. A proposer of one value is no leader.
+    pub(super) fn leaders(&self) -> NodeSet {
+        self.nodes(|node| node.status == Status::Leads && !matches!(self.picture, Picture::Attempts(_)))
+    }
+
+    /// Returns whether the epoch of an entry is shown beside its name. In a log, it matters only until the entry is committed.
+    pub(super) fn numbers(&self, entry: &Entry) -> bool {
+        match self.picture {
+            Picture::Lists => !entry.is_final && !self.world.scenario().protocol.is_leaderless_log(),
+            _ => entry.epoch > 0,
+        }
+    }
+
+    pub(super) fn newest_epoch(&self) -> u64 {
+        self.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0)
+    }
+
+    /// Returns the sides of the network, the largest one first.
+    pub(super) fn sides(&self) -> Vec<NodeSet> {
+        let mut sides: Vec<NodeSet> = self.cluster.sides.iter().map(|side| side.nodes).collect();
+        sides.sort_by_key(|side| std::cmp::Reverse(side.len()));
+        sides
+    }
+}
+
+/// Reads snapshots, and gives each value the same place in all of them.
+#[derive(Default)]
+pub struct Reader {
+    values: IndexSet<Rc<str>>,
+}
+
+impl Reader {
+    /// Returns the run after each of these numbers of events.
+    pub fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
+        let mut past = Past::default();
+        past.follow(session);
+        moments.iter().map(|events| self.snapshot(session.at(*events), &past)).collect()
+    }
+
+    fn snapshot(&mut self, world: World, past: &Past) -> Snapshot {
+        let perspective = Perspective::everything(&world);
+        let cluster = Cluster::of(&perspective, world.now());
+        let picture = Picture::of(&perspective, &cluster, past, 2 * MOST_ENTRIES);
+        let mut rows = vec![Row::new(); cluster.nodes.len()];
+        let decision = |label: &Option<Label>| label.as_ref().map(|label| (DECISION, Entry::of_value(label, true)));
+        match &picture {
+            Picture::Lists => read_logs(&mut rows, &perspective, &cluster),
+            Picture::Orders(orders) => {
+                for (row, sequence) in rows.iter_mut().zip(&orders.sequences) {
+                    row.extend((1..).zip(sequence.messages.iter().flatten().map(|label| Entry::of_value(label, true))));
+                }
+            }
+            Picture::Attempts(attempts) => {
+                // The last state of a node that has reached its disk is the one that counts.
+                for state in past.settled(&perspective) {
+                    let label = |at| state.datum(at).value().map(|value| Label::value(value, world.values()));
+                    let (row, epoch) = (&mut rows[state.node.index()], state.number(ACCEPTED_IN));
+                    let is_chosen = |label: &Label| {
+                        attempts.shown().any(|ballot| ballot.chosen && ballot.proposes.as_ref() == Some(label))
+                    };
+                    let accepted = label(ACCEPTED).map(|label| Entry::of_value(&label, is_chosen(&label)));
+                    *row = Row::from_iter(accepted.map(|entry| (1, Entry { epoch, ..entry })));
+                    row.extend(decision(&label(DECIDED)));
+                }
+            }
+            Picture::Knowledge(knowledge) => {
+                for (node, row) in rows.iter_mut().enumerate() {
+                    let known = knowledge.rounds.iter().rev().find_map(|round| round.known[node].as_ref());
+                    for (label, _) in knowledge.values.iter().zip(known.into_iter().flatten()).filter(|own| *own.1) {
+                        let (place, _) = self.values.insert_full(label.text.clone());
+                        row.insert(place as u64 + 1, Entry::of_value(label, false));
+                    }
+                    row.extend(decision(&knowledge.decisions[node]));
+                }
+            }
+            Picture::Votes(votes) => {
+                for (node, row) in rows.iter_mut().enumerate() {
+                    let estimate = votes.votes[node].iter().flatten().next_back();
+                    row.extend(estimate.map(|vote| (1, Entry::of_value(&vote.value, false))));
+                    row.extend(decision(&votes.decisions[node]));
+                }
+            }
+        }
+        // A round of FloodSet ends on time, whatever it lacks.
+        let may_stall = !world.network().manual() && !matches!(picture, Picture::Knowledge(_));
+        let has_lasted = may_stall && world.now() >= world.progress_at() + STALL_US;
+        let stall = diagnose(&world).filter(|stall| !run::has_decided(&world) && (stall.stuck || has_lasted));
+        Snapshot { cluster, picture, rows, stall, world }
+    }
+}
+
+fn read_logs(rows: &mut [Row], perspective: &Perspective<'_>, cluster: &Cluster) {
+    // Returns whether there was anything to read.
+    let mut read = |only: Option<u64>| {
+        let logs = Logs::of(perspective, cluster, 2 * MOST_ENTRIES, only);
+        let before: usize = rows.iter().map(Row::len).sum();
+        for (row, list) in rows.iter_mut().zip(&logs.lists) {
+            row.extend(list.cells.iter().flatten().map(|cell| (cell.position, Entry::of_cell(cell))));
+        }
+        rows.iter().map(Row::len).sum::<usize>() > before
+    };
+    read(None);
+    // The stage leaves out the no-ops before the first command.
+    let mut position = 1;
+    while read(Some(position)) {
+        position += 1;
+    }
+}

@@ -1,0 +1,200 @@
+//! What a storyboard draws and says is true of the run.
+
+use super::Checked;
+use super::visitor::{self, Moment};
+use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::scenario::{Recording, library};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_presentation::colour;
+use consensus_presentation::figure::{Figure, Options, Request};
+use consensus_presentation::internal::storyboard::{Change, Panel, Row, Storyboard};
+
+fn nodes(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+    NodeId::all(world.scenario().nodes.into())
+}
+
+/// Returns the name of what a running node has at a position of its log.
+fn logged(world: &World, node: NodeId, position: u64) -> Option<String> {
+    let delivered = world.application(node).delivered.iter().find(|delivery| delivery.position == position);
+    let command = delivered.map(|delivery| delivery.command).or_else(|| {
+        let in_log = world.cluster().summary(node)?.last >= position;
+        in_log.then(|| world.cluster().log_entry(node, position)).flatten().map(|entry| entry.command)
+    })?;
+    Some(if command.is_noop() { String::new() } else { colour::name(command, world.values()) })
+}
+
+fn has_delivered(world: &World, node: NodeId, name: &str) -> bool {
+    let mut delivered = world.application(node).delivered.iter();
+    delivered
+        .any(|own| colour::name(own.command, world.values()) == name || world.values().show(own.command.value) == name)
+}
+
+fn check_cells(panel: &Panel) -> Checked {
+    let (world, rows) = (&panel.snapshot.world, &panel.snapshot.rows);
+    for node in world.up().iter() {
+        let row = &rows[node.index()];
+        let is_true = match world.scenario().protocol.problem {
+            Problem::Replication => (1..=row.keys().last().map_or(0, |last| last + 1)).all(|position| {
+                let entry = row.get(&position);
+                entry.map(|entry| entry.name.to_string()) == logged(world, node, position)
+                    && entry
+                        .is_none_or(|entry| !entry.is_final || position <= world.frontier() || knows(world, position))
+            }),
+            Problem::Broadcast => {
+                row.len() == world.application(node).delivered.len()
+                    && row.values().all(|entry| has_delivered(world, node, &entry.name))
+            }
+            _ => true,
+        };
+        if !is_true {
+            return Err(format!("{node} does not hold {row:?}"));
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether a node knows a position to be committed, although none has delivered it.
+fn knows(world: &World, position: u64) -> bool {
+    nodes(world).filter_map(|node| world.cluster().summary(node)).any(|summary| summary.committed >= position)
+}
+
+fn is_true(change: &Change, before: &World, after: &World) -> bool {
+    let marks = || after.trace().milestones.iter().filter(|mark| mark.event >= before.events());
+    match change {
+        Change::Leads { node, epoch } => {
+            marks().any(|mark| mark.node == *node && mark.kind == MilestoneKind::Elected { epoch: *epoch })
+        }
+        Change::StepDown(nodes) => {
+            let ended = || after.leaderships().iter().filter(|own| own.to.is_some_and(|to| to >= before.now()));
+            nodes.iter().all(|node| ended().any(|own| own.node == node))
+        }
+        Change::NoWinner(epochs) => {
+            epochs.iter().all(|epoch| before.leaderships().iter().all(|own| own.epoch != *epoch))
+        }
+        Change::Stale { entries, .. } => {
+            entries.iter().all(|(position, _)| *position <= after.frontier() || knows(after, *position))
+        }
+        Change::Undelivered(names) => {
+            names.iter().all(|name| nodes(after).all(|node| !has_delivered(after, node, name)))
+        }
+        Change::Committed(positions) => before.frontier() < *positions.start() && *positions.end() <= after.frontier(),
+        Change::Open { nodes: holders, entries } => entries.iter().all(|(position, name)| {
+            let has = |node| logged(after, node, *position).is_some_and(|own| own == **name);
+            *position > after.frontier() && after.up().iter().all(|node| has(node) == holders.contains(node))
+        }),
+        Change::Lack { nodes: lacking, values } => values.iter().all(|name| {
+            lacking.iter().all(|node| !has_delivered(after, node, name))
+                && nodes(after).any(|node| has_delivered(after, node, name))
+        }),
+        Change::Lose { was_final, nodes, .. } => {
+            // A correct protocol loses a committed entry only with the memory of a node.
+            let crashed =
+                |node| after.trace().events.iter().any(|own| own.kind == EventKind::Crash && own.node == node);
+            !was_final || nodes.iter().any(crashed) || after.monitor().violated().is_some() || !after.lying().is_empty()
+        }
+        Change::Decide { nodes, value } => nodes.iter().filter(|node| after.up().contains(*node)).all(|node| {
+            let variables = after.cluster().variables(node, &|value| after.values().show(value));
+            let was_restarted = marks().any(|mark| mark.node == node && mark.kind == MilestoneKind::Fault);
+            was_restarted || variables.iter().any(|own| own.name == "decided" && own.value == **value)
+        }),
+        Change::Accepted { nodes, chosen, .. } => *chosen == (nodes.len() >= after.quorum()),
+        Change::Violated(property) => marks().any(|mark| mark.kind == MilestoneKind::Violated { property }),
+        _ => true,
+    }
+}
+
+fn check(session: &Session) -> Checked {
+    let Storyboard { panels, .. } = Storyboard::of(session, 0, None)?;
+    if !(2..=6).contains(&panels.len()) || panels[panels.len() - 1].snapshot.world.events() != session.world().events()
+    {
+        return Err(format!("{} panels do not tell the whole run", panels.len()));
+    }
+    let mut before = session.at(0);
+    for panel in &panels {
+        let after = &panel.snapshot.world;
+        check_cells(panel)?;
+        if let Some(change) = panel.changes.iter().find(|change| !is_true(change, &before, after)) {
+            return Err(format!("{change:?} is false after {} events", after.events()));
+        }
+        // No fault and no leader is passed over, and none is told in another panel.
+        let marks = || after.trace().milestones.iter().filter(|mark| mark.event >= before.events());
+        let told = panel.changes.iter().map(|change| match change {
+            Change::Faults(events) => events.len(),
+            Change::Partitioned(_) => 1,
+            _ => 0,
+        });
+        let (told, faults) = (told.sum::<usize>(), marks().filter(|mark| mark.kind == MilestoneKind::Fault).count());
+        let is_told = |node, epoch| panel.changes.contains(&Change::Leads { node, epoch });
+        let untold =
+            marks().find(|mark| matches!(mark.kind, MilestoneKind::Elected { epoch } if !is_told(mark.node, epoch)));
+        if told != faults || untold.is_some() && after.scenario().protocol.problem == Problem::Replication {
+            return Err(format!("{told} of {faults} faults are told after {} events; {untold:?}", after.events()));
+        }
+        before = after.clone();
+    }
+    Ok(())
+}
+
+fn svg(session: &Session, options: &mut Options) -> String {
+    options.storyboard = true;
+    Figure::with(session, 0, &Request::default(), options).unwrap().svg()
+}
+
+#[test]
+fn the_storyboards_of_random_visitors_are_true() {
+    let visitors = std::env::var("VISITORS").map_or(96, |count| count.parse().unwrap());
+    for seed in 0..visitors {
+        let mut looks = 0;
+        let examine = |moment: &Moment<'_>| {
+            looks += 1;
+            if looks == 9 && moment.world.events() > moment.world.scenario().nodes.into() {
+                check(moment.session).unwrap_or_else(|truth| panic!("{truth}: {}", moment.describe()));
+                let figure = svg(moment.session, &mut Options::default());
+                if let Ok(folder) = std::env::var("FIGURES") {
+                    std::fs::write(format!("{folder}/{seed}.svg"), figure).unwrap();
+                }
+            }
+        };
+        if seed % 12 == 11 { visitor::visit_liar(seed / 12, examine) } else { visitor::visit(seed, examine) }
+    }
+}
+
+fn figure_8() -> Session {
+    Session::open(Recording::new(library::find("raft-figure-8").unwrap().scenario().unwrap())).unwrap()
+}
+
+#[test]
+fn figure_8_has_the_panels_of_the_paper() {
+    let terms = |panel: &Panel| {
+        let row = |row: &Row| row.values().map(|entry| entry.epoch.to_string()).collect::<String>();
+        panel.snapshot.rows.iter().map(row).collect::<Vec<_>>().join(" ")
+    };
+    let panels: Vec<String> = Storyboard::of(&figure_8(), 0, None).unwrap().panels.iter().map(terms).collect();
+    assert_eq!(panels, ["12 12 1 1 1", "12 12 1 1 13", "124 12 12 1 13", "135 135 135 135 135"]);
+    let figure = svg(&figure_8(), &mut Options::default());
+    assert!(figure.contains("(e) Or, after (c): n0 leads") && !figure.contains("(f)"), "{figure}");
+}
+
+#[test]
+fn the_best_figure_of_a_scenario_tells_it_whole_from_any_moment() {
+    let mut early = figure_8();
+    early.seek(20);
+    let (request, options) = Options::best(&early);
+    assert_eq!(Figure::with(&early, 0, &request, &options).unwrap().svg(), svg(&figure_8(), &mut Options::default()));
+    let calm = Session::new(library::find("paxos-two-phases").unwrap().scenario().unwrap()).unwrap();
+    assert!(!Options::best(&calm).1.storyboard);
+}
+
+#[test]
+fn another_ending_must_part_from_the_run() {
+    let error = |other: Recording| {
+        let mut options = Options::default();
+        (options.storyboard, options.otherwise) = (true, Some(other));
+        Figure::with(&figure_8(), 0, &Request::default(), &options).err().unwrap()
+    };
+    assert!(error(figure_8().recording()).contains("do not part"));
+    assert!(
+        error(Recording::new(library::find("paxos-two-phases").unwrap().scenario().unwrap())).contains("begins like")
+    );
+}
