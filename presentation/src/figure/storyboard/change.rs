@@ -55,7 +55,7 @@ pub enum Change {
     Adopts { proposer: NodeId, value: Rc<str>, wanted: Rc<str> },
     /// These acceptors have accepted the value in the ballot so far. `chosen`: they are a quorum.
     Accepted { proposer: NodeId, ballot: u64, nodes: NodeSet, value: Rc<str>, chosen: bool },
-    /// Each of the nodes has got each of the values: as a delivery, in its set, or as its estimate. Without values, the nodes
+    /// Each of the nodes has got the values, in this order: as a delivery, in its set, or as its estimate. Without values, the nodes
     /// have got different ones.
     Gain { nodes: NodeSet, values: Vec<Rc<str>> },
     /// The nodes have decided the value.
@@ -83,7 +83,12 @@ pub fn along(snapshots: &[Snapshot]) -> Vec<Change> {
         }
     }
     if let [first, .., last] = snapshots {
-        changes.extend(still_open(first, last));
+        let grown = last.nodes(|node| last.rows[node.id.index()].len() > first.rows[node.id.index()].len());
+        let open = still_open(first, last);
+        if changes.is_empty() && open.is_empty() && !grown.is_empty() {
+            changes.push(Change::Gain { nodes: grown, values: Vec::new() });
+        }
+        changes.extend(open);
         changes.extend(undelivered(last));
     }
     changes
@@ -252,17 +257,19 @@ fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {
 }
 
 fn gains(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    let had: Vec<_> = run::nodes(&before.world).map(|node| values(before, node)).collect();
-    let new =
-        after.entries().filter(|(node, place, entry)| *place != DECISION && !had[node.index()].contains(&entry.name));
-    let groups = grouped(new.map(|(node, _, entry)| (entry.name.clone(), node)));
-    if groups.len() > GROUPS {
-        return vec![Change::Gain {
-            nodes: groups.keys().flat_map(|nodes| nodes.iter()).collect(),
-            values: Vec::new(),
-        }];
+    // Nodes share a clause only if they have got the same values in the same order.
+    let mut groups: IndexMap<Vec<Rc<str>>, NodeSet> = IndexMap::new();
+    for node in run::nodes(&after.world) {
+        let had = values(before, node);
+        let own = after.rows[node.index()].range(..DECISION).map(|(_, entry)| entry.name.clone());
+        groups.entry(own.filter(|name| !had.contains(name)).collect()).or_default().insert(node);
     }
-    groups.into_iter().map(|(nodes, values)| Change::Gain { nodes, values }).collect()
+    groups.retain(|values, _| !values.is_empty());
+    if groups.len() > GROUPS + 1 {
+        let nodes = groups.values().flat_map(|nodes| nodes.iter()).collect();
+        return vec![Change::Gain { nodes, values: Vec::new() }];
+    }
+    groups.into_iter().map(|(values, nodes)| Change::Gain { nodes, values }).collect()
 }
 
 /// Returns the entries that have spread since `first` and are not committed, or the messages that running nodes lack.

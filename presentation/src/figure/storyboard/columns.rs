@@ -130,7 +130,9 @@ impl Columns {
         let epoch = move |entry: &Entry| (shows_epochs || !entry.is_final).then_some(entry.epoch);
         let look = |place: u64| at(board, place).map(move |own| own.map(|own| (epoch(own), own.is_final, own.differs)));
         let mut index = 0;
-        while index + 1 < self.columns.len() && self.width() > width {
+        // A stretch that has begun to merge does so to its end.
+        let is_begun = |column: &Column| column.places.start() < column.places.end();
+        while index + 1 < self.columns.len() && (self.width() > width || is_begun(&self.columns[index])) {
             let (first, next) = (*self.columns[index].places.start(), *self.columns[index + 1].places.start());
             let has_name = !self.shows_epochs && (named.contains(&first) || named.contains(&next));
             let is_adjacent = self.columns[index].places.end() + 1 == next;

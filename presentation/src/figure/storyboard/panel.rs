@@ -51,7 +51,7 @@ pub fn draw(board: &Storyboard, index: usize, columns: &Columns, (width, title_h
     paragraph(&mut drawing, &words::title(board, index), BOLD, (width, 0));
     let top = title_height + LINE + 2;
     let middle = |node: NodeId| top + ROW * i32::from(node.0) + ROW / 2;
-    draw_sides(&mut drawing, snapshot, (columns.width(), top));
+    draw_sides(&mut drawing, snapshot, (columns.width().max(NARROWEST / 2).min(width), top));
     let mut x = NODE + GAP;
     if columns.epoch_width > 0 {
         let at = x + (columns.epoch_width - GAP) / 2;

@@ -105,11 +105,13 @@ impl Shown {
     }
 }
 
-/// Returns the indices of the snapshots that become panels. The last one always does, as does that of the first violation. So
-/// does the one after `fork` events, and then one panel is left for the other ending.
+/// Returns the indices of the snapshots that become panels. The last one always does. So does the one after `fork` events, and then one panel is left for the other ending.
 pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
     let shown: Vec<Shown> = snapshots.iter().map(Shown::of).collect();
-    let violation = snapshots.last().and_then(|last| turns::violation(&last.world));
+    // The last panel shows a violation as well as its own moment does, unless a fault has come between them.
+    let violation = snapshots.last().and_then(|last| {
+        turns::violation(&last.world).filter(|moment| run::faults(&last.world).any(|(event, _)| event >= *moment))
+    });
     let is_free = |index: usize| ![fork, violation].contains(&Some(snapshots[index].world.events()));
     let mut kept: Vec<usize> = (0..snapshots.len()).collect();
     loop {

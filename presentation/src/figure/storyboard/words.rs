@@ -9,7 +9,7 @@ use crate::state::cluster::{Node, Status};
 use crate::state::names::name_commands;
 use crate::state::run;
 use crate::text::shortened;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{Event, EventKind, World};
 use indexmap::IndexSet;
@@ -196,7 +196,7 @@ pub fn sentence(panel: &Panel) -> String {
         clauses.splice(middle, [more]);
     }
     match clauses[..] {
-        [] if panel.follows.is_some() => "Nothing changes.".to_owned(),
+        [] if panel.follows.is_some() => "No fault and no new entry has followed.".to_owned(),
         [] => "This is the start.".to_owned(),
         _ => format!("{}.", upper(&clauses.join("; "))),
     }
@@ -237,9 +237,14 @@ fn entries(entries: &[Placed]) -> String {
     }
 }
 
+/// Returns a name, in quotation marks if it could be read as a word of the sentence.
+fn quoted(value: &str) -> String {
+    if value.ends_with(char::is_alphabetic) { format!("“{}”", name(value)) } else { name(value) }
+}
+
 fn values(values: &[Rc<str>], noun: &str) -> String {
     match values.len() {
-        1..=NAMED => joined(&values.iter().map(|value| name(value)).collect::<Vec<_>>()),
+        1..=NAMED => joined(&values.iter().map(|value| quoted(value)).collect::<Vec<_>>()),
         many => format!("{} {noun}", number(many)),
     }
 }
@@ -278,6 +283,9 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Committed(own) => {
             format!("{} {} committed", span(*own.start(), *own.end()), is_or_are(own.start() < own.end()))
         }
+        Change::Lose { nodes, .. } if nodes.iter().all(|node| is_wiped(node, snapshot)) => {
+            doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
+        }
         Change::Lose { nodes, entries: own, was_final } => {
             let which = if *was_final { "" } else { "the uncommitted " };
             let is_down = nodes.iter().all(|node| !world.up().contains(node));
@@ -305,6 +313,7 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
             let (verb, noun) = match picture {
                 Picture::Orders(_) => (["delivers", "deliver"], "messages"),
                 Picture::Votes(_) => (["takes", "take"], "estimates"),
+                Picture::Lists => (["gets", "get"], "entries"),
                 _ => (["gets", "get"], "values"),
             };
             let what = match picture {
@@ -325,6 +334,11 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
         }
         Change::HoldsBack(node, note) => format!("{node} {}", english::lower(note.trim_end_matches('.'))),
     }
+}
+
+/// Returns whether a node is down, in a protocol that keeps no log on disk.
+fn is_wiped(node: NodeId, Snapshot { world, .. }: &Snapshot) -> bool {
+    !world.up().contains(node) && world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority
 }
 
 /// Names faults of one kind.
