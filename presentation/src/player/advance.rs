@@ -91,7 +91,9 @@ impl Player {
                             return self.stop();
                         }
                         let world = self.session.world();
-                        if world.network().manual() && world.now() as f64 > target {
+                        // The time of a run that has ended can lie long after its last event.
+                        let is_early = world.trace().events.last().is_some_and(|event| event.at as f64 > target);
+                        if world.network().manual() && is_early {
                             // The message that the script delivers next is still on its way.
                             self.session.back();
                             self.shown = target;
@@ -140,10 +142,12 @@ impl Player {
         }
     }
 
-    /// Returns whether the last event has broken the guarantee that the stage shows. Time stops there.
+    /// Returns whether the last event has broken the guarantee that the stage shows. Time stops there, unless a lesson
+    /// waits for a later event: its verdict is due only then.
     fn has_just_broken(&self) -> bool {
         let world = self.session.world();
         goal::just_violated(world)
+            && (self.task.challenge.is_some() || !self.watch.is_waiting())
             && BrokenGuarantee::of(world).is_some_and(|broken| broken.event + 1 == world.events())
     }
 

@@ -25,6 +25,11 @@ impl Watch {
         self.conditions.is_empty()
     }
 
+    /// Returns whether a condition has not held yet.
+    pub fn is_waiting(&self) -> bool {
+        self.held.contains(&false)
+    }
+
     /// For each condition, whether it has held.
     pub fn held(&self) -> &[bool] {
         &self.held
@@ -32,7 +37,7 @@ impl Watch {
 
     /// Evaluates the conditions at the cursor. Returns whether the last one that was missing holds now.
     pub fn look(&mut self, session: &Session) -> bool {
-        if self.held.iter().all(|held| *held) {
+        if !self.is_waiting() {
             return false;
         }
         let world = session.world();
@@ -45,7 +50,7 @@ impl Watch {
         for (held, evaluation) in self.held.iter_mut().zip(&mut self.evaluations) {
             *held |= evaluation.holds(world);
         }
-        self.held.iter().all(|held| *held)
+        !self.is_waiting()
     }
 
     /// Returns each part with a duration, and its stretches up to the last look.
