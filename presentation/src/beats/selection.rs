@@ -358,6 +358,11 @@ fn decisive(context: &Context<'_>) -> BTreeSet<Thread> {
     threads.extend(
         part.iter().filter(is_followed).filter_map(|item| item.thread).filter(|own| own.kind == ThreadKind::Command),
     );
+    // A log without a leader has no thread for each command, so the epoch that commits it is told.
+    threads.extend(part.iter().filter_map(|item| {
+        let BeatClaim::Committed { commands, .. } = &item.claim else { return None };
+        item.thread.filter(|own| own.kind == ThreadKind::Round && commands.iter().copied().any(context.is_visitors))
+    }));
     match context.problem {
         Problem::Broadcast => {}
         Problem::Consensus => {

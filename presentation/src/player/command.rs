@@ -31,6 +31,13 @@ impl Player {
         }
     }
 
+    /// Returns the event in which the visitor has sent a command, while that command is under way.
+    pub(super) fn command_start(&self) -> Option<u32> {
+        self.commands.progress.as_ref().filter(|progress| !progress.is_complete())?;
+        let (event, _) = command::input::sent(self.session.world()).next_back()?;
+        (self.beginning()..self.session.world().events()).contains(&event).then_some(event)
+    }
+
     /// Takes note of an intervention. A command is sent at the time of the last event, so the page shows that time.
     pub(super) fn follow_intervention(&mut self, is_command: bool) {
         self.commands = Rc::new(self.follower.view(&self.session, self.shown as u64));

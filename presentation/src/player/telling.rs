@@ -115,11 +115,17 @@ impl Player {
     }
 
     /// Takes the story that is being told, or else begins one at the cursor. That of a narrated slide has all its stops.
+    /// While the visitor's command is under way, the story begins with that command, and so follows it.
     fn take_story(&mut self) -> StoryCursor {
         let cursor = self.session.world().events();
         self.telling.take().unwrap_or_else(|| {
             let Some(narration) = self.narration() else {
-                return StoryCursor::new(Story::new(&self.session, cursor..u32::MAX));
+                let start = self.command_start().filter(|start| cursor - start < EARLIER_EVENTS).unwrap_or(cursor);
+                let mut story = Story::new(&self.session, start..u32::MAX);
+                let is_past = |beat: &Beat| beat.events.end < cursor;
+                let reached =
+                    (0..).take_while(|place| start < cursor && story.get(*place).is_some_and(is_past)).count();
+                return StoryCursor { reached, ..StoryCursor::new(story) };
             };
             let story = Story::of_stops(&self.session, self.beginning(), &narration.stops);
             let earlier = story.known().partition_point(|beat| beat.events.end < cursor);
