@@ -17,7 +17,7 @@ export const LATER = [
   ...within("consensus_presentation::command", "chart cost journey progress states suggestions words"),
   ...within("consensus_presentation::protocols", `${OTHER_PROTOCOLS} broadcast`),
   ...within("consensus_playground::browser", "app::dialog canvas::drawing canvas::spacetime checker components courses download drafts js learner workbench"),
-  ...within("consensus_playground::browser::actions", "challenge course deck files homework learning::versions practice steps"),
+  ...within("consensus_playground::browser::actions", "challenge course deck files homework learning::bookmark learning::versions practice steps"),
   ...within("consensus_playground::browser::components", "pages::page"),
   "consensus_workbench",
 ];
@@ -28,7 +28,7 @@ export const NEEDED = [
   ...within("consensus_playground::browser::courses", "kept store"),
   ...within(
     "consensus_playground::browser::components",
-    "beats clock command curve deck focus glossary headline help keys liars link logical_clocks logs lookahead making network pages picture run stage symbols top",
+    "announcer beats clock command curve deck focus glossary headline help keys liars link logical_clocks logs lookahead making network pages picture run stage symbols top",
   ),
 ];
 

@@ -124,6 +124,9 @@ pub const NO_MARK: &str = "No important event comes before this one. Press Home 
 pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
 /// The next stop of a clicker is too far away.
 pub const NO_STOP_NEAR: &str = "Nothing new happens soon. Press Space to play on.";
+/// The run has no further beat, because it is stalled.
+#[doc(hidden)]
+pub const STALLED: &str = "The run is stalled until you change it.";
 /// A step forward or back was not possible: the run has ended, it waits for a person, or it has just begun.
 pub const AT_END: &str = "The run has ended. Step back to see it again.";
 pub const AT_REST: &str = "Nothing more happens by itself. Step back to see it again.";

@@ -20,6 +20,7 @@ mod primary_backup;
 #[path = "../../engine/tests/common/generated.rs"]
 mod generated;
 
+mod announcements;
 mod beats;
 mod challenges;
 mod claims;

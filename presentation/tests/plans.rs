@@ -37,7 +37,7 @@ fn slides(deck: &Value) -> Vec<Slide> {
     DeckFile::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().map(slide).collect()
 }
 
-fn all_slides() -> Vec<Slide> {
+pub fn all_slides() -> Vec<Slide> {
     plans().iter().flat_map(|(_, plan)| Part::Deck.items(plan)).flat_map(slides).collect()
 }
 

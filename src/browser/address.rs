@@ -41,6 +41,11 @@ fn print(route: &Route, context: &Context) -> String {
     if course().is_some() { route.print_in_course(context) } else { route.print(context) }
 }
 
+/// Returns whether the address names a step of a lesson.
+pub fn names_step() -> bool {
+    text().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))
+}
+
 /// Puts a route into the address bar. A frame may refuse that, and the page works all the same.
 pub fn write(route: &Route, entry: Entry) {
     // The address of a frame and the back button belong to its host. A SCORM package reads a student's answers from there.

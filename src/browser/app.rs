@@ -2,15 +2,13 @@
 
 use crate::actions::{Actions, use_activity};
 use crate::components::{
-    beats, branches, challenge, check, clients, clock, command, compare, deck, details, figure, focus, glossary,
-    headline, help, keys, lesson, links, lookahead, making, map, more, pages, partition, printed, run, settings, share,
-    spacetime, stage, top, workbench,
+    announcer, beats, branches, challenge, check, clients, clock, command, compare, deck, details, figure, focus,
+    glossary, headline, help, keys, lesson, links, lookahead, making, map, more, pages, partition, printed, run,
+    settings, share, spacetime, stage, top, workbench,
 };
 use crate::playback::Playback;
 use crate::route::{Destination, Layout, Page, Pane, Route};
-use crate::state::{
-    Activity, Bench, LessonProgress, LookaheadStatus, Notice, Overlay, Parked, Screen, State, Theme, Tool,
-};
+use crate::state::{Activity, Bench, LessonProgress, LookaheadStatus, Overlay, Parked, Screen, State, Theme, Tool};
 use crate::{address, dom, panic_panel, places, storage};
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::Problem;
@@ -81,6 +79,7 @@ pub fn App(properties: &AppProps) -> Html {
     use_activity(&actions, &state);
     pages::use_course(&actions, &state);
     let notes = help::use_notes(&actions, state.activity(), view);
+    let announcements = announcer::use_announcer(&actions, &state, &notes);
     crate::host::use_host(&actions, embed);
     use_theme(state.theme, &actions.playback);
     use_goal_notice(&actions, view.clock.run_until, state.scenario.protocol.problem);
@@ -123,7 +122,7 @@ pub fn App(properties: &AppProps) -> Html {
                 if runs && !state.activity().is_some_and(Activity::asks) {
                     { clock::bar(&actions, &state, embed) }
                 }
-                <p class="hidden" role="status" aria-live="polite">{ announcement(&state) }</p>
+                { announcements }
                 <glossary::OpenEntry />
                 { state.overlay.as_ref().map(|overlay| dialog(&actions, &state, overlay)).unwrap_or_default() }
             </div>
@@ -151,6 +150,7 @@ fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
         lookahead: None,
         course: None,
         right_answer: None,
+        practice_verdict: None,
         own_attempt: None,
         hints: None,
         making: crate::actions::stored_making(),
@@ -346,14 +346,6 @@ fn broken_rule(actions: &Actions, state: &State) -> Html {
             }
         </p>
     }
-}
-
-/// Returns the sentence for screen readers: the notice, or else what is new in the run.
-fn announcement(state: &State) -> String {
-    if let Some(Notice::Done(sentence) | Notice::Refused(sentence) | Notice::Warning(sentence)) = &state.notice {
-        return sentence.clone();
-    }
-    if state.has_run() { state.view.headline.announcement.clone() } else { String::new() }
 }
 
 /// Returns the dialog that is open.

@@ -115,6 +115,11 @@ impl Playback {
         self.0.borrow_mut().player.view()
     }
 
+    /// Returns whether the player has been changed since the last view was published.
+    pub fn is_stale(&self) -> bool {
+        self.0.borrow().stale
+    }
+
     /// Returns the scenario of the run.
     pub fn scenario(&self) -> Scenario {
         self.read(|session, _| session.scenario().clone())

@@ -258,6 +258,8 @@ pub struct State {
     pub course: Option<Result<Rc<Course>, String>>,
     /// The right answer to the question of the lesson, after a wrong one.
     pub right_answer: Option<RightAnswer>,
+    /// The verdict on the answer to a practice question, for screen readers.
+    pub practice_verdict: Option<String>,
     /// The link of the learner's own attempt, while the page shows the author's solution.
     pub own_attempt: Option<String>,
     /// The challenge or the step for which hints were taken last, and their number.
@@ -308,7 +310,8 @@ impl State {
 
     /// Opens a screen, and closes all that belonged to the one before.
     pub fn open(&mut self, screen: Screen) {
-        (self.layout, self.overlay, self.tool, self.notice, self.right_answer) = Default::default();
+        (self.layout, self.overlay, self.tool, self.notice, self.right_answer, self.practice_verdict) =
+            Default::default();
         // A deck begins in the view for a lecture room.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
         if is_deck(&screen) != is_deck(&self.screen) {

@@ -34,7 +34,7 @@ test("after a crash, Next tells the election until the log grows, and Back retur
   const told = way.map((beat) => beat.title).join(" ");
   assert.match(told, /times out\. .*asks for votes\. .*votes? for n\d\. .*leads\. .*commits/);
   await says(page.getByRole("list", { name: "Key moments so far" }), /leads/);
-  await says(page.getByRole("status"), /^n\d commits .* A quorum has stored/);
+  await says(page.getByRole("log").getByRole("paragraph").last(), /^n\d commits .* A quorum has stored/);
   await assertAccessible(page);
   assert.deepEqual((await walk(page, "ArrowLeft", /has crashed/)).slice(0, -1).reverse(), way);
   assertQuiet(page);

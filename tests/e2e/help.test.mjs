@@ -99,7 +99,7 @@ test("a claim that a challenge is impossible needs its reason", async () => {
   await button(page, "Claim that it cannot be done").click();
   await headline(page, /^Why can it not be done\?$/);
   await button(page, why[1].text).click();
-  await page.getByText(why[1].reveal).waitFor();
+  await page.getByRole("main").getByText(why[1].reveal).waitFor();
   await headline(page, /^Why/);
   await assertAccessible(page);
   await button(page, why[0].text).click();

@@ -54,7 +54,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   await headline(page, /^Unseat/);
   assert.equal(await page.locator("#help").count(), 0);
   await page.locator("#claim").click();
-  await page.getByText("Your teacher judges the claim").waitFor();
+  await page.getByRole("main").getByText("Your teacher judges the claim").waitFor();
   const claim = page.url();
   await page.locator("#again").click();
   await solve(page);

@@ -3,16 +3,24 @@
 mod advance;
 pub mod ahead;
 mod algorithm;
+mod announcer;
 mod command;
 mod jump;
 mod navigate;
 pub mod pace;
 pub mod scene;
+mod stall;
 mod stops;
 mod telling;
 mod watch;
 
 pub use crate::timeline::{goal, status};
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::announcer::{Announcement, Announcer};
+}
 
 use crate::beats;
 use crate::command::{CommandView, Follower};
@@ -287,6 +295,9 @@ impl Player {
 
     /// Computes all events at once until each watched condition has held.
     pub fn hurry(&mut self) {
+        if !self.watch.is_empty() && !self.watch.is_waiting() {
+            return self.stop();
+        }
         for _ in 0..HURRY_EVENTS {
             if self.session.next_at().is_none() || !self.leave_story().step() || self.follow() {
                 break;

@@ -1,10 +1,11 @@
 //! The player moves by beats: forward, back, and by itself after the leader has crashed.
 
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_presentation::beats::BeatClaim;
+use consensus_presentation::internal::command::input;
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
@@ -176,4 +177,45 @@ fn nodes_that_time_out_by_themselves_do_not_join_a_view_change() {
     let sentences: Vec<&str> = beats.iter().take(8).map(|beat| beat.sentence.as_str()).collect();
     assert!(sentences.iter().any(|sentence| sentence.contains("own timer")), "{sentences:#?}");
     assert_eq!(crate::beats::examine("vr", player.session(), &mut Default::default()), [""; 0]);
+}
+
+#[test]
+fn next_follows_the_command_of_the_visitor() {
+    let mut wrong = Vec::new();
+    for protocol in registry::ALL.iter().filter(|protocol| protocol.problem != Problem::Consensus) {
+        for (later_ms, node) in [(0, None), (37, None), (160, None), (0, Some(NodeId(1))), (85, Some(NodeId(2)))] {
+            let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+            let session = Session::new(setup::first_run(&setup::opening(), protocol)).unwrap();
+            let mut player = Player::new(session, options, || 0.0);
+            player.skip_beginning();
+            player.run_to(player.shown() + later_ms * 1000);
+            let verb = input::proposal(player.session().world(), "x = 7", node).unwrap();
+            assert!(player.act(Action::Step(verb)));
+            let mut told: Vec<String> = Vec::new();
+            let ends = |name: &String| name.contains("x = 7") && (name.contains("commit") || name.contains("deliver"));
+            while told.len() < 40 && !told.last().is_some_and(ends) && player.next_beat() {
+                player.pause();
+                told.push(player.beat().unwrap().name.clone());
+            }
+            // A log without a leader sends all commands together, epoch by epoch.
+            if !told.last().is_some_and(ends) || !protocol.is_leaderless_log() && !told[0].contains("x = 7") {
+                wrong.push(format!("{}, {later_ms} ms, {node:?}: {told:?}", protocol.id));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn after_the_last_beat_of_a_stalled_run_the_headline_explains_the_stall() {
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let scenario = setup::first_run(&setup::opening(), registry::find("sequencer").unwrap());
+    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    player.skip_beginning();
+    assert_eq!(player.show_stall(), None);
+    assert!(player.act(Action::Step(Verb::Crash { node: NodeId(0) })));
+    player.last_stop();
+    assert!(player.view().headline.title.contains("broadcasts") && !player.next_beat());
+    assert!(player.show_stall().unwrap().stuck);
+    assert!(player.view().headline.title.starts_with("The sequencer n0 has crashed"));
 }

@@ -2,7 +2,7 @@
 
 use super::Actions;
 use super::navigation::Opening;
-use crate::route::Route;
+use crate::route::{Pane, Route};
 use crate::state::Screen;
 use crate::{courses, dom, storage};
 use consensus_engine::learning::deck::Run;
@@ -29,10 +29,19 @@ impl Actions {
         }
         match slide {
             Some(place) => self.turn(self.turned(&place, 1, Entry::Beginning).ok_or(words::LAST)),
-            None => {
-                self.notify(self.playback.change(Player::closing_sentence).unwrap_or(labels::NO_STOP_NEAR).to_owned())
-            }
+            None => self.notify(self.explain_last_beat()),
         }
+    }
+
+    /// Returns why the run has no further beat. If it is stalled, the headline explains that from now on.
+    fn explain_last_beat(&self) -> String {
+        if let Some(sentence) = self.playback.change(Player::closing_sentence) {
+            return sentence.to_owned();
+        }
+        let Some(stall) = self.playback.change(Player::show_stall) else { return labels::NO_STOP_NEAR.to_owned() };
+        let (state, outlook) = (self.state(), if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR });
+        let has_headline = state.activity().is_none() && state.layout.pane == Pane::Stage;
+        if has_headline { outlook.to_owned() } else { format!("{} {outlook}", stall.why) }
     }
 
     /// Goes to the previous beat, or else to the end of the previous slide, or else says that there is none.

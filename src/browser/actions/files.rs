@@ -173,7 +173,7 @@ impl Actions {
             return self.visit(|| self.open_set(text).unwrap_or(Ok(()))).map(|()| None);
         }
         match Document::from_json(text)? {
-            Document::Lesson(lesson) => self.visit(|| self.set_step(Rc::new(*lesson), 0))?,
+            Document::Lesson(lesson) => self.visit(|| self.begin_lesson(Rc::new(*lesson), Some(0)))?,
             Document::Challenge(challenge) => self.visit(|| self.set_challenge(Rc::new(*challenge)))?,
             other => return Ok(Some(other)),
         }

@@ -1,5 +1,6 @@
 //! What a learner does in lessons and challenges.
 
+mod bookmark;
 mod versions;
 
 use super::Actions;
@@ -19,12 +20,12 @@ use consensus_engine::scenario::{Condition, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_presentation::homework::{student_of, words::internal::CHANGED};
-use consensus_presentation::learning::course::{Attempt, pages};
+use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::help::{Helped, Offer};
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::player::Player;
 use consensus_presentation::record::Record;
-use consensus_presentation::record::internal::{end, enter, next_page, pass};
+use consensus_presentation::record::internal::{end, next_page, pass};
 use consensus_presentation::{headline, learning};
 use serde_json::json;
 use std::rc::Rc;
@@ -45,16 +46,18 @@ impl Actions {
         course
     }
 
-    /// Loads the lesson or the challenge of a route: from the collection, or from the file that was opened in this tab.
-    pub(super) async fn find_activity(&self, route: &Route) -> Result<Opening, String> {
+    /// Loads the lesson or the challenge of a route: from the collection, or from the file that was opened in this tab. An
+    /// address that `names_step` of a lesson opens that step.
+    pub(super) async fn find_activity(&self, route: &Route, names_step: bool) -> Result<Opening, String> {
         let (course, actions, link) = (self.course().await, self.clone(), route.fragment());
         let missing = course.clone().err().unwrap_or_else(|| learning::words::NOT_IN_COLLECTION.to_owned());
         let course = course.unwrap_or_default();
         let challenge = match &route.destination {
             Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) => {
                 let lesson = courses::find_lesson(&course, id).await?.ok_or(missing)?;
-                let step = (step + route.destination.added_steps(lesson.steps.len())).min(pages(&lesson) - 1);
-                return Ok(Box::new(move || actions.set_step(lesson, step)));
+                let asked =
+                    (names_step || *step > 0).then_some(step + route.destination.added_steps(lesson.steps.len()));
+                return Ok(Box::new(move || actions.begin_lesson(lesson, asked)));
             }
             Destination::Challenge(id) => {
                 courses::find_challenge(&course, id).await?.or_else(|| drafted().find(|own| own.id == *id))
@@ -70,13 +73,19 @@ impl Actions {
         })
     }
 
+    /// Shows a lesson at the step that is `asked` for, or where the learner has left it.
+    pub(super) fn begin_lesson(&self, lesson: Rc<Lesson>, asked: Option<usize>) -> Result<(), String> {
+        let step = bookmark::opening(&lesson, asked);
+        self.set_step(lesson, step)
+    }
+
     /// Goes to a step of a lesson.
     pub fn open_step(&self, lesson: Rc<Lesson>, step: usize) {
         self.report(self.visit(|| self.set_step(lesson, step)));
     }
 
     /// Shows a step of a lesson, with its run. A run that is to be changed plays.
-    pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
+    fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
         let activity = Activity::lesson(lesson.clone(), step);
         let goes_on =
             self.state().lesson().is_some_and(|before| before.lesson.id == lesson.id && before.step + 1 == step);
@@ -97,10 +106,7 @@ impl Actions {
             Some(Exercise::Tasks { .. }) => self.play(),
             _ => {}
         }
-        // Course notes may embed many steps, of which the reader has seen none.
-        if !address::embedded() {
-            learner::update(|record| enter(record, &lesson.id, step));
-        }
+        bookmark::set(&lesson, step);
         Ok(())
     }
 
@@ -127,6 +133,7 @@ impl Actions {
     /// Notes and reports that the learner leaves a lesson at its end, whether it is done or not.
     pub fn end_lesson(&self, lesson: &Lesson) {
         let done = learner::update(|record| end(record, lesson));
+        bookmark::clear(lesson);
         results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
     }
 
@@ -137,6 +144,11 @@ impl Actions {
                 progress.answer(answer);
             }
         });
+        // The learner can leave in many ways before the run has come to the verdict.
+        if let Some(progress) = self.state().lesson().filter(|progress| progress.answered() && progress.will_be_right())
+        {
+            learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
+        }
     }
 
     /// Shows how the present lesson or challenge has gone on.

@@ -232,12 +232,12 @@ impl Actions {
     /// Opens a route whose files must be loaded first.
     fn load(&self, route: Route) {
         self.set_screen(Screen::Loading(route.clone(), None));
-        let (actions, visit) = (self.clone(), self.state().visit);
+        let (actions, visit, names_step) = (self.clone(), self.state().visit, address::names_step());
         yew::platform::spawn_local(async move {
             let open = match &route.destination {
                 Destination::Deck(source, slide) => actions.find_slide(source, *slide, route.run.clone()).await,
                 Destination::Set(file) => actions.find_set(file).await,
-                _ => actions.find_activity(&route).await,
+                _ => actions.find_activity(&route, names_step).await,
             };
             if actions.state().visit != visit {
                 return;

@@ -62,7 +62,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             Solution::Impossible { .. } => actions.attempt(Attempt { why, ..attempt.clone() }),
         })
     };
-    let unjudged = challenge.handout && attempt.solved.as_deref().is_some_and(claims);
+    let unjudged = attempt.is_unjudged();
     let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
     let claim = give_reason.reform(|_: MouseEvent| Why::Owed);
     let (written, dead_end) = (use_node_ref(), &notes.dead_end);
@@ -103,9 +103,8 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             </p>
             if met {
                 <h1 class="right">{ words::SOLVED }</h1>
-                // It would give away which rule is missing.
-                if !challenge.handout && (challenge.rules.is_empty() || attempt.rule == Some(0)) {
-                    <p class="lead" role="status" lang={lang()}><Explained text={challenge.after.clone()} /></p>
+                if attempt.reveals() {
+                    <p class="lead" lang={lang()}><Explained text={challenge.after.clone()} /></p>
                 }
                 if let (Why::Chosen(_), Some(reason)) = (&attempt.why, challenge.why.first()) {
                     <p class="soft" lang={lang()}>{ &reason.reveal }</p>
@@ -117,7 +116,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             } else {
                 <h1 lang={lang()}>{ &challenge.title }</h1>
                 <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
-                <div role="status">
+                <div>
                     if unjudged {
                         <p><b>{ homework_words::CLAIMED }</b>{ " " }{ homework_words::CLAIM_UNJUDGED }</p>
                     } else if let Some(cause) = dead_end {
@@ -125,7 +124,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                     }
                 </div>
                 if let Some(grade) = grade {
-                    <ul class="reasons" role="status">{ for grade.reasons.iter().map(|reason| why(&actions, reason)) }</ul>
+                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| why(&actions, reason)) }</ul>
                 }
                 <div class="standing">
                     if dead_end.is_none() {
@@ -289,7 +288,7 @@ fn ask_why(actions: &Actions, attempt: &Attempt, give: &Callback<Why>, written: 
                 { task(actions, attempt) }
             </p>
             <h1>{ words::WHY }</h1>
-            <p class="lead" role="status">{ reply }</p>
+            <p class="lead">{ reply }</p>
             if reasons.is_empty() {
                 <form class="reason" {onsubmit}>
                     <label>{ words::WHY_NOTE }<input type="text" ref={written} required=true /></label>
@@ -349,12 +348,8 @@ fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
     let restore = actions.on(Actions::restore_rule);
     html! {
         <>
-            <p class="say" role="status">
-                <b>{ match attempt.rule {
-                    None => words::WHICH_RULE,
-                    Some(0) => words::THIS_RULE,
-                    Some(_) => words::ANOTHER_RULE,
-                } }</b>
+            <p class="say">
+                <b>{ attempt.rule_reply() }</b>
                 if attempt.rule == Some(0) {
                     <button type="button" class="link" onclick={restore}>{ words::RESTORE }</button>
                 }

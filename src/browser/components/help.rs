@@ -19,7 +19,7 @@ pub struct Notes {
     /// Why the attempt can no longer succeed, if that is certain.
     pub dead_end: Option<String>,
     /// Why a node refused what the learner has just delivered.
-    refusal: Option<String>,
+    pub refusal: Option<String>,
 }
 
 /// Returns the notes on the present attempt.
@@ -41,13 +41,13 @@ pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) ->
 
 /// Returns the reason for the last refusal.
 pub fn refused(notes: &Notes) -> Html {
-    html! { <div role="status">{ for notes.refusal.iter().map(|refusal| html! { <p class="refusal">{ refusal }</p> }) }</div> }
+    html! { <div>{ for notes.refusal.iter().map(|refusal| html! { <p class="refusal">{ refusal }</p> }) }</div> }
 }
 
 /// Returns the hints that the learner has taken.
 pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
     html! {
-        <div aria-live="polite">
+        <div>
             if !activity.hints().is_empty() {
                 <ol class="hints" aria-label={words::HINTS}>
                     { for activity.hints().iter().map(|hint| html! { <li lang={lang.clone()}><Explained text={hint.clone()} /></li> }) }

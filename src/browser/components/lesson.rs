@@ -89,7 +89,8 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
                     if has_work {
                         { next }
                     }
-                    if progress.feedback.is_some() {
+                    // A run that the learner has changed may never answer the question.
+                    if progress.feedback.is_some() || progress.answered() && state.view.held_after > 0 {
                         <button type="button" class="link" onclick={go(*step)}>{ words::ASK_AGAIN }</button>
                     }
                     if progress.sums_up() {
@@ -128,7 +129,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
             html! {
                 <>
                     <h1>{ title }</h1>
-                    <p class="lead" role="status" lang={lang().filter(|_| !watching)}><Explained text={if done && !after.is_empty() { after.clone() } else { lead.to_owned() }} /></p>
+                    <p class="lead" lang={lang().filter(|_| !watching)}><Explained text={if done && !after.is_empty() { after.clone() } else { lead.to_owned() }} /></p>
                     <ul class="tasks" lang={lang()}>{ for tasks.iter().enumerate().map(task) }</ul>
                     if watching {
                         { help::solution(actions) }
@@ -250,7 +251,7 @@ fn ask(actions: &Actions, progress: &LessonProgress, question: &Question, right:
         return html! {
             <>
                 <h1 class={if feedback.right { "right" } else { "wrong" }}>{ verdict }</h1>
-                <p class="lead" role="status" lang={lang()}><Explained text={feedback.text.clone()} /></p>
+                <p class="lead" lang={lang()}><Explained text={feedback.text.clone()} /></p>
                 if let Some(right) = right {
                     { corrected(progress, question, right, said, lang()) }
                 } else if let Some(said) = said {

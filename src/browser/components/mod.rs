@@ -1,6 +1,7 @@
 //! What a person sees, one file for each part. Components read views and act through [`crate::actions`].
 
 mod algorithm;
+pub mod announcer;
 mod attempts;
 pub mod beats;
 pub mod branches;

@@ -134,7 +134,12 @@ pub fn Exercise(ExerciseProps { question, next, on_answer, on_next }: &ExerciseP
     let actions = use_actions();
     let (chosen, answered) = (use_state(Vec::<usize>::new), use_state(|| false));
     let (heading, outcome) = (use_node_ref(), use_node_ref());
-    // The focus leads a screen reader, and the window of a phone, to what is new.
+    let said = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
+    use_effect_with(said, {
+        let actions = actions.clone();
+        move |said| actions.update(|state| state.practice_verdict.clone_from(said))
+    });
+    // The focus leads the keyboard, and the window of a phone, to what is new.
     use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |new| {
         if dom::may_take_focus() {
             dom::focus(new.cast());
@@ -191,7 +196,8 @@ pub fn Exercise(ExerciseProps { question, next, on_answer, on_next }: &ExerciseP
                         { for question.choices.iter().enumerate().map(choice) }
                     </ul>
                     if *answered {
-                        <div class="outcome" ref={outcome} tabindex="-1">
+                        // With a name of its own, the focus does not read the verdict a second time.
+                        <div class="outcome" role="group" aria-label={words::OUTCOME} ref={outcome} tabindex="-1">
                             { verdict(question, &chosen) }
                             <p class="onward">
                                 <button type="button" class="button" onclick={on_next.reform(|_| ())}>{ *next }</button>

@@ -1,5 +1,6 @@
 //! The lesson or the challenge that a learner is working on.
 
+use super::words;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::grade;
@@ -196,6 +197,28 @@ impl Attempt {
         self.grade.as_ref().is_some_and(|grade| grade.met)
     }
 
+    /// Returns whether the learner has claimed that a handout is impossible. The teacher judges that.
+    #[doc(hidden)]
+    pub fn is_unjudged(&self) -> bool {
+        self.challenge.handout && self.solved.as_deref().is_some_and(claims)
+    }
+
+    /// Returns whether a solved challenge shows its explanation, which would give away a missing rule.
+    #[doc(hidden)]
+    pub fn reveals(&self) -> bool {
+        !self.challenge.handout && (self.challenge.rules.is_empty() || self.rule == Some(0))
+    }
+
+    /// Returns the question for the missing rule, or the reply to the learner's choice.
+    #[doc(hidden)]
+    pub fn rule_reply(&self) -> &'static str {
+        match self.rule {
+            None => words::WHICH_RULE,
+            Some(0) => words::THIS_RULE,
+            Some(_) => words::ANOTHER_RULE,
+        }
+    }
+
     /// Returns the order in which `count` rules or reasons are offered. The first one is right, so it moves.
     pub fn shuffled(&self, count: usize) -> impl Iterator<Item = usize> + use<> {
         let first = self.challenge.id.len();
@@ -242,6 +265,16 @@ impl LessonProgress {
     pub fn judged(&self, session: &Session) -> Option<LessonProgress> {
         let (Some(answer), None) = (&self.answer, &self.feedback) else { return None };
         Some(LessonProgress { feedback: self.question()?.judge(answer, session.world()), ..self.clone() })
+    }
+
+    /// Returns whether the learner's answer will turn out right, without waiting for the run on the page.
+    #[doc(hidden)]
+    pub fn will_be_right(&self) -> bool {
+        let (Some(question), Ok(Some(mut session))) = (self.question(), self.lesson.open(self.step)) else {
+            return false;
+        };
+        session.run_until(question.until.clone());
+        self.judged(&session).and_then(|judged| judged.feedback).is_some_and(|reply| reply.right)
     }
 
     /// Takes the cursor of `session` as the answer. Returns the lesson with the reply, and the right moment.

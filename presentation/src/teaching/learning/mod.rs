@@ -12,4 +12,5 @@ pub mod help;
 pub mod meter;
 pub mod refusal;
 pub mod right_answer;
+mod verdicts;
 pub mod words;

@@ -71,6 +71,17 @@ pub fn step(step: usize, steps: usize) -> String {
     format!("{} of {steps}", step + 1)
 }
 
+/// What a screen reader hears when a step opens, when one of its tasks is done, and when all are.
+pub(super) fn step_begins(step: usize) -> String {
+    format!("Step {}.", step + 1)
+}
+
+pub(super) fn task_done(task: usize) -> String {
+    format!("Task {} done.", task + 1)
+}
+
+pub(super) const STEP_DONE: &str = "This step is done.";
+
 pub fn your_answer(answer: &str) -> String {
     format!("You said: {answer}")
 }

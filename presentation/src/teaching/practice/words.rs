@@ -44,6 +44,10 @@ pub fn verdict(question: &Question, chosen: &[usize]) -> String {
     }
 }
 
+/// Names the verdict and its explanation for screen readers.
+#[doc(hidden)]
+pub const OUTCOME: &str = "Result";
+
 /// Says what a broken variant answers.
 pub fn mistake(question: &Question, Mistake { variant, answer }: &Mistake, chosen: &[usize]) -> String {
     if answer == chosen {

@@ -1,0 +1,240 @@
+// What a screen reader hears, and that a learner can finish a lesson with that alone.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { assertQuiet, button, drawn, eventually, headline, nodes, open, says, setUp } from "./lib.mjs";
+
+/** @import { Page } from "playwright-core" */
+
+const frame = (/** @type {string} */ query) => `<iframe title="playground" width="800" height="700" src="/some/sub-path/?view=embed&${query}"></iframe>`;
+const pages = {
+  "/notes.html": `<!doctype html><html lang="en"><title>notes</title><link rel="icon" href="data:,">
+    ${frame("lesson=zab")}${frame("lesson=zab&step=3")}</html>`,
+};
+/** @type {Awaited<ReturnType<typeof setUp>>} */
+let stage;
+before(async () => (stage = await setUp({ pages })));
+after(() => stage?.tearDown());
+
+/** Runs in the page, and keeps each text that is added to any live region in `window.heard`. */
+function listen() {
+  const heard = Object.assign(window, { heard: /** @type {string[]} */ ([]) }).heard;
+  const LIVE = "[aria-live=polite], [role=status], [role=log], [role=alert]";
+  new MutationObserver((changes) => {
+    const added = [...new Set(changes.flatMap(({ type, target, addedNodes }) => (type === "characterData" ? [target] : [...addedNodes])))];
+    const live = added.filter((node) => (node instanceof Element ? node : node.parentElement)?.closest(LIVE));
+    for (const node of live.filter((node) => !live.some((other) => other !== node && other.contains(node)))) {
+      const parts = node.hasChildNodes() ? [...node.childNodes] : [node];
+      heard.push(...parts.flatMap(({ textContent }) => textContent?.trim() || []));
+    }
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+}
+
+/**
+ * Opens the page for a learner with a screen reader.
+ * @param {import("node:test").TestContext} t
+ * @param {object} options
+ */
+async function visit(t, options) {
+  const page = await open(stage, { first: listen, reducedMotion: "reduce", ...options });
+  t.after(() => page.context().close());
+  return page;
+}
+
+/**
+ * Waits until a text matches `pattern`. Returns all that was heard since the last call.
+ * @param {Page} page
+ * @param {RegExp} pattern
+ * @returns {Promise<string[]>}
+ */
+async function hears(page, pattern) {
+  await eventually(async () => assert.match(await page.evaluate("heard.join('\\n')"), new RegExp(pattern, "m")));
+  await drawn(page);
+  return page.evaluate("heard.splice(0)");
+}
+
+/**
+ * Opens a node, and chooses one of its actions.
+ * @param {Page} page
+ * @param {RegExp} name
+ * @param {string} action
+ */
+async function choose(page, name, action) {
+  await nodes(page, name).first().click();
+  const details = page.getByRole("complementary");
+  await details.getByRole("button", { name: new RegExp(`^${action}(?! without)`) }).click();
+  await drawn(page);
+  if (await details.count()) await button(details, "Close").click();
+}
+
+/**
+ * Delivers the message on a link. A narrow row shows only the number of its messages, and opens their list.
+ * @param {Page} page
+ * @param {number} from
+ * @param {number} to
+ */
+async function deliver(page, from, to) {
+  const message = button(page, new RegExp(`^Deliver .* from n${from} to n${to}`)).first();
+  const list = button(page, new RegExp(`Show all messages that wait for n${to}`));
+  await message.or(list).first().waitFor();
+  if (!(await message.count())) await list.first().click();
+  await message.click();
+}
+
+const settle = (/** @type {Page} */ page) => button(page, "Deliver everything").click();
+
+/**
+ * Lets time run until a task is done.
+ * @param {Page} page
+ * @param {number} task
+ */
+async function playUntilDone(page, task) {
+  await button(page, "Play").click();
+  await eventually(async () => assert.ok(await page.evaluate(`heard.includes("Task ${task} done.")`)));
+}
+
+/** @type {Record<string, (page: Page) => Promise<unknown>>} The tasks of the core path. */
+const TASKS = {
+  async "why-consensus"(page) {
+    await choose(page, /^n1\b/, "Crash it");
+    await settle(page);
+  },
+  async "electing-a-leader"(page) {
+    await choose(page, /^n4\b/, "Let its Election timer fire");
+    await hears(page, /^n4 asks for votes/);
+    for (const voter of [1, 2]) {
+      await deliver(page, 4, voter);
+      assert.deepEqual(await hears(page, /votes for/), [`n${voter} votes for n4.`]);
+    }
+    await deliver(page, 1, 4);
+    await hears(page, /^n4 receives/);
+    await deliver(page, 2, 4);
+    assert.deepEqual(await hears(page, /^Task 1/), ["n4 leads.", "Task 1 done."]);
+    await settle(page);
+  },
+  async "two-leaders"(page) {
+    await choose(page, /^n\d, leader/, "Cut it off");
+    await playUntilDone(page, 1);
+    await button(page, "Pause").click();
+    await choose(page, /^n\d, leader/, "Heal the network");
+    await playUntilDone(page, 2);
+  },
+  async "how-many-may-crash"(page) {
+    for (const id of [0, 1, 2, 3]) await choose(page, new RegExp(`^n${id}\\b`), "Crash it");
+    await hears(page, /^Task 1/);
+    await choose(page, /^n2\b/, "Restart it");
+    await playUntilDone(page, 2);
+  },
+  async "the-answer-came-first"(page) {
+    for (const from of [2, 1, 0]) await deliver(page, from, 3);
+  },
+  async "two-orders-one-order"(page) {
+    await deliver(page, 2, 0);
+    await settle(page);
+  },
+  async "same-order-same-state"(page) {
+    for (const from of [1, 0]) await deliver(page, from, 2);
+    await settle(page);
+  },
+  async "three-networks"(page) {
+    await choose(page, /^n0\b/, "Let its Election timer fire");
+    await settle(page);
+  },
+  async "never-wrong-never-done"(page) {
+    await choose(page, /^n0\b/, "Let its Retry timer fire");
+    await settle(page);
+  },
+};
+
+/**
+ * Gives the first answer, and after a wrong one the answer that is announced as right.
+ * @param {Page} page
+ */
+async function answer(page) {
+  const choices = page.getByRole("region", { name: "Lesson" }).getByRole("listitem").getByRole("button");
+  await ((await choices.count()) ? choices : nodes(page, /^n\d/)).first().click();
+  let heard = await hears(page, /^(Right|Not this time)\.$/);
+  if (!heard.includes("Right.")) {
+    const [, right] = heard.join("\n").match(/^The right answer is: (.*)\.$/m) ?? assert.fail(heard.join());
+    await button(page, "Back to the question").click();
+    await button(page, right).or(nodes(page, new RegExp(`^${right},`))).first().click();
+    heard = await hears(page, /^Right\.$/);
+  }
+  assert.equal(heard.filter((text) => text === heard.at(-1) || text === "Right.").length, 2, heard.join());
+}
+
+const file = (/** @type {string} */ name) => JSON.parse(readFileSync(new URL(`../../www/lessons/${name}.json`, import.meta.url), "utf8"));
+
+test("the core path is finished on a phone, by roles and names alone", async (t) => {
+  const page = await visit(t, { address: "?page=lessons", viewport: { width: 390, height: 844 } });
+  for (const id of file("collection").groups[0].lessons) {
+    const { title, steps } = file(id);
+    await button(page, new RegExp(`^(Start|Next): ${title.replace("?", "\\?")}`)).click();
+    for (const [place, step] of steps.entries()) {
+      await hears(page, new RegExp(`^Step ${place + 1}\\.$`));
+      if (step.ask) await answer(page);
+      if (step.tasks) {
+        await TASKS[id](page);
+        const heard = await hears(page, /^This step is done\.$/);
+        assert.equal(heard.filter((text) => text === "Task 2 done." || text === step.after).length, 2, heard.join());
+      }
+      await button(page, place + 1 < steps.length ? "Next" : "Finish the lesson").click();
+    }
+  }
+  await says(page.getByRole("main"), /9 of 9 done/);
+  assertQuiet(page);
+});
+
+test("the verdict of a practice question and that of a challenge are heard once", async (t) => {
+  const practice = await visit(t, { address: "?practice=raft-vote&seed=0" });
+  await practice.getByRole("main").getByRole("listitem").getByRole("button").first().click();
+  assert.equal((await hears(practice, /^Not quite/)).length, 1);
+
+  const challenge = await visit(t, { address: "?challenge=winner-of-term-4" });
+  await choose(challenge, /^n1\b/, "Let its Election timer fire");
+  await settle(challenge);
+  const heard = await hears(challenge, /^Solved/);
+  assert.deepEqual(heard.filter((text) => /^(n1 leads|Solved)/.test(text)), ["n1 leads.", "Solved."]);
+  assert.equal(new Set(heard).size, heard.length, heard.join());
+});
+
+test("after the sequencer has crashed, Next ends with the cause of the stall", async (t) => {
+  const page = await visit(t, { address: "?protocol=sequencer" });
+  await button(page, "Crash the sequencer").click();
+  await hears(page, /^The sequencer n0 has crashed/);
+  let heard;
+  do {
+    await button(page, "Next beat").click();
+    heard = await hears(page, /./);
+  } while (/^n\d/.test(heard[0]));
+  assert.deepEqual(heard, [await headline(page, /^The sequencer n0 has crashed/), "The run is stalled until you change it."]);
+});
+
+test("a right answer counts although the learner leaves before the verdict", async (t) => {
+  const page = await visit(t, { address: "?lesson=order-is-consensus", reducedMotion: "no-preference" });
+  // Without frames, the run cannot reach a verdict.
+  await button(page, "All decide the same value").waitFor();
+  await page.evaluate(() => (window.requestAnimationFrame = () => 0));
+  for (const name of ["All decide the same value", "Skip this step", "blue, as the others do", "Skip this step", "Finish the lesson"]) {
+    await button(page, name).dispatchEvent("click");
+  }
+  await page.locator("[data-lesson=order-is-consensus] .done").waitFor();
+  assert.ok(!(await page.evaluate("heard.includes('Right.')")));
+});
+
+test("a lesson opens again where it was left, unless its address names a step", async (t) => {
+  const page = await visit(t, { address: "?lesson=zab" });
+  await button(page, "Skip this step").click();
+  for (const [address, place] of /** @type {const} */ ([["?lesson=zab", /2 of/], ["?lesson=zab&step=1", /1 of/]])) {
+    await page.goto(stage.host.url + address);
+    await says(page.locator(".where"), place);
+  }
+
+  await page.goto(`${stage.host.origin}/notes.html`);
+  const [whole, part] = [0, 1].map((number) => page.locator("iframe").nth(number).contentFrame());
+  await button(whole, "Skip this step").click();
+  await says(whole.locator(".where"), /2 of/);
+  await page.reload();
+  await says(whole.locator(".where"), /2 of/);
+  await says(part.locator(".where"), /3 of/);
+});
