@@ -2,7 +2,7 @@
 
 use crate::generated;
 
-use consensus_presentation::glossary::{Entry, Section, words};
+use consensus_presentation::glossary::{Entry, internal::chapters};
 use consensus_presentation::practice::KINDS;
 
 const PAGE: &str = "../docs/glossary.md";
@@ -11,6 +11,7 @@ const TABLES: &str = "## What each paper calls it";
 
 fn line(entry: &Entry) -> String {
     let more = entry.page.map(|(title, file)| format!(" See [{title}]({file})."));
+    let more = more.or(entry.further_reading().map(|reading| format!(" {reading}")));
     format!("- **{}.** {}{}\n", entry.term, entry.meaning, more.unwrap_or_default())
 }
 
@@ -18,10 +19,11 @@ fn line(entry: &Entry) -> String {
 fn the_glossary_page_is_up_to_date() {
     let page = std::fs::read_to_string(format!("{}/{PAGE}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let (introduction, tables) = (&page[..page.find("## ").unwrap()], &page[page.find(TABLES).unwrap()..]);
-    let section = |section: Section| {
-        format!("## {}\n\n{}\n", words::section(section), section.entries().map(line).collect::<String>())
+    let section = |(title, entries): (&str, Vec<&Entry>)| {
+        format!("## {title}\n\n{}\n", entries.into_iter().map(line).collect::<String>())
     };
-    generated::compare_or_update(PAGE, &format!("{introduction}{}{tables}", Section::ALL.map(section).concat()));
+    let sections: String = chapters().into_iter().map(section).collect();
+    generated::compare_or_update(PAGE, &format!("{introduction}{sections}{tables}"));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::Section::{Broadcast, Logs, Networks, OneValue, Properties, Protocols,
 /// Words that show that a sentence speaks of Paxos.
 const PAXOS: &[&str] = &["paxos", "ballot", "proposer", "acceptor", "accepted"];
 
-/// All entries, section by section.
+/// All entries, section by section, and then the techniques that are not simulated.
 pub const ENTRIES: &[Entry] = &[
     Entry::new(
         Runs,
@@ -22,6 +22,14 @@ pub const ENTRIES: &[Entry] = &[
         "One step of a run, such as the arrival of a message, a timeout, a client request or a crash. Events are \
          numbered from 0.",
     ),
+    Entry::new(
+        Runs,
+        "stage",
+        "Stage",
+        "The moving picture of a run on the page. Each node has a row, with its messages on the left and what it \
+         stores on the right.",
+    )
+    .forms(&["stage"]),
     Entry::new(
         Runs,
         "scenario",
@@ -758,4 +766,70 @@ pub const ENTRIES: &[Entry] = &[
          and univalent if only one is.",
     )
     .forms(&["valence", "bivalent", "univalent"]),
+    Entry::new(
+        Protocols,
+        "two-phase-commit",
+        "Two-phase commit (2PC)",
+        "A coordinator commits a transaction only if every participant votes yes. Consensus needs only a majority \
+         and survives the crash of its leader, but two-phase commit can block until a crashed coordinator returns. \
+         Replicating the coordinator by consensus removes that weakness.",
+    )
+    .not_simulated(
+        "Gray and Lamport, “Consensus on Transaction Commit”, 2006",
+    ),
+    Entry::new(
+        Protocols,
+        "quorum-reads",
+        "Quorum reads and writes",
+        "A write waits for W of N replicas and a read for R, as in Dynamo. If R + W > N, every read meets a replica \
+         of each completed write. This needs no leader and no consensus, but the overlap alone does not make reads \
+         linearizable, and it cannot give compare-and-set.",
+    )
+    .not_simulated(
+        "DeCandia and others, “Dynamo: Amazon’s Highly Available Key-value Store”, 2007",
+    ),
+    Entry::new(
+        Protocols,
+        "chain-replication",
+        "Chain replication",
+        "Writes pass along a chain of replicas from its head to its tail, and the tail answers reads. A chain of f \
+         + 1 replicas survives f crashes, but only because a separate service decides which replicas form the \
+         chain. That service runs consensus.",
+    )
+    .not_simulated(
+        "van Renesse and Schneider, “Chain Replication for Supporting High Throughput and Availability”, 2004",
+    ),
+    Entry::new(
+        Protocols,
+        "epaxos",
+        "EPaxos (Egalitarian Paxos)",
+        "A variant of Paxos without a fixed leader. Any replica can commit a command, and the replicas agree on an \
+         order only for commands that conflict. A command takes one round trip unless a concurrent one conflicts \
+         with it.",
+    )
+    .not_simulated(
+        "Moraru, Andersen and Kaminsky, “There Is More Consensus in Egalitarian Parliaments”, 2013",
+    ),
+    Entry::new(
+        Protocols,
+        "blockchain",
+        "Blockchain",
+        "A replicated log of blocks, each with the hash of the previous one, among nodes that may be Byzantine. \
+         Some blockchains order their blocks by consensus, with descendants of PBFT. Bitcoin lets any node join and \
+         follows the chain with the most proof of work, so a block is final only with high probability.",
+    )
+    .not_simulated(
+        "Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System”, 2008",
+    ),
+    Entry::new(
+        Protocols,
+        "crdt",
+        "CRDT (conflict-free replicated data type)",
+        "A data type whose concurrent updates commute, so that replicas converge without a total order. It needs no \
+         consensus, and every replica accepts updates during a partition. In return, reads can be stale, and a \
+         limit such as “the balance never falls below 0” needs further coordination.",
+    )
+    .not_simulated(
+        "Shapiro, Preguiça, Baquero and Zawirski, “Conflict-free Replicated Data Types”, 2011",
+    ),
 ];

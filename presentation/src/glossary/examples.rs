@@ -6,7 +6,8 @@ use super::words;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
-    /// The name of a shipped scenario. `None`: no scenario shows the term, but the run on the lesson's page does.
+    /// The name of a shipped scenario. `None`: no scenario shows the term, but the run on the lesson's page does. For a
+    /// technique that is not simulated, the lesson teaches the nearest topic.
     pub scenario: Option<&'static str>,
     /// For a term about the playground itself: the tool that shows it, to be opened on this scenario.
     pub tool: Option<Tool>,
@@ -38,6 +39,7 @@ pub enum Tool {
 const EXAMPLES: &[(&str, &str, &str, u8)] = &[
     ("run", "raft-first-run", "the-answer-came-first", 0),
     ("event", "paxos-one-value", "", 0),
+    ("stage", "raft-first-run", "", 0),
     ("scenario", "raft-two-leaders", "", 0),
     ("script", "storm-raft", "", 0),
     ("seed", "ben-or-coin", "coins", 1),
@@ -132,6 +134,12 @@ const EXAMPLES: &[(&str, &str, &str, u8)] = &[
     ("reduction", "paxos-own-value", "", 0),
     ("counterexample", "paxos-own-value", "", 0),
     ("valence", "paxos-adversary", "never-wrong-never-done", 2),
+    ("two-phase-commit", "", "slow-or-dead", 0),
+    ("quorum-reads", "", "stale-reads", 0),
+    ("chain-replication", "", "how-many-may-crash", 0),
+    ("epaxos", "", "multi-paxos", 0),
+    ("blockchain", "", "a-log-with-a-liar", 0),
+    ("crdt", "", "cap-and-flp", 0),
 ];
 
 /// Returns the example of the entry with this id.

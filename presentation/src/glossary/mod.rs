@@ -53,11 +53,13 @@ pub struct Entry {
     forms: &'static [&'static str],
     /// For a term that is an everyday word, too: it is marked only if the text contains one of these.
     near: &'static [&'static str],
+    /// For a related technique that the playground does not simulate: the paper that describes it.
+    reading: Option<&'static str>,
 }
 
 impl Entry {
     const fn new(section: Section, id: &'static str, term: &'static str, meaning: &'static str) -> Entry {
-        Entry { section, id, term, meaning, page: None, forms: &[], near: &[] }
+        Entry { section, id, term, meaning, page: None, forms: &[], near: &[], reading: None }
     }
 
     const fn forms(self, forms: &'static [&'static str]) -> Entry {
@@ -70,6 +72,15 @@ impl Entry {
 
     const fn page(self, title: &'static str, file: &'static str) -> Entry {
         Entry { page: Some((title, file)), ..self }
+    }
+
+    const fn not_simulated(self, reading: &'static str) -> Entry {
+        Entry { reading: Some(reading), ..self }
+    }
+
+    /// Returns, for a technique that the playground does not simulate, the sentences that say so and name its paper.
+    pub fn further_reading(&self) -> Option<String> {
+        self.reading.map(words::not_simulated)
     }
 
     /// Returns the run that shows the term, and its lesson.
@@ -86,6 +97,21 @@ impl Entry {
     pub fn is_called(&self, query: &str) -> bool {
         let query = query.trim().to_lowercase();
         self.other_names().chain([self.term]).any(|name| name.to_lowercase().contains(&query))
+    }
+}
+
+/// What the page needs. It is not offered to programs, and can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    use super::{ENTRIES, Entry, Section, words};
+
+    /// Returns all entries under their headings. The techniques that are not simulated come last, under their own.
+    pub fn chapters() -> Vec<(&'static str, Vec<&'static Entry>)> {
+        let is_related = |entry: &&Entry| entry.reading.is_some();
+        let chapter =
+            |section: Section| (words::section(section), section.entries().filter(|own| !is_related(own)).collect());
+        let related = (words::RELATED, ENTRIES.iter().filter(is_related).collect());
+        Section::ALL.into_iter().map(chapter).chain([related]).collect()
     }
 }
 

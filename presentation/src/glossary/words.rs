@@ -22,6 +22,13 @@ pub fn section(section: Section) -> &'static str {
     }
 }
 
+/// The heading of the techniques that the playground does not simulate.
+pub(super) const RELATED: &str = "Related techniques";
+
+pub(super) fn not_simulated(reading: &str) -> String {
+    format!("It is not simulated here. Further reading: {reading}.")
+}
+
 /// The button that opens the run of an entry.
 pub const SEE_RUN: &str = "See it in a run";
 
@@ -98,6 +105,16 @@ pub(super) fn synonyms(id: &str) -> &'static str {
         "linearizability" => "strong consistency, atomic consistency",
         "flp" => "impossibility, Fischer, Lynch, Paterson",
         "state-machine-replication" => "SMR, replicated state machine",
+        "two-phase-commit" => "2PC, 3PC, three-phase commit, atomic commitment, distributed transaction, XA, Spanner",
+        "quorum-reads" => {
+            "R + W > N, W + R > N, Dynamo, Cassandra, Riak, ABD, sloppy quorum, read repair, leaderless replication"
+        }
+        "chain-replication" => "CRAQ",
+        "epaxos" => "leaderless consensus, leaderless Paxos",
+        "blockchain" => {
+            "Bitcoin, Ethereum, Nakamoto consensus, proof of work, proof of stake, PoW, mining, ledger, Tendermint, HotStuff"
+        }
+        "crdt" => "conflict-free replicated data type, eventual consistency, collaborative editing",
         _ => "",
     }
 }

@@ -4,7 +4,7 @@ use super::link::{self, Link};
 use crate::courses::Course;
 use crate::dom;
 use crate::route::Destination;
-use consensus_presentation::glossary::{self, Entry, Section, words};
+use consensus_presentation::glossary::{self, Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,14 +23,13 @@ pub fn AllTerms(AllTermsProps { term, course }: &AllTermsProps) -> Html {
         entry.iter().for_each(|entry| dom::reveal(format!("#term-{}", entry.id), true));
     });
     let oninput = dom::bind(&query, dom::value);
-    let section = |section: Section| {
-        let entries = section.entries().filter(|entry| entry.is_called(&query));
+    let section = |(title, entries): (&'static str, Vec<&Entry>)| {
+        let entries = entries.into_iter().filter(|entry| entry.is_called(&query));
         let entries: Vec<Html> = entries.map(|listed| entry(listed, listed.id == term, course.as_deref())).collect();
-        let title = words::section(section);
         (!entries.is_empty())
             .then(|| html! { <section key={title}><h2>{ title }</h2><dl>{ for entries }</dl></section> })
     };
-    let sections: Vec<Html> = Section::ALL.into_iter().filter_map(section).collect();
+    let sections: Vec<Html> = glossary::internal::chapters().into_iter().filter_map(section).collect();
     html! {
         <section class="lessons glossary">
             <h1>{ words::TITLE }</h1>
@@ -51,6 +50,9 @@ fn entry(entry: &Entry, named: bool, course: Option<&Course>) -> Html {
         <div key={entry.id} id={format!("term-{}", entry.id)} class={named.then_some("named")}>
             <dt>{ entry.term }</dt>
             <dd>{ entry.meaning }</dd>
+            if let Some(reading) = entry.further_reading() {
+                <dd class="soft">{ reading }</dd>
+            }
             <dd class="aids">
                 if let Some(label) = run {
                     <Link class="link" to={Destination::Example(entry.id.to_owned())}>{ label }</Link>
