@@ -27,6 +27,7 @@ impl Index {
         for entry in ENTRIES {
             let names: Vec<&str> = entry.other_names().chain([entry.term]).collect();
             let item = Item::new(Kind::Term, Target::Term(entry.id), entry.term, entry.meaning);
+            let item = item.within(if entry.further_reading().is_some() { words::NOT_SIMULATED } else { "" });
             index.add(item.named(short(entry.term)).also_called(&names));
         }
         for kind in KINDS {

@@ -107,10 +107,12 @@ impl Item {
     }
 
     /// Returns the tier of a hit, which counts before its score. Lessons, runs and whatever has the query in its name or its
-    /// keywords come first. The manual and other mentions in a text follow, and the pages for contributors come last.
-    pub fn tier(&self, is_about_query: bool) -> u32 {
+    /// keywords come first. The manual and other mentions in a text follow, then the incidental matches within longer
+    /// words, and the pages for contributors come last.
+    pub fn tier(&self, is_about_query: bool, is_incidental: bool) -> u32 {
         match self.kind {
-            _ if self.for_contributors => 2,
+            _ if self.for_contributors => 3,
+            _ if is_incidental => 2,
             Kind::Lesson | Kind::Scenario => 0,
             Kind::Manual | Kind::Line => 1,
             _ => u32::from(!is_about_query),
@@ -121,6 +123,10 @@ impl Item {
     pub fn repeats(&self, other: &Item) -> bool {
         match (&self.target, &other.target) {
             (Target::Lesson { id, .. }, Target::Lesson { id: other, .. }) => id == other,
+            // One scenario is the example of several terms.
+            (Target::Example(_) | Target::Scenario(_), Target::Example(_) | Target::Scenario(_)) => {
+                self.title == other.title
+            }
             // Protocols share their lower layers.
             (Target::Line { .. }, Target::Line { .. }) => self.text == other.text,
             (own, target) => own == target && (self.kind != Kind::Place || self.title == other.title),

@@ -40,6 +40,13 @@ struct Word {
     occurrences: Vec<Occurrence>,
 }
 
+impl Word {
+    /// Returns whether a name or a keyword has it.
+    fn is_topic(&self) -> bool {
+        self.occurrences.iter().any(|occurrence| occurrence.weight >= IN_KEYWORDS)
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 struct Occurrence {
     item: usize,
@@ -74,8 +81,9 @@ impl Index {
         for token in tokens::with_compounds(&item.keywords) {
             note(&token.form, IN_KEYWORDS, None);
         }
-        for token in tokens::with_compounds(&item.context) {
-            note(&token.form, IN_TEXT, None);
+        // The context of an example is a label before its name.
+        if !matches!(item.target, Target::Example(_)) {
+            tokens::with_compounds(&item.context).iter().for_each(|token| note(&token.form, IN_TEXT, None));
         }
         for token in tokens::with_compounds(&item.text) {
             note(&token.form, IN_TEXT, Some(token.range.start));

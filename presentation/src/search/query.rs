@@ -1,7 +1,7 @@
 //! The answer to a query: matching its words, ranking the items, and marking the excerpts.
 
 use super::item::{Item, Kind, Target};
-use super::{IN_KEYWORDS, Index, OFTEN_IN_TEXT, Word, tokens, words};
+use super::{Index, OFTEN_IN_TEXT, Word, tokens, words};
 use std::cmp::Reverse;
 use std::ops::Range;
 
@@ -13,6 +13,7 @@ const MOST_WORDS: usize = 8;
 /// How well a word matches, in tenths.
 const EQUAL: u32 = 10;
 const BEGINS: u32 = 8;
+const BASE_FORM: u32 = 8;
 const TYPO: u32 = 7;
 /// Replaces [`BEGINS`] if the query's word is complete, because a name or a keyword has it: "term" in "termination".
 const CONTAINS: u32 = 4;
@@ -72,9 +73,16 @@ struct Match {
     scores: [u32; MOST_WORDS],
     /// Where the excerpt is, with the number of items that have the word there. The rarest word says most.
     excerpt: Option<(usize, usize)>,
+    /// How well its best word matches.
+    quality: u32,
 }
 
 impl Match {
+    /// Returns whether the item has only longer words than those of the query: "example" for "exam".
+    fn is_incidental(&self) -> bool {
+        self.quality <= CONTAINS
+    }
+
     fn words(&self) -> usize {
         self.scores.iter().filter(|score| **score > 0).count()
     }
@@ -83,7 +91,7 @@ impl Match {
 impl Index {
     /// Returns the hits of a query, the best one first. If no item has all its words, those with the most words are hits.
     pub fn search(&self, query: &str) -> Vec<Hit> {
-        let all: Vec<String> = tokens::split(query).into_iter().map(|token| token.form).collect();
+        let all: Vec<String> = tokens::with_formulas(query).into_iter().map(|token| token.form).collect();
         let mut forms: Vec<&String> = all.iter().filter(|form| !words::FILLERS.contains(&form.as_str())).collect();
         if forms.is_empty() {
             forms = all.iter().collect();
@@ -96,7 +104,8 @@ impl Index {
                 matched[word] = true;
                 let occurrences = &self.vocabulary[word].occurrences;
                 for occurrence in occurrences {
-                    let Match { scores, excerpt } = &mut matches[occurrence.item];
+                    let Match { scores, excerpt, quality: best_quality } = &mut matches[occurrence.item];
+                    *best_quality = quality.max(*best_quality);
                     scores[places.clone()]
                         .iter_mut()
                         .for_each(|best| *best = (occurrence.weight * quality / EQUAL).max(*best));
@@ -126,7 +135,7 @@ impl Index {
                 + if whole == name || aliases.contains(&name) { IS_NAME } else { 0 };
             // "Set homework" means the page "Homework", even if that lacks the word "set".
             let is_named = !stems.is_empty() && stems.iter().all(|stem| asked.contains(stem));
-            let tier = item.tier(weight > OFTEN_IN_TEXT);
+            let tier = item.tier(weight > OFTEN_IN_TEXT, found.is_incidental());
             (found.words() == most || is_named).then_some((tier, Reverse(score), number))
         };
         let candidates = matches.iter().enumerate().filter(|(_, found)| 2 * found.words() >= most);
@@ -140,8 +149,9 @@ impl Index {
             let before = alike().count();
             if before < HITS_PER_KIND && !alike().any(|(other, _)| item.repeats(other)) {
                 // The best lesson on a topic is at least the second hit, however many terms and runs have the topic's name.
-                let teaches =
-                    item.kind == Kind::Lesson && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
+                let teaches = item.kind == Kind::Lesson
+                    && !found.is_incidental()
+                    && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
                 let place = if teaches && before == 0 { best.len().min(1) } else { best.len() };
                 best.insert(place, (item, found.excerpt.map_or(0, |(_, at)| at)));
             }
@@ -159,8 +169,13 @@ impl Index {
     /// Returns the words of the vocabulary that `form` may mean, each by its number and with the quality of the match.
     fn similar(&self, form: &str) -> Vec<(usize, u32)> {
         let mut similar = self.beginning_with(form);
+        let topic = |form: &str| self.vocabulary.get_full(&tokens::stem(form)).filter(|(.., word)| word.is_topic());
+        if topic(form).is_none() {
+            similar.extend(tokens::bases(form).iter().filter_map(|base| Some((topic(base)?.0, BASE_FORM))));
+        }
         let items: usize = similar.iter().map(|(word, _)| self.vocabulary[*word].occurrences.len()).sum();
-        if items < RARE && form.len() >= TYPO_LETTERS {
+        // One edit makes another formula, and not a typo.
+        if items < RARE && form.len() >= TYPO_LETTERS && form.chars().all(char::is_alphanumeric) {
             let stem = tokens::stem(form);
             // One edit leaves the first or the last letter as it is, and this test is much cheaper.
             let may_be_near = |own: &str| {
@@ -175,8 +190,7 @@ impl Index {
 
     fn beginning_with(&self, form: &str) -> Vec<(usize, u32)> {
         let stem = tokens::stem(form);
-        let is_topic = |word: &Word| word.occurrences.iter().any(|occurrence| occurrence.weight >= IN_KEYWORDS);
-        let is_complete = self.vocabulary.get(&stem).is_some_and(is_topic);
+        let is_complete = self.vocabulary.get(&stem).is_some_and(Word::is_topic);
         let longer = if is_complete { (form.len() > SHORT).then_some(CONTAINS) } else { Some(BEGINS) };
         let quality = |own: &String, word: &Word| {
             if *own == stem {

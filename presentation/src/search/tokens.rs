@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 /// A word of a text.
+#[derive(Clone)]
 pub struct Token {
     /// In lower case, and with "is" for "iz", so that British and American spellings are equal.
     pub form: String,
@@ -12,6 +13,12 @@ pub struct Token {
 }
 
 const JOINERS: [char; 2] = ['-', '_'];
+
+const OPERATORS: &str = "+−×*/<>=≤≥";
+/// The most characters of an operand, as in "2f".
+const OPERAND_CHARS: usize = 2;
+/// The most operands of a formula that is searched as one word.
+const MOST_OPERANDS: usize = 5;
 
 /// Returns the runs of letters and digits.
 pub fn split(text: &str) -> Vec<Token> {
@@ -26,9 +33,41 @@ pub fn split(text: &str) -> Vec<Token> {
     tokens
 }
 
-/// Returns the words, and after them each two joined words as one: "pre", "vote" and "prevote".
+/// Returns the operator between two neighbouring words, if both are operands of a formula.
+fn operator(text: &str, left: &Token, right: &Token) -> Option<String> {
+    let sign = match &text[left.range.end..right.range.start] {
+        " - " => "−",
+        between => between.trim(),
+    };
+    let is_operand = |token: &Token| token.form.chars().count() <= OPERAND_CHARS;
+    let is_operator = !sign.is_empty() && sign.chars().all(|sign| OPERATORS.contains(sign));
+    (is_operator && is_operand(left) && is_operand(right)).then(|| sign.replace(">=", "≥").replace("<=", "≤"))
+}
+
+/// Returns the words, with each formula and each of its parts as one word: "n > 3f + 1" gives "n>3f", "n>3f+1", "3f" and
+/// "3f+1". A single letter or digit of a formula means nothing by itself, and is left out.
+pub fn with_formulas(text: &str) -> Vec<Token> {
+    let (words, mut tokens) = (split(text), Vec::new());
+    let mut follows_operator = false;
+    for (place, first) in words.iter().enumerate() {
+        let (before, mut form) = (tokens.len(), first.form.clone());
+        for pair in words[place..].windows(2).take(MOST_OPERANDS - 1) {
+            let Some(sign) = operator(text, &pair[0], &pair[1]) else { break };
+            form = format!("{form}{sign}{}", pair[1].form);
+            tokens.push(Token { form: form.clone(), range: first.range.start..pair[1].range.end, is_part: false });
+        }
+        let precedes_operator = tokens.len() > before;
+        if !(follows_operator || precedes_operator) || first.form.chars().count() > 1 {
+            tokens.push(first.clone());
+        }
+        follows_operator = precedes_operator;
+    }
+    tokens
+}
+
+/// Returns the words and formulas, and after them each two joined words as one: "pre", "vote" and "prevote".
 pub fn with_compounds(text: &str) -> Vec<Token> {
-    let mut tokens = split(text);
+    let mut tokens = with_formulas(text);
     for second in 1..tokens.len() {
         let (a, b) = (&tokens[second - 1], &tokens[second]);
         if b.range.start == a.range.end + 1 && text[a.range.end..].starts_with(JOINERS) {
@@ -48,6 +87,12 @@ pub fn stem(form: &str) -> String {
         4.. if ends(&["s"]) && !ends(&["ss"]) => form[..form.len() - 1].to_owned(),
         _ => form.to_owned(),
     }
+}
+
+/// Returns the words of which `form` may be a comparative, a superlative or a participle: "cheap" for "cheapest".
+pub fn bases(form: &str) -> Vec<String> {
+    let roots = ["est", "er", "ing", "ed"].into_iter().filter_map(|ending| form.strip_suffix(ending));
+    roots.filter(|root| root.len() > 2).flat_map(|root| [root.to_owned(), format!("{root}e")]).collect()
 }
 
 /// Returns the stems of the words of a text.

@@ -19,7 +19,8 @@ pub(super) const FILLERS: &[&str] = &[
     "why", "with",
 ];
 
-pub(super) const PRACTICE_KEYWORDS: &str = "drill quiz";
+pub(super) const NOT_SIMULATED: &str = "Not simulated here";
+pub(super) const PRACTICE_KEYWORDS: &str = "drill quiz exam";
 
 /// The settings that every run has, by their labels.
 pub(super) const RUN_SETTINGS: &[(&str, &str)] = &[

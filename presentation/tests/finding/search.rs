@@ -11,6 +11,8 @@ fn index() -> Index {
     challenges().iter().for_each(|challenge| index.add_challenge(challenge));
     index.add_place("Homework", "Make a handout for your students.", "assignment", "?page=homework");
     index.add_place("Map", "Every protocol in every network.", "overview", "?page=map");
+    index.add_place("Costs", "The messages of one command.", "cheap", "?page=costs");
+    index.add_place("Test me", "Ten mixed questions.", "exam", "?page=test");
     index.add_exercise("Write an acceptor", "Program one role of Paxos.", "javascript", "?workbench=acceptor");
     let mut sections = Vec::new();
     let read =
@@ -86,6 +88,22 @@ fn the_first_hit_is_what_a_person_expects() {
         ("snapshot_every", "Setting Snapshot every"),
         ("why consensus", "Lesson Why consensus?"),
         ("write an acceptor", "Exercise Write an acceptor"),
+        ("2PC", "Term Two-phase commit (2PC)"),
+        ("two phase commit", "Term Two-phase commit (2PC)"),
+        ("Dynamo", "Term Quorum reads and writes"),
+        ("R + W > N", "Term Quorum reads and writes"),
+        ("w+r>n", "Term Quorum reads and writes"),
+        ("chain replication", "Term Chain replication"),
+        ("EPaxos", "Term EPaxos (Egalitarian Paxos)"),
+        ("blockchains", "Term Blockchain"),
+        ("proof of work", "Term Blockchain"),
+        ("CRDTs", "Term CRDT (conflict-free replicated data type)"),
+        ("paxos", "Protocol Paxos"),
+        ("commit", "Term Committed"),
+        ("the stage", "Term Stage"),
+        ("cheapest", "Place Costs"),
+        ("cheaper", "Place Costs"),
+        ("exam", "Place Test me"),
     ];
     let first = |query: &str| index.search(query).iter().take(3).map(name).collect::<Vec<_>>();
     let wrong: Vec<_> = table.iter().filter(|(query, hit)| first(query).first().is_none_or(|own| own != hit)).collect();
@@ -143,6 +161,29 @@ fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
     assert_eq!(found("labe")[0], "Place Labels");
     assert_eq!(found("plan")[0], "Place Courses");
     assert!(found("plan").contains(&"Place Planets".to_owned()));
+}
+
+#[test]
+fn a_formula_is_found_as_a_whole_however_it_is_spaced() {
+    let index = index();
+    let marked = |query: &str| index.search(query).iter().map(|hit| shown(&hit.excerpt)).collect::<Vec<_>>();
+    assert!(marked("R + W > N").iter().all(|excerpt| excerpt.contains("[R + W > N]")), "{:#?}", marked("R + W > N"));
+    assert!(marked("3f+1")[0].contains("[3f + 1]"), "{:#?}", marked("3f+1"));
+    assert_eq!(marked("3f+1"), marked("3f + 1"));
+    assert_eq!(marked("q + w < z"), [""; 0]);
+}
+
+#[test]
+fn a_scenario_is_listed_once_and_a_longer_word_comes_after_the_word_itself() {
+    let index = index();
+    for query in ["exam", "example", "leader", "agreement", "variant"] {
+        let mut runs: Vec<String> =
+            index.search(query).iter().filter(|hit| hit.kind == Kind::Scenario).map(name).collect();
+        runs.sort();
+        assert!(runs.windows(2).all(|pair| pair[0] != pair[1]), "{query}: {runs:?}");
+    }
+    let first: Vec<Kind> = index.search("exam").iter().take(7).map(|hit| hit.kind).collect();
+    assert!(first.iter().all(|kind| matches!(kind, Kind::Place | Kind::Practice)), "{first:?}");
 }
 
 #[test]
