@@ -270,7 +270,7 @@ test("one handout is saved as an HTML file", async (t) => {
   const lecturer = await prepare(stage, JSON.stringify(CHALLENGE));
   t.after(() => lecturer.context().close());
   const html = await saveAs(lecturer, "One HTML file");
-  assert.deepEqual(courseIn(html).challenges[0].challenges, [JSON.parse(await saveAs(lecturer, "Handout file"))]);
+  assert.deepEqual(courseIn(html).challenges[0].challenges, [JSON.parse(await saveAs(lecturer, "JSON file"))]);
   const student = await fromDisk(t, write("homework.html", html));
   await headline(student, /is personal/);
   assertQuiet(student);

@@ -42,7 +42,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   const lecturer = await prepare(stage, file);
   await says(lecturer.locator(".remark"), /has 6 instances, and your solution meets each of them/);
   await assertAccessible(lecturer);
-  const handout = (await saveAs(lecturer, "Handout file")).toString();
+  const handout = (await saveAs(lecturer, "JSON file")).toString();
   assert.equal(handout, headless("handout", saved("file.json", file)));
 
   const page = await open(stage, { reducedMotion: "reduce" });
@@ -225,7 +225,7 @@ test("a class list gives the handout of the command line, and its embedding open
   await says(page.locator("#class-list"), /8 IDs in “Login”, such as “a1”/);
   await page.getByLabel("Keep the hints").check();
   const words = [saved("file.json", file), "--class", join(folder, "list.csv"), "--id-column", "3", "--hints"];
-  const handout = (await saveAs(page, "Handout file")).toString();
+  const handout = (await saveAs(page, "JSON file")).toString();
   assert.equal(handout, headless("handout", ...words));
   assert.match(handout, /"class_seeds"/);
   await chooseForm(page, "Embedded");

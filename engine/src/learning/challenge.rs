@@ -303,7 +303,7 @@ impl Challenge {
     /// Returns a recording of the reference solution, up to the moment at which it reaches the goal.
     pub fn solved(&self) -> Result<Recording, String> {
         if self.handout {
-            return Err("this is a handout, so it has no solution".to_owned());
+            return Err("this is a students’ copy, so it has no solution".to_owned());
         }
         let Solution::Steps(steps) = &self.solution else {
             return Err("this challenge is impossible, so it has no solution".to_owned());

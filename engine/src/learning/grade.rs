@@ -125,7 +125,7 @@ pub fn belongs(challenge: &Challenge, recording: &Recording) -> bool {
 /// sentence.
 pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
     if challenge.handout {
-        return Ok(ClaimVerdict::failed("A handout cannot judge a claim. Mark it with the full file.").into());
+        return Ok(ClaimVerdict::failed("A students’ copy cannot judge a claim. Mark it with the full file.").into());
     }
     let Some(claim) = Claim::of(challenge)? else {
         return Ok(Grade::refused("The challenge is possible.".to_owned()));

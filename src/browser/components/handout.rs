@@ -36,7 +36,7 @@ const FORMS: [(Form, &str, &str); 6] = [
     (Form::Folder, "Folder (zip)", "For your own web server."),
     (Form::Link, "Link", "Each student gets different questions."),
     (Form::Embedding, "Embedded in a page", "HTML for your course page."),
-    (Form::File, "Handout file (JSON)", "Students open it in the playground, under Learn."),
+    (Form::File, "JSON file", "Students open it in the playground, under Learn."),
 ];
 
 /// Returns the screen.

@@ -14,7 +14,8 @@ pub const OPEN: &str = "Edit a file of yours";
 pub const KEPT: &str = "This browser keeps the draft.";
 pub const NOT_KEPT: &str = "This browser cannot keep the draft. Save your copy before you leave.";
 pub const NO_DRAFT: &str = "This browser does not have this draft. Open its file under Teach.";
-pub const HANDOUT: &str = "This is a handout, which has no solution. Open your own copy of the challenge to edit it.";
+pub const HANDOUT: &str =
+    "This is a students’ copy, which has no solution. Open your own copy of the challenge to edit it.";
 pub const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can be edited here.";
 
 pub const BAR: &str = "Make something from this run";

@@ -9,7 +9,8 @@ pub const BEGIN: &str = "Begin";
 pub const CHANGE_ID: &str = "Change the ID";
 pub const CLAIMED: &str = "You claim that it cannot be done.";
 pub const CLAIM_NOTE: &str = "Some challenges are impossible. Your teacher judges the claim.";
-pub const CLAIM_UNJUDGED: &str = "This handout does not say whether that is right. Your teacher judges the claim.";
+pub const CLAIM_UNJUDGED: &str =
+    "Your copy of the task does not say whether that is right. Your teacher judges the claim.";
 pub const SELECT_ONE: &str = "Select one.";
 pub const SELECT_ALL: &str = "Select all that apply.";
 pub const HAND_IN: &str = "Hand in your answers";
@@ -18,26 +19,25 @@ pub const NONE_OF_THEM: &str = "None of them";
 pub const PREVIOUS: &str = "Previous question";
 pub const PREPARE: &str = "Make homework";
 pub const CHOOSE: &str = "Open your file";
-pub const CHOOSE_NOTE: &str = "Open a challenge, a practice set, a lesson, a collection, or an HTML file that you handed out. You get a handout without the solutions, or a package for your learning platform. The file stays in your browser.";
-pub const PREPARE_NOTE: &str = "Give students the handout, and keep your own file: it marks their links.";
+pub const CHOOSE_NOTE: &str = "Open a challenge, a practice set, a lesson, a collection, or an HTML file that you handed out. You get a students’ copy without the solutions, or a package for your learning platform. The file stays in your browser.";
+pub const PREPARE_NOTE: &str = "Give students their copy, and keep your own file: it marks their links.";
 pub const STUDENTS_COPY: &str = "This is the students’ copy. It can mark their runs, but only your own file judges a claim that a challenge is impossible.";
 pub const NO_HOMEWORK: &str =
     "This file holds no homework. Open your own copy (JSON), or the HTML file that you saved for your students.";
 pub const SET_NOTE: &str = "Give students this link. Each of them gets different questions.";
 pub const FINDING: &str = "Replaying your solution on each instance …";
 pub const READY: &str = "Ready to hand out";
-pub const NO_HANDOUT: &str = "This file makes no handout.";
+pub const NO_HANDOUT: &str = "This file makes no students’ copy.";
 pub const MARK: &str = "Open your students’ links";
 pub const KEEP_HINTS: &str = "Keep the hints";
-pub const SAVE_HANDOUT: &str = "Save the handout";
+pub const SAVE_HANDOUT: &str = "Save the students’ copy";
 pub const SAVE_PACKAGE: &str = "Save as a SCORM package";
 
 pub const OPEN_CLASS: &str = "Open your class list";
 pub const CLASS_NOTE: &str = "Without a class list, two students can draw the same instance.";
 pub const ID_COLUMN: &str = "Column with the IDs";
 pub const EMBED: &str = "Embed it in a web page";
-pub const EMBED_NOTE: &str =
-    "HTML for your course page, with the handout inside. Moodle’s editor removes it; there, use the SCORM package.";
+pub const EMBED_NOTE: &str = "HTML for your course page, with the students’ copy inside. Moodle’s editor removes it; there, use the SCORM package.";
 pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, into a folder “playground”.";
 
 pub const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
@@ -45,7 +45,7 @@ pub const PROGRESS: &str = "the file is saved progress, which only the page read
 pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
 
 // These follow the title of a challenge.
-pub const ALREADY_A_HANDOUT: &str = "is a handout already, and stays as it is.";
+pub const ALREADY_A_HANDOUT: &str = "is a students’ copy already, and stays as it is.";
 pub const NOT_PERSONAL: &str = "is the same for all students, and a link does not show who made it. To change that, give each student a run of their own in its editor, or add \"personal\": true to its file.";
 pub const CLAIMS: &str =
     "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";

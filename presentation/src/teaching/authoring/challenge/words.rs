@@ -39,7 +39,7 @@ pub const HAND_OUT: &str = "Hand it out:";
 pub const AS_PAGE: &str = "As one HTML file";
 pub const AS_PACKAGE: &str = "As a SCORM package";
 pub const AS_EMBEDDING: &str = "Embedded in a page";
-pub const OTHERWISE: &str = "With a class list, or as a handout file";
+pub const OTHERWISE: &str = "With a class list, or as a JSON file";
 pub const FIRST_MOVE: &str = "Make your moves, then:";
 /// The ID under which the lecturer tries a personal challenge.
 pub const TRIAL_ID: &str = "trial";
@@ -68,7 +68,7 @@ pub struct Text {
 pub const TEXTS: [Text; 3] = [
     Text { field: "title", label: "Title", most: 60 },
     Text { field: "mission", label: "Task", most: 300 },
-    Text { field: "after", label: "What it shows (in a handout, students do not get this)", most: 400 },
+    Text { field: "after", label: "What it shows (the students’ copy leaves this out)", most: 400 },
 ];
 pub const HINT: Text = Text { field: "hints", label: "Hint", most: 300 };
 
