@@ -21,7 +21,7 @@ use consensus_engine::scenario::json;
 use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::collection::{Part, Shipped};
 use consensus_presentation::deck;
-use consensus_presentation::deck::internal::Deck;
+use consensus_presentation::deck::internal::{AnySlide, Deck};
 use consensus_presentation::homework::Source;
 use consensus_presentation::outline;
 use fetching::{Fetched, Folder, escape, gather};
@@ -326,7 +326,7 @@ async fn whole_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
         return Ok(deck);
     }
     let Course { title, decks, language, .. } = read(text, address).await?;
-    let slides: Vec<Slide> = decks.iter().flat_map(|deck| deck.slides.iter().cloned()).collect();
+    let slides: Vec<AnySlide> = decks.iter().flat_map(|deck| deck.slides.iter().cloned()).collect();
     if slides.is_empty() {
         return Err(deck::words::NO_SCENARIOS.to_owned());
     }
@@ -341,11 +341,12 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
     let mut slides = Vec::new();
     for entry in entries {
         slides.push(match entry {
-            DeckEntry::Slide(slide) => slide,
+            DeckEntry::Slide(slide) => AnySlide::Run(slide),
+            DeckEntry::Plain(slide) => AnySlide::Plain(slide),
             DeckEntry::File(name) if source.is_empty() => return Err(deck::words::needs_host(&name)),
             DeckEntry::File(name) => {
                 let text = fetching::text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
-                Slide::of(Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?)
+                AnySlide::Run(Slide::of(Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?))
             }
         });
     }

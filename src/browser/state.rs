@@ -302,6 +302,7 @@ impl State {
     /// Returns whether the screen has a run.
     pub fn has_run(&self) -> bool {
         match &self.screen {
+            Screen::Slide(place) if place.plain().is_some() => false,
             Screen::Run | Screen::Slide(_) | Screen::Workbench(_) => !matches!(self.bench, Bench::Waiting(_)),
             Screen::Activity(activity) => !activity.sums_up(),
             _ => false,

@@ -127,17 +127,18 @@ for (const width of [1440, 390]) {
     await enter(page, "Show: Slide 3");
     await headline(page, /^<img src=x/);
     assert.deepEqual(await moment(page), crash);
-    for (const name of [/times out/, /vote for/]) {
+    for (const name of [/times out/, /^Count the votes\.$/]) {
       const address = page.url();
       await press(page, "PageDown");
-      await headline(page, name);
+      await says(page.locator(".lead"), name);
+      await headline(page, /^<img src=x/);
       await eventually(async () => assert.notEqual(page.url(), address));
     }
     await page.reload();
-    await says(page.getByRole("navigation", { name: "Slides" }), /^<img src=x/);
+    await headline(page, /^<img src=x/);
     await says(page.locator(".lead"), /^Count the votes\.$/);
     await press(page, "PageDown");
-    await headline(page, /^n\d leads\.$/);
+    await says(page.locator(".lead"), /^n\d leads\./);
     await press(page, "PageDown");
     await says(page.locator(".notice"), /This was the last slide\./);
     await anchor(page, "Back to the editor").click();

@@ -144,7 +144,7 @@ test("handing out saves the lecturer's copy, and asks the browser to keep the dr
   assert.deepEqual(JSON.parse(readFileSync(await own.path(), "utf8")).solution, TASK.solution);
   await page.getByText(`Your own copy was saved as ${own.suggestedFilename()}.`).waitFor();
   await assertAccessible(page);
-  assert.equal(JSON.parse(String(await saveAs(page, "Handout file"))).solution, undefined);
+  assert.equal(JSON.parse(String(await saveAs(page, "JSON file"))).solution, undefined);
   await page.locator("html[data-persists]").waitFor();
   assertQuiet(page);
 });
@@ -267,7 +267,7 @@ test("a course's headings, practice sets, slides and handout have its language",
   await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
   await lib.press(page, "PageDown");
   await page.locator(".lead:lang(de)", { hasText: slide.stops[0].text }).waitFor();
-  await page.locator("h1:lang(en)").waitFor();
+  await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
   await button(page, "Next slide").click();
   await page.locator(".lead:lang(en)").waitFor();
 

@@ -96,6 +96,7 @@ fn check_slides(collection: &Value, find: Find<'_>) -> Result<(), String> {
 fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<(), String> {
     let Slide { run, narration } = match entry {
         DeckEntry::Slide(slide) => slide,
+        DeckEntry::Plain(_) => return Ok(()),
         DeckEntry::File(name) => match Name::new(Part::Scenario, name).find(find)?.item {
             Value::String(link) => Slide::of(Run::Link(link)),
             scenario => Slide::of(Run::from_file(&scenario.to_string())?),

@@ -53,7 +53,7 @@ pub struct Supplements {
     pub practice: Vec<Item<PracticeSet>>,
     /// The programming exercises. Only the workbench can read all of their fields.
     pub exercises: Vec<Item<Value>>,
-    /// The decks that have a title of their own.
+    /// The decks that have a title of their own, and at least one run.
     pub decks: Vec<Item<Deck>>,
 }
 
@@ -84,11 +84,11 @@ impl Supplements {
     }
 
     fn read(collection: &Object<'_>) -> Result<Supplements, String> {
-        Ok(Supplements {
-            practice: optional_elements(collection, "practice", "an array", item(PracticeSet::read))?,
-            exercises: optional_elements(collection, "exercises", "an array", item(exercise))?,
-            decks: optional_elements(collection, "decks", "an array", item(own_deck))?,
-        })
+        let practice = optional_elements(collection, "practice", "an array", item(PracticeSet::read))?;
+        let exercises = optional_elements(collection, "exercises", "an array", item(exercise))?;
+        let mut decks = optional_elements(collection, "decks", "an array", item(own_deck))?;
+        decks.retain(|deck| !matches!(deck, Item::Own(deck) if deck.slides.is_empty()));
+        Ok(Supplements { practice, exercises, decks })
     }
 }
 

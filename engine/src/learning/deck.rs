@@ -2,6 +2,7 @@
 
 pub(super) mod file;
 mod narration;
+pub(super) mod plain;
 
 pub use narration::{Narration, Stop};
 
@@ -18,7 +19,7 @@ pub const MOST_SLIDES: usize = 200;
 pub struct Deck {
     /// The title of the collection.
     pub title: String,
-    /// At least one slide.
+    /// At least one slide. A plain slide has no run, and is left out.
     pub slides: Vec<Slide>,
 }
 

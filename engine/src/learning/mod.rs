@@ -41,6 +41,7 @@ mod stamp;
 #[doc(hidden)]
 pub mod internal {
     pub use super::deck::file::{DeckEntry, DeckFile, Slide};
+    pub use super::deck::plain::{Definition, PlainSlide};
     pub use super::stamp::Stamp;
 }
 

@@ -1,4 +1,5 @@
-//! A [`Run`] has no field for a narration, so a [`Deck`] appends it to the link of the run.
+//! A [`Run`] has no field for a narration, so a [`Deck`] appends it to the link of the run. A [`Slide`] has no case for a
+//! plain slide, so a deck leaves those out.
 
 use crate::learning::deck::{Deck, Narration, Run, Slide, Stop};
 use crate::learning::internal::{self, DeckEntry, DeckFile};
@@ -12,10 +13,10 @@ use serde_json::{Value, json};
 const PARAMETER: &str = "&narration=";
 
 impl Deck {
-    /// Reads the deck of a collection, and ignores its lessons and challenges. Returns `None` if it lists no scenarios. The
+    /// Reads the deck of a collection, and ignores its lessons and challenges. Returns `None` if it lists no runs. The
     /// error is one sentence that begins with the field's path.
     pub fn from_json(text: &str) -> Result<Option<Deck>, String> {
-        Ok(DeckFile::from_json(text)?.map(Deck::from))
+        Ok(DeckFile::from_json(text)?.map(Deck::from).filter(|deck| !deck.slides.is_empty()))
     }
 }
 
@@ -23,15 +24,16 @@ impl Deck {
 impl From<DeckFile> for Deck {
     fn from(DeckFile { title, entries }: DeckFile) -> Deck {
         let slide = |entry| match entry {
-            DeckEntry::Slide(internal::Slide { run, narration }) => Slide::Run(match (&run, narration) {
+            DeckEntry::Slide(internal::Slide { run, narration }) => Some(Slide::Run(match (&run, narration) {
                 (Run::Link(link), Some(narration)) if run.narration().as_ref() != Some(&narration) => {
                     Run::Link(format!("{link}{PARAMETER}{}", encode(&narration)))
                 }
                 _ => run,
-            }),
-            DeckEntry::File(path) => Slide::File(path),
+            })),
+            DeckEntry::File(path) => Some(Slide::File(path)),
+            DeckEntry::Plain(_) => None,
         };
-        Deck { title, slides: entries.into_iter().map(slide).collect() }
+        Deck { title, slides: entries.into_iter().filter_map(slide).collect() }
     }
 }
 

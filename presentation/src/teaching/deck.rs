@@ -1,6 +1,7 @@
 //! A deck on the page: its runs, and the slide that is shown.
 
 mod paper;
+mod title;
 
 /// The labels and sentences of a deck.
 pub mod words {
@@ -45,21 +46,17 @@ pub enum Entry {
 pub mod internal {
     use super::Entry;
     use crate::player::Player;
-    use consensus_engine::learning::internal::Slide;
+    use consensus_engine::learning::deck::Run;
+    use consensus_engine::learning::internal::{PlainSlide, Slide};
     use std::rc::Rc;
 
     pub use super::paper::PrintedSlide;
+    pub use super::title::{shows_own_words, under_title};
 
     /// Returns whether a narrated slide has yet to reach its last stop, or has none.
     pub fn may_still_ask(player: &Player) -> bool {
         let events = player.session().world().events();
         player.narration().is_some_and(|narration| narration.stops.last().is_none_or(|stop| events < stop.event))
-    }
-
-    /// Returns whether the title and the text that the page shows are the words of the slide's author.
-    pub fn own_words(player: &Player) -> [bool; 2] {
-        let is_caption = player.shows_caption();
-        [is_caption, is_caption || player.told().last().is_some_and(|beat| beat.own_words)]
     }
 
     /// The labels and sentences of a course on paper.
@@ -73,12 +70,40 @@ pub mod internal {
         pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
     }
 
+    /// A slide of either kind.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum AnySlide {
+        Run(Slide),
+        Plain(PlainSlide),
+    }
+
+    impl AnySlide {
+        /// Returns the caption that its author has written.
+        pub fn caption(&self) -> Option<&str> {
+            match self {
+                AnySlide::Run(slide) => Some(&slide.narration.as_ref()?.caption),
+                AnySlide::Plain(slide) => Some(&slide.caption),
+            }
+        }
+
+        /// Returns its caption, or else the title of its scenario. A bare link has no title, because it may lead to
+        /// another run than its scenario describes.
+        pub fn title(&self) -> Option<&str> {
+            self.caption().or(match self {
+                AnySlide::Run(Slide { run: Run::Scenario(scenario), .. }) if !scenario.title.is_empty() => {
+                    Some(scenario.title.as_str())
+                }
+                _ => None,
+            })
+        }
+    }
+
     /// A deck whose files are loaded.
     #[derive(Debug, PartialEq, Eq)]
     pub struct Deck {
         pub title: String,
         /// At least one slide.
-        pub slides: Vec<Slide>,
+        pub slides: Vec<AnySlide>,
         /// The address of the collection. It is empty for a file that the visitor has opened.
         pub source: String,
         /// The language of its title and its narration, if its collection declares one.
@@ -95,6 +120,16 @@ pub mod internal {
     }
 
     impl Place {
+        /// Returns the slide at this place.
+        pub fn shown(&self) -> &AnySlide {
+            &self.deck.slides[self.slide]
+        }
+
+        /// Returns the slide at this place, if it has no run.
+        pub fn plain(&self) -> Option<&PlainSlide> {
+            if let AnySlide::Plain(slide) = self.shown() { Some(slide) } else { None }
+        }
+
         /// Returns the slide that lies `by` places further on, if there is one.
         pub fn turned(&self, by: isize, entry: Entry) -> Option<Place> {
             let slide = self.slide.checked_add_signed(by).filter(|slide| *slide < self.deck.slides.len())?;

@@ -7,8 +7,11 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb, library, link};
 use consensus_engine::simulation::Random;
+use consensus_presentation::authoring::internal::{Extent, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline};
 use consensus_presentation::authoring::steps::texts;
+use consensus_presentation::authoring::{Draft, Kind};
+use consensus_presentation::deck::internal::under_title;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use serde_json::{Value, json};
@@ -176,4 +179,53 @@ fn slides_of_one_run_are_told_apart_by_their_moments() {
     assert_eq!(captions, ["", ", from 2.00 s", &format!(", from event {event}")].map(|end| format!("{caption}{end}")));
     let moved = slide::beginning_at(&slide::slides(&deck)[1], 5).unwrap();
     assert_eq!(slide::title(&moved), format!("{caption}, from 0 ms"));
+}
+
+#[test]
+fn the_name_of_a_beat_stands_below_the_title_unless_the_author_has_words_for_it() {
+    let mut slide = election();
+    slide["stops"][1]["text"] = json!("Mine.");
+    let mut shown = projector(&slide);
+    let mut next = || {
+        assert!(shown.next_stop());
+        let own = shown.view().headline;
+        (own.title.clone(), under_title("Title", &own, &shown))
+    };
+    let (name, first) = next();
+    assert_eq!((first.title.as_str(), first.lead.0), ("Title", name));
+    assert_eq!(next().1.lead, (String::new(), "Mine.".to_owned()));
+}
+
+#[test]
+fn a_slide_without_a_run_is_edited_field_by_field_and_keeps_its_texts() {
+    let slide = Extent::Rows.resized(&Extent::Definitions.resized(&new_plain_slide(), 1), 2);
+    let mut draft = Draft::new(Kind::Slides, slide::deck(slide));
+    assert_eq!(texts::deck_mistake(&draft.file).unwrap().split_once('”').unwrap().0, "Slide 1: “Term 1");
+    let typed = ["Sizes", "", "Quorum", "A majority.", "", "Nodes", "Raft", "2f + 1"];
+    for (field, text) in texts::of_slide(&draft.file, 0).iter().zip(typed) {
+        draft.set(&field.pointer, field.value(text.to_owned()));
+    }
+    assert_eq!(texts::deck_mistake(&draft.file), None);
+    let wider = Extent::Columns.resized(&slide::slides(&draft.file)[0], 3);
+    let (definitions, table) =
+        (json!([{"term": "Quorum", "text": "A majority."}]), json!([["", "Nodes", ""], ["Raft", "2f + 1", ""]]));
+    assert_eq!(wider, json!({"caption": "Sizes", "definitions": definitions, "table": table}));
+    assert_eq!(Extent::Rows.resized(&wider, 0), json!({"caption": "Sizes", "definitions": definitions}));
+}
+
+#[test]
+fn a_program_gets_the_runs_of_a_deck_and_a_mistake_in_a_table_is_named() {
+    let read = |slides: Value| Deck::from_json(&json!({"version": 1, "title": "A", "scenarios": slides}).to_string());
+    assert_eq!(read(json!([{"caption": "A"}, "paxos-duel"])), read(json!(["paxos-duel"])));
+    assert_eq!(read(json!([{"caption": "A"}])), Ok(None));
+    for (field, value, sentence) in [
+        ("table", json!([["a", "b"], ["c", "d", "e"]]), "table[1]: expected 2 cells, as in the first row, found 3"),
+        ("table", json!([["a", "b"]]), "table: expected an array of 2 to 8 rows, found 1"),
+        ("table", json!([["a", "b"], ["c", 4]]), "table[1][1]: expected a string of up to 120 characters"),
+        ("definitions", json!([{"term": "A"}]), "definitions[0].text: missing"),
+        ("tabel", json!([]), "tabel: unknown field"),
+    ] {
+        let refusal = read(json!([{"caption": "A", field: value}])).unwrap_err();
+        assert!(refusal.starts_with(&format!("scenarios[0].{sentence}")), "{refusal}");
+    }
 }

@@ -7,7 +7,7 @@ use crate::state::Screen;
 use crate::{courses, dom, storage};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::link;
-use consensus_presentation::deck::internal::{Deck, Place};
+use consensus_presentation::deck::internal::{AnySlide, Deck, Place};
 use consensus_presentation::deck::{Entry, words};
 use consensus_presentation::labels;
 use consensus_presentation::player::Player;
@@ -21,7 +21,8 @@ impl Actions {
     /// repeat themselves.
     pub fn next_beat(&self) {
         let slide = self.slide();
-        if self.playback.change(if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat }) {
+        let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
+        if !self.shows_plain_slide() && self.playback.change(play) {
             if dom::reduced_motion() {
                 self.playback.pause();
             }
@@ -47,10 +48,14 @@ impl Actions {
     /// Goes to the previous beat, or else to the end of the previous slide, or else says that there is none.
     pub fn previous_beat(&self) {
         match self.slide() {
-            _ if self.playback.change(Player::previous_beat) => self.notice(None),
+            _ if !self.shows_plain_slide() && self.playback.change(Player::previous_beat) => self.notice(None),
             Some(place) => self.turn(self.turned(&place, -1, Entry::End).ok_or(words::FIRST)),
             None => self.notify(labels::AT_START.to_owned()),
         }
+    }
+
+    fn shows_plain_slide(&self) -> bool {
+        self.slide().is_some_and(|place| place.plain().is_some())
     }
 
     fn slide(&self) -> Option<Place> {
@@ -110,8 +115,8 @@ impl Actions {
     fn open_slide(&self, place: Place) -> Result<(), String> {
         let screen = Screen::Slide(place.clone());
         self.set_screen(screen.clone());
+        let AnySlide::Run(slide) = place.shown() else { return Ok(()) };
         // A slide that cannot be opened says so, and the clicker goes on to the next one.
-        let slide = &place.deck.slides[place.slide];
         self.report(match &slide.run {
             Run::Link(link) => self.open_link(link, screen.clone()),
             Run::Scenario(scenario) => self.playback.change(|player| player.start(scenario)).map(|()| self.show_run()),

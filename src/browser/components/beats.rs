@@ -48,8 +48,12 @@ pub fn line(actions: &Actions) -> Html {
         let (title, text) = match (player.told().last(), player.narration()) {
             (Some(beat), _) => (beat.title(), beat.details().to_owned()),
             (None, Some(slide)) if player.shows_caption() => (slide.caption.clone(), slide.text.clone()),
-            _ => return html! {},
+            _ => Default::default(),
         };
+        let (title, text) = super::deck::titled(actions, player, title, text);
+        if title.is_empty() {
+            return html! {};
+        }
         html! { <p class="beat" id="beat"><b lang={title_lang}>{ title }</b>{ " " }<span lang={text_lang}>{ text }</span></p> }
     })
 }

@@ -11,7 +11,7 @@ use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::Slide;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::Deck;
+use consensus_presentation::deck::internal::{AnySlide, Deck};
 use consensus_presentation::learning::words::DONE;
 use consensus_presentation::outline::words;
 use std::rc::Rc;
@@ -124,12 +124,16 @@ fn item(symbol: &'static str, title: Text, about: Text, done: bool, onclick: Cal
 }
 
 fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
-    let Slide { run, narration } = &deck.slides[slide];
-    if let Some(narration) = narration {
+    let captioned = |caption: &str, text: &str| {
         let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::go);
         let lang = || deck.language.clone();
-        return item("▷", (&narration.caption, lang()), (&narration.text, lang()), false, open);
-    }
+        item("▷", (caption, lang()), (text, lang()), false, open)
+    };
+    let run = match &deck.slides[slide] {
+        AnySlide::Plain(plain) => return captioned(&plain.caption, &plain.text),
+        AnySlide::Run(Slide { narration: Some(own), .. }) => return captioned(&own.caption, &own.text),
+        AnySlide::Run(Slide { run, .. }) => run,
+    };
     let (title, about) = words::run(run);
     let open = match run.clone() {
         Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::go),

@@ -15,6 +15,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
+/// The keys that also work on a slide without a run.
+const SLIDE_KEYS: [&str; 6] = ["ArrowRight", "ArrowLeft", "PageDown", "PageUp", "p", "?"];
+
 /// Reacts to keys. The arrow keys and a clicker go from one beat to the next. In a lesson, a clicker goes from step to step,
 /// and so do the arrow keys while time stands still.
 #[hook]
@@ -65,7 +68,8 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
             _ => {}
         }
     }
-    if !state.has_run() {
+    let turns_slide = matches!(state.screen, Screen::Slide(_)) && SLIDE_KEYS.contains(&event.key().as_str());
+    if !state.has_run() && !turns_slide {
         return;
     }
     let (playback, lecture) = (&actions.playback, state.lecture);

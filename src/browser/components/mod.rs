@@ -61,6 +61,7 @@ mod pan_zoom;
 mod paper;
 pub mod partition;
 mod picture;
+mod plain_slide;
 pub mod png;
 mod practice;
 pub mod printed;

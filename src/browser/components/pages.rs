@@ -15,7 +15,8 @@ use yew::prelude::*;
 /// Returns the screen, or `None` if it is one with a run.
 pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
     let content = match &state.screen {
-        Screen::Run | Screen::Activity(_) | Screen::Slide(_) | Screen::Workbench(_) => return None,
+        Screen::Run | Screen::Activity(_) | Screen::Workbench(_) => return None,
+        Screen::Slide(place) => super::plain_slide::screen(actions, place.plain()?, place.deck.language.clone()),
         Screen::History(history, file) => {
             return Some(html! {
                 <clients::Clients event=0 now=0 opened={history.clone()} file={file.clone()} notice={state.notice.clone()} />

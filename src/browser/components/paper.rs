@@ -1,10 +1,10 @@
 //! A course on paper: its slides as figures with room for their questions, then its tasks.
 
-use super::practice;
+use super::{plain_slide, practice};
 use crate::courses::Course;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
-use consensus_presentation::deck::internal::{PrintedSlide, words};
+use consensus_presentation::deck::internal::{AnySlide, PrintedSlide, words};
 use consensus_presentation::figure::{self, Request};
 use consensus_presentation::practice::{Kind, Question};
 use yew::prelude::*;
@@ -15,6 +15,14 @@ pub fn page(course: &Course) -> Html {
     for deck in course.scenarios.iter().chain(&course.decks) {
         slides.push(html! { <h2 lang={deck.language.clone()}>{ &deck.title }</h2> });
         for slide in &deck.slides {
+            let slide = match slide {
+                AnySlide::Run(slide) => slide,
+                AnySlide::Plain(plain) => {
+                    let content = html! { <div lang={deck.language.clone()}>{ plain_slide::content(plain) }</div> };
+                    slides.push(entry("plain", &plain.caption, &plain.text, deck.language.clone(), content));
+                    continue;
+                }
+            };
             let PrintedSlide { caption, text, figure, answer } = PrintedSlide::of(slide, view(&slide.run));
             let class = if answer.is_some() { "slide asks" } else { "slide" };
             let lang = deck.language.clone().filter(|_| slide.narration.is_some());

@@ -1,6 +1,7 @@
 //! Reads the slides that a collection lists.
 
 use super::narration::Narration;
+use super::plain::PlainSlide;
 use super::{FIELD, MOST_SLIDES, Run};
 use crate::learning::{elements, text, value, versioned};
 use crate::scenario::fields::{Object, unexpected};
@@ -24,6 +25,7 @@ pub struct DeckFile {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DeckEntry {
     Slide(Slide),
+    Plain(PlainSlide),
     /// The path of a file with a run, relative to the collection.
     File(String),
 }
@@ -61,6 +63,7 @@ impl DeckFile {
 fn entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, String> {
     let has = |field: &&str| json.get(field).is_some();
     let run = match json {
+        _ if PlainSlide::resembles(json) => return PlainSlide::read(json, path).map(DeckEntry::Plain),
         Value::Object(_) if !has(&"protocol") && NARRATED.iter().any(has) => {
             return narrated(json, path).map(DeckEntry::Slide);
         }

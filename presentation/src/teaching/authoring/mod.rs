@@ -16,6 +16,7 @@ pub mod internal {
     pub use super::files::{
         ChallengeFile, Fields, Header, LessonFile, Limits, SetFile, SlideFile, StepFile, StopFile, WithText,
     };
+    pub use super::steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
 }
 
 /// Returns the text of a draft's file, or says in the words of its editor why it has none.

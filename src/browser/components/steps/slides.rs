@@ -4,8 +4,9 @@ use super::list::List;
 use crate::actions::{Actions, use_actions};
 use crate::components::draft_field::{Choice, field, fields};
 use crate::drafts::Key;
+use consensus_engine::learning::internal::PlainSlide;
 use consensus_presentation::authoring::Kind;
-use consensus_presentation::authoring::internal::{Fields, SlideFile};
+use consensus_presentation::authoring::internal::{ADD_PLAIN_SLIDE, Extent, Fields, SlideFile, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline, Point};
 use consensus_presentation::authoring::steps::{texts, words};
 use serde_json::Value;
@@ -15,10 +16,15 @@ use yew::prelude::*;
 /// Returns the editor.
 pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
     let form = Callback::from(move |(file, place)| html! { <SlideForm draft={key} {file} {place} /> });
+    let add_plain = actions.on_with(key, |actions, key| actions.add_part(Kind::Slides, Some(key), new_plain_slide()));
     html! {
         <>
             { fields(actions, key, file, &texts::of_deck()) }
-            <div class="step-editor"><List {key} draft={key} kind={Kind::Slides} file={file.clone()} {form} /></div>
+            <div class="step-editor">
+                <List {key} draft={key} kind={Kind::Slides} file={file.clone()} {form}>
+                    <p class="aids"><button type="button" class="link" onclick={add_plain}>{ ADD_PLAIN_SLIDE }</button></p>
+                </List>
+            </div>
         </>
     }
 }
@@ -30,7 +36,7 @@ pub struct SlideFormProps {
     pub place: usize,
 }
 
-/// The caption of a slide, its beginning and its stops.
+/// The caption of a slide with its beginning and its stops, or with its definitions and its table.
 #[component]
 pub fn SlideForm(SlideFormProps { draft, file, place }: &SlideFormProps) -> Html {
     let (actions, key, entry) = (use_actions(), *draft, slide::slides(file).get(*place).unwrap_or(&Value::Null));
@@ -43,6 +49,9 @@ pub fn SlideForm(SlideFormProps { draft, file, place }: &SlideFormProps) -> Html
             refusal.set(changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&pointer, slide))).err());
         }
     });
+    if PlainSlide::resembles(entry) {
+        return plain_form(&actions, key, file, *place, &replace);
+    }
     let content = match &*outline {
         _ if link.is_none() => {
             let entry = entry.clone();
@@ -71,6 +80,34 @@ pub fn SlideForm(SlideFormProps { draft, file, place }: &SlideFormProps) -> Html
 
 /// Takes the changed slide, or the reason why it cannot be changed.
 type Replace = Callback<Result<Value, String>>;
+
+/// Returns the form of a slide without a run.
+fn plain_form(actions: &Actions, key: Key, file: &Value, place: usize, replace: &Replace) -> Html {
+    let slide = &slide::slides(file)[place];
+    let choice = |extent: Extent| {
+        let numbers = extent.choices();
+        let options: Vec<String> = numbers.iter().map(usize::to_string).collect();
+        let chosen = numbers.partition_point(|number| *number < extent.of(slide));
+        let slide = slide.clone();
+        let choose = replace.reform(move |place: usize| Ok(extent.resized(&slide, numbers[place])));
+        html! { <Choice label={extent.label()} {options} {chosen} {choose} /> }
+    };
+    let (all, columns) = (texts::of_slide(file, place), Extent::Columns.of(slide));
+    let (heading, rest) = all.split_at(2);
+    let (definitions, cells) = rest.split_at(2 * Extent::Definitions.of(slide));
+    html! {
+        <div class="step-form">
+            { fields(actions, key, file, heading) }
+            { choice(Extent::Definitions) }
+            <div class="slide-fields">{ fields(actions, key, file, definitions) }</div>
+            { choice(Extent::Rows) }
+            if columns > 0 {
+                { choice(Extent::Columns) }
+                <div class="slide-fields" style={format!("--columns: {columns}")}>{ fields(actions, key, file, cells) }</div>
+            }
+        </div>
+    }
+}
 
 /// Returns the choices of the beginning and of the end.
 fn extent(outline: &Rc<Outline>, slide: &Value, replace: &Replace) -> Html {

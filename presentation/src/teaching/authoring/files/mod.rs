@@ -73,6 +73,16 @@ pub struct SlideFile {
     pub text: Option<String>,
 }
 
+/// What only a slide without a run has.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct PlainFile {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub definitions: Vec<Value>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub table: Vec<Vec<String>>,
+}
+
 #[derive(Clone, Copy, PartialEq, PartialOrd, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StopFile {

@@ -4,6 +4,7 @@
 //! - [`questions`]: the questions that the rest of this run answers.
 //! - [`lesson`]: adds, moves and removes steps.
 //! - [`slide`]: a slide with its beginning and its stops.
+//! - `plain`: a slide without a run.
 //! - [`texts`]: the texts that a lecturer edits, and their mistakes.
 //!
 //! | case | what happens |
@@ -16,6 +17,7 @@
 
 pub mod lesson;
 mod opening;
+pub(super) mod plain;
 pub mod questions;
 pub mod slide;
 pub mod texts;

@@ -174,8 +174,9 @@ pub fn new(session: &Session, shown: u64) -> Result<Value, String> {
 
 /// Returns a deck with one slide.
 pub fn deck(slide: Value) -> Value {
-    let protocol = recording(&slide).map_or("a protocol", |recording| recording.scenario.protocol.title);
-    json!({ "version": 1, "title": words::deck_title(protocol), "scenarios": [slide] })
+    let title =
+        recording(&slide).map_or(words::SLIDES.to_owned(), |own| words::deck_title(own.scenario.protocol.title));
+    json!({ "version": 1, "title": title, "scenarios": [slide] })
 }
 
 /// Returns the two ends of a caption that say where a slide begins: by its time, and by its event. A run by hand has no time.
@@ -250,12 +251,12 @@ pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, String> {
     Ok(outline.with_stops(&moved, kept.len(), |place| kept[place].is_some() || is_gained(place)))
 }
 
-/// Returns the run of an entry of a deck. `None` if it is in another file.
+/// Returns the run of an entry of a deck. `None` if it has none, or has it in another file.
 fn run(entry: &Value) -> Option<Run> {
     let deck = DeckFile::from_json(&json!({ "version": 1, "title": "A", "scenarios": [entry] }).to_string());
     match deck.ok()??.entries.pop()? {
         DeckEntry::Slide(slide) => Some(slide.run),
-        DeckEntry::File(_) => None,
+        DeckEntry::Plain(_) | DeckEntry::File(_) => None,
     }
 }
 

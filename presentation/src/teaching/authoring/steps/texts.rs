@@ -1,10 +1,10 @@
 //! The texts of a lesson or a deck that a lecturer edits, with their limits.
 
 use super::words;
-use crate::teaching::authoring::files::{Fields, LessonFile, SlideFile, StepFile, slides, steps};
+use crate::teaching::authoring::files::{Fields, LessonFile, PlainFile, SlideFile, StepFile, slides, steps};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::deck::Narration;
-use consensus_engine::learning::internal::DeckFile;
+use consensus_engine::learning::internal::{DeckFile, PlainSlide};
 use serde_json::Value;
 
 /// The most words in the text of a step.
@@ -25,12 +25,14 @@ pub struct Field {
     pub detail: bool,
     /// The place of the choice that it belongs to.
     pub choice: Option<usize>,
+    /// Whether it is a cell of a table, which the file keeps when it is empty.
+    is_cell: bool,
 }
 
 impl Field {
     fn new(label: impl Into<String>, pointer: String, most_characters: usize) -> Field {
-        let label = label.into();
-        Field { label, pointer, most_characters, most_words: None, optional: false, detail: false, choice: None }
+        let (label, (optional, detail, is_cell)) = (label.into(), Default::default());
+        Field { label, pointer, most_characters, most_words: None, optional, detail, choice: None, is_cell }
     }
 
     fn detail(label: impl Into<String>, pointer: String, most_characters: usize) -> Field {
@@ -52,7 +54,7 @@ impl Field {
         let (characters, count) = (text.chars().count(), text.split_whitespace().count());
         let is_choice = self.choice.is_some() && self.pointer.ends_with("/text");
         match self.most_words {
-            _ if text.is_empty() && !self.optional => Some(words::empty(&self.label)),
+            _ if text.is_empty() && !self.optional && !self.is_cell => Some(words::empty(&self.label)),
             Some(most) if count > most => Some(words::too_long(&self.label, count, most, "words")),
             _ if characters > self.most_characters => {
                 Some(words::too_long(&self.label, characters, self.most_characters, "characters"))
@@ -108,15 +110,29 @@ pub fn of_deck() -> Vec<Field> {
     vec![Field::new(words::TITLE, "/title".into(), 100)]
 }
 
-/// Returns the caption and the text of a slide. A slide without a caption has neither.
+/// Returns the caption and the text of a slide. A slide without a caption has neither. A slide without a run also has its
+/// definitions, and then its cells, row by row.
 pub fn of_slide(deck: &Value, place: usize) -> Vec<Field> {
-    let caption = Field::new(words::CAPTION, format!("/scenarios/{place}/caption"), Narration::CAPTION_CHARS);
-    let text = Field::new(words::SLIDE_TEXT, format!("/scenarios/{place}/text"), Narration::TEXT_CHARS);
-    if slides(deck).get(place).is_some_and(|slide| SlideFile::read(slide).link.is_some()) {
-        vec![caption, Field { optional: true, ..text }]
-    } else {
-        Vec::new()
+    let has_texts = |slide: &&Value| SlideFile::read(slide).link.is_some() || PlainSlide::resembles(slide);
+    let Some(slide) = slides(deck).get(place).filter(has_texts) else { return Vec::new() };
+    let at = |path: &str| format!("/scenarios/{place}/{path}");
+    let text = Field { optional: true, ..Field::new(words::SLIDE_TEXT, at("text"), Narration::TEXT_CHARS) };
+    let mut fields = vec![Field::new(words::CAPTION, at("caption"), Narration::CAPTION_CHARS), text];
+    let PlainFile { definitions, table } = PlainFile::read(slide);
+    for number in 0..definitions.len() {
+        let field = |label: &str, name: &str, most: usize| {
+            Field::new(words::numbered(label, number), at(&format!("definitions/{number}/{name}")), most)
+        };
+        fields.push(field(words::TERM, "term", PlainSlide::TERM_CHARS));
+        fields.push(field(words::MEANING, "text", Narration::TEXT_CHARS));
     }
+    for (row, cells) in table.iter().enumerate() {
+        fields.extend((0..cells.len()).map(|column| Field {
+            is_cell: true,
+            ..Field::new(words::cell(row, column), at(&format!("table/{row}/{column}")), PlainSlide::CELL_CHARS)
+        }));
+    }
+    fields
 }
 
 /// Returns the lecturer's words for a stop of a slide.

@@ -2,6 +2,7 @@
 
 use crate::teaching::authoring::files::{Fields, SlideFile, StepFile};
 use crate::{english, setup};
+use consensus_engine::learning::internal::PlainSlide;
 use consensus_engine::scenario::Scenario;
 use serde_json::Value;
 
@@ -67,6 +68,7 @@ pub const SLIDES: &str = "Slides";
 pub const SLIDE: &str = "Slide";
 pub const CAPTION: &str = "Caption";
 pub const SLIDE_TEXT: &str = "Text below the caption (optional)";
+pub(super) const MEANING: &str = "Meaning";
 pub const BEGINS: &str = "Begins at";
 pub const ENDS: &str = "Ends at";
 pub const ONE_PICTURE: &str = "Its beginning: one picture";
@@ -74,7 +76,8 @@ pub const START: &str = "The start of the run";
 pub const YOUR_MOMENT: &str = "The moment that you chose";
 pub const STOPS: &str = "The clicker stops at";
 pub const OWN_WORDS: &str = "Your own words for the stops";
-pub const OWN_WORDS_NOTE: &str = "An empty field keeps the page’s explanation, which stands below it.";
+pub const OWN_WORDS_NOTE: &str =
+    "Your words stand below the caption. An empty field keeps the name of the beat and its explanation.";
 pub const GIVE_CAPTION: &str = "Choose its caption and stops";
 pub const IN_ANOTHER_FILE: &str = "This slide is in another file, which the browser cannot read from here.";
 pub const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
@@ -201,10 +204,16 @@ pub fn step_summary(step: &Value) -> (String, String) {
     (kind.to_owned(), words.clone())
 }
 
+/// The label of a cell of a table. Both numbers count from 0, and the first row has the headings.
+pub(super) fn cell(row: usize, column: usize) -> String {
+    if row == 0 { numbered("Heading", column) } else { format!("Row {}, column {}", row + 1, column + 1) }
+}
+
 /// Returns how many stops a slide has.
 pub fn slide_summary(slide: &Value) -> String {
     let SlideFile { link, stops, .. } = SlideFile::read(slide);
     match link.map(|_| stops.len()) {
+        None if PlainSlide::resembles(slide) => "No run".to_owned(),
         None => "All beats".to_owned(),
         Some(0) => "One picture".to_owned(),
         Some(stops) => english::upper(&english::count(stops, "stop", "stops")),

@@ -1,0 +1,52 @@
+//! A slide without a run, on the projector and on paper.
+
+use super::beats;
+use super::glossary::Explained;
+use crate::actions::Actions;
+use consensus_engine::learning::internal::{Definition, PlainSlide};
+use yew::prelude::*;
+
+/// Returns the screen. Its buttons stand where those of a run do.
+pub fn screen(actions: &Actions, slide: &PlainSlide, lang: Option<String>) -> Html {
+    html! {
+        <>
+            <section class="plain-slide" {lang}>
+                <h1>{ &slide.caption }</h1>
+                if !slide.text.is_empty() {
+                    <p class="lead"><Explained text={slide.text.clone()} /></p>
+                }
+                { content(slide) }
+            </section>
+            <p class="plain-turn">{ beats::back(actions) }{ beats::next(actions) }</p>
+        </>
+    }
+}
+
+/// Returns the definitions and the table.
+pub fn content(PlainSlide { definitions, table, .. }: &PlainSlide) -> Html {
+    let definition = |Definition { term, text }: &Definition| html! { <div><dt>{ term }</dt><dd>{ text }</dd></div> };
+    let cell = |text: &String, scope: Option<&'static str>| match scope {
+        Some(scope) if !text.is_empty() => html! { <th {scope}>{ text }</th> },
+        _ => html! { <td>{ text }</td> },
+    };
+    let row = |cells: &Vec<String>| {
+        let cells = cells.iter().enumerate().map(|(column, text)| cell(text, (column == 0).then_some("row")));
+        html! { <tr>{ for cells }</tr> }
+    };
+    html! {
+        <>
+            if !definitions.is_empty() {
+                <dl class="slide-definitions">{ for definitions.iter().map(definition) }</dl>
+            }
+            if let Some((headings, rows)) = table.split_first() {
+                // A narrow window scrolls the table sideways, also by keys.
+                <div class="slide-table" tabindex="0">
+                    <table>
+                        <thead><tr>{ for headings.iter().map(|text| cell(text, Some("col"))) }</tr></thead>
+                        <tbody>{ for rows.iter().map(row) }</tbody>
+                    </table>
+                </div>
+            }
+        </>
+    }
+}
