@@ -2,12 +2,13 @@
 
 use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::{DeckEntry, DeckFile, Slide};
+use consensus_engine::learning::internal::{DeckEntry, DeckFile, PlainSlide, Slide};
 use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::PrintedSlide;
+use consensus_presentation::deck::internal::{PrintedSlide, under_title};
 use consensus_presentation::figure::Request;
+use consensus_presentation::headline::Headline;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
@@ -29,12 +30,14 @@ fn plans() -> Vec<(Value, Value)> {
     read("courses/index.json").as_array().unwrap().iter().map(plan).collect()
 }
 
+/// Returns the slides that have a run.
 fn slides(deck: &Value) -> Vec<Slide> {
     let slide = |entry| match entry {
-        DeckEntry::Slide(slide) => slide,
+        DeckEntry::Slide(slide) => Some(slide),
+        DeckEntry::Plain(_) => None,
         DeckEntry::File(name) => panic!("a browser cannot read {name} beside a copy of the plan"),
     };
-    DeckFile::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().map(slide).collect()
+    DeckFile::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().filter_map(slide).collect()
 }
 
 pub fn all_slides() -> Vec<Slide> {
@@ -68,7 +71,7 @@ fn each_plan_has_homework_that_is_shipped_or_its_own() {
 }
 
 #[test]
-fn each_slide_opens_with_its_caption_and_reaches_exactly_its_stops() {
+fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
     for slide in all_slides() {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { panic!("no caption") };
         let caption = &narration.caption;
@@ -83,7 +86,10 @@ fn each_slide_opens_with_its_caption_and_reaches_exactly_its_stops() {
         for stop in &narration.stops {
             assert!(player.next_stop(), "{caption}: no stop at {}", stop.event);
             assert_eq!(player.session().world().events(), stop.event, "{caption}");
-            assert!(player.view().headline.lead.1.contains(&stop.text), "{caption}: {}", stop.text);
+            let own = player.view().headline;
+            let Headline { title, lead, .. } = under_title(caption, &own, &player);
+            assert_eq!((&title, &lead.1), (caption, &stop.text));
+            assert_eq!(lead.0.contains("is violated"), own.title.contains("is violated"), "{caption}");
         }
         assert!(!player.next_stop(), "{caption}");
     }
@@ -127,4 +133,39 @@ fn a_printed_slide_ends_with_its_first_question() {
     assert_eq!(words, ("Given. A. B. C.".to_owned(), None));
     assert!(at_beginning == print("Look", &[]).1 && at_question == print("Look", &["A."]).1);
     assert!(at_beginning != at_question && at_question != at_end);
+}
+
+/// For each kind of homework question, words of the rule that it asks for.
+const RULES: &[(&str, &[&str])] = &[
+    ("paxos-accept", &["unless it has promised a higher ballot"]),
+    ("paxos-value", &["reported value with the highest ballot"]),
+    ("paxos-chosen", &["accepted it in the same ballot"]),
+    ("raft-vote", &["at most once per term", "Election restriction", "at least as up to date"]),
+    ("raft-append", &["previous entry", "conflicts"]),
+    ("raft-commit", &["entry of its own term"]),
+    ("raft-electable", &["Election restriction", "Leader Completeness"]),
+    ("quorum-group", &["crashed ones included"]),
+    ("broadcast-order", &["FIFO order", "Causal order", "Total order"]),
+    ("fifo-deliver", &["holds", "sender"]),
+    ("causal-deliver", &["vector clock"]),
+    ("lamport-deliver", &["timestamp"]),
+    ("network-model", &["Synchronous", "Partially synchronous", "Asynchronous", "Δ", "GST"]),
+    ("floodset-round", &["f + 1 rounds"]),
+    ("flp-valence", &["Bivalent", "Univalent", "highest ballot"]),
+    ("ben-or-step", &["f + 1 proposals", "coin"]),
+    ("pbft-votes", &["⌊(n + f) / 2⌋ + 1", "prepared"]),
+];
+
+#[test]
+fn the_handout_states_each_rule_that_the_homework_asks_for() {
+    for (entry, plan) in plans() {
+        // A slide without a run is printed whole, and withholds no answer.
+        let entries = Part::Deck.items(&plan).into_iter().flat_map(|deck| deck["scenarios"].as_array().unwrap());
+        let stated: String = entries.filter(|slide| PlainSlide::resembles(slide)).map(Value::to_string).collect();
+        for question in plan["practice"][0]["questions"].as_array().unwrap() {
+            let kind = question.as_str().or(question["kind"].as_str()).unwrap();
+            let (_, rule) = RULES.iter().find(|(own, _)| *own == kind).expect(kind);
+            assert!(rule.iter().all(|words| stated.contains(words)), "{}: {kind}", entry["title"]);
+        }
+    }
 }

@@ -77,7 +77,7 @@ const PICTURES = {
     only: "svg",
   },
   plan: { address: () => "?page=plan&plan=total-order", height: 750, arrange: (page) => anchor(page, "Present the slides").waitFor() },
-  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=6", width: 1280, height: 720, arrange: (page) => headline(page, /chosen value/) },
+  slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=9", width: 1280, height: 720, arrange: (page) => headline(page, /chosen value/) },
   "challenge-editor": { address: () => "?page=course", height: 880, arrange: makeChallenge },
   "hand-out": {
     address: () => "?page=course",

@@ -55,7 +55,7 @@ test("in the single file, a lecturer gets from the opening screen to the slides,
 
   await anchor(page, "Print the handout").click();
   await page.locator(".paper").waitFor();
-  assert.deepEqual(await page.locator(".slide:has(svg) h3").allInnerTexts(), slides.map((slide) => slide.caption));
+  assert.deepEqual(await page.locator(".slide:has(svg) h3").allInnerTexts(), slides.filter((slide) => slide.link).map((slide) => slide.caption));
   const [question, answer] = slides[0].stops.map(({ text }) => page.locator(".paper p", { hasText: text }));
   const printed = async () => {
     await page.emulateMedia({ media: "print" });
@@ -84,7 +84,7 @@ test("in the single file, a lecturer gets from the opening screen to the slides,
 });
 
 test("a slide that shows the diagram keeps its caption and its stops", async (t) => {
-  const place = slides.findIndex((slide) => slide.link.endsWith("&screen=history"));
+  const place = slides.findIndex((slide) => slide.link?.endsWith("&screen=history"));
   const { caption, text, stops } = slides[place];
   const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
   t.after(() => page.context().close());
@@ -98,13 +98,37 @@ test("a slide that shows the diagram keeps its caption and its stops", async (t)
   assertQuiet(page);
 });
 
+test("a slide without a run fits the projector, and the clicker and the buttons pass through it", async (t) => {
+  const all = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
+  const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/paxos-and-raft.json&slide=2" });
+  t.after(() => page.context().close());
+  await headline(page, /^Consensus$/);
+  assert.deepEqual(await page.getByRole("term").allInnerTexts(), all[1].definitions.map(({ term }) => term));
+  await button(page, "Next beat").click();
+  await page.getByRole("rowheader", { name: "Majority" }).waitFor();
+  await assertAccessible(page);
+  await page.reload();
+  await headline(page, /^Quorums$/);
+  await press(page, "PageUp", 2);
+  await page.locator(".lead", { hasText: all[0].stops.at(-1).text }).waitFor();
+  await headline(page, new RegExp(`^${all[0].caption}$`));
+  for (const slide of all.slice(1)) {
+    await button(page, "Next slide").click();
+    await page.getByRole("heading", { name: slide.caption, exact: true }).waitFor();
+    if (!slide.link) assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), slide.caption);
+  }
+  await press(page, "PageDown");
+  await says(page.locator(".notice"), /^This was the last slide/);
+  assertQuiet(page);
+});
+
 test("a slide offers to change its run, but not to open another one", async (t) => {
   const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/total-order.json&slide=2" });
   t.after(() => page.context().close());
   await button(page, "Crash the sequencer").waitFor();
   await button(page, "Previous slide").click();
   await press(page, "PageDown");
-  await headline(page, /^n1 broadcasts/);
+  await page.locator(".lead", { hasText: slides[0].stops[0].text }).waitFor();
   assert.equal(await page.getByRole("button", { name: /^See two orders/ }).count(), 0);
   await button(page, "Leave the slides").click();
   await page.getByRole("button", { name: /^See two orders/ }).waitFor();
