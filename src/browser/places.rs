@@ -202,7 +202,7 @@ pub fn features() -> Vec<Feature> {
         tab(Learn, "Summary", Page::Remember.into(), "The core path on one page, or all lessons in full.", "cheat sheet revision print"),
         tab(Explore, "Scenarios", Page::Scenarios(Filter::default()).into(), "Runs that open shortly before the moment that matters.", "examples outages bugs"),
         tab(Explore, "Map", Page::MAP.into(), "Every protocol in every network, side by side.", "overview table"),
-        tab(Explore, "Compare", pane(Pane::Compare(Kind::Protocols)), "The same faults under other protocols or networks.", "comparison cost cheap expensive fast slow performance overhead"),
+        tab(Explore, "Compare", pane(Pane::Compare(Kind::Protocols)), "The same faults under other protocols or networks.", "comparison"),
         tab(Explore, "Check", dialog(Dialog::Check), "Search all runs of a small cluster for a violated guarantee.", "model checker checking verify"),
         tab(Explore, "Histories", Page::Histories.into(), "Check the history of a real system for linearizability.", "Jepsen"),
         tab(Explore, "Logs", Page::Logs.into(), message_log::words::ABOUT, "debug lab audit my own Raft bug Go Java test fails"),

@@ -66,6 +66,28 @@ const titles = (page) => page.locator(".step-list h3").evaluateAll((all) => all.
 const assertFits = async (page) =>
   assert.deepEqual(await page.locator("html, dialog").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.tagName)), []);
 
+test("a lecturer adds a slide without a run, and gives it a definition and a table", async (t) => {
+  const page = await teach(t, 1440);
+  const dialog = page.getByRole("dialog");
+  await page.locator("#make").click();
+  await enter(page, "Add a slide");
+  await enter(page, "Open the slides");
+  await enter(page, "Add a slide without a run");
+  await dialog.getByRole("combobox", { name: "Definitions" }).selectOption("1");
+  await says(dialog, /Slide 2: “Term 1” is empty\./);
+  await dialog.getByLabel("Term 1").fill("Quorum");
+  await dialog.getByLabel("Meaning 1").fill("A majority.");
+  await dialog.getByLabel("Rows of the table").selectOption("2");
+  await dialog.getByLabel("Row 2, column 2").fill(MARKUP);
+  await assertAccessible(page);
+  await press(page, "Escape");
+  const definitions = [{ term: "Quorum", text: "A majority." }];
+  assert.deepEqual((await save(page)).file.scenarios[1], { caption: "Definitions", definitions, table: [["", ""], ["", MARKUP]] });
+  await enter(page, "Show: Slide 2");
+  await page.getByRole("cell", { name: MARKUP }).waitFor();
+  assertQuiet(page);
+});
+
 for (const width of [1440, 390]) {
   test(`a lecturer makes a lesson with two questions and three slides at ${width} px`, async (t) => {
     const page = await teach(t, width);

@@ -103,7 +103,7 @@ fn plain_form(actions: &Actions, key: Key, file: &Value, place: usize, replace: 
             { choice(Extent::Rows) }
             if columns > 0 {
                 { choice(Extent::Columns) }
-                <div class="slide-fields" style={format!("--columns: {columns}")}>{ fields(actions, key, file, cells) }</div>
+                <div class="slide-fields" data-columns={columns.to_string()}>{ fields(actions, key, file, cells) }</div>
             }
         </div>
     }
