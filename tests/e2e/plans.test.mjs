@@ -114,7 +114,7 @@ test("a slide without a run fits the projector, and the clicker and the buttons 
   await headline(page, new RegExp(`^${all[0].caption}$`));
   for (const slide of all.slice(1)) {
     await button(page, "Next slide").click();
-    await page.getByRole("heading", { name: slide.caption, exact: true }).waitFor();
+    await page.locator("h1, #beat b").filter({ hasText: slide.caption }).waitFor();
     if (!slide.link) assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), slide.caption);
   }
   await press(page, "PageDown");
