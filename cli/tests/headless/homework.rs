@@ -73,7 +73,7 @@ fn a_handout_keeps_hints_on_request_and_judges_no_claim() {
     let own = file("claim-handout.json", &text);
     assert_eq!(outcome(&["handout", &own]).1, text);
     assert_eq!(statuses(&marks(&own, "claims.csv", "Ada,impossible\n")), ["inconclusive"]);
-    assert!(bad(&["grade", &own, "--solution"]).contains("handout"));
+    assert!(bad(&["grade", &own, "--solution"]).contains("students’ copy"));
     assert_eq!(good(&["lesson", &own]), format!("{own}: a challenge without mistakes\n"));
 }
 
