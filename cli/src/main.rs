@@ -3,7 +3,7 @@
 //! - [`commands`]: one module for each command, with its arguments.
 //! - [`arguments`], [`numbers`]: read the command line, and explain a mistake in one line.
 //! - [`input`], [`output`], [`progress`]: files and standard streams.
-//! - [`png`]: turns a figure into pixels.
+//! - [`png`], [`pdf`]: turn a figure into pixels, or into a page.
 //! - [`exit`]: errors and exit codes.
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
@@ -14,6 +14,7 @@ mod exit;
 mod input;
 mod numbers;
 mod output;
+mod pdf;
 mod png;
 mod progress;
 

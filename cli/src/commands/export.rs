@@ -3,13 +3,13 @@
 use crate::exit::{Exit, Result};
 use crate::input::Source;
 use crate::numbers::number;
-use crate::{output, png};
+use crate::{output, pdf, png};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, WIDTH_MM};
+use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, internal};
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 
-/// Print a figure of a run: SVG, PNG or a Mermaid sequence diagram
+/// Print a figure of a run, or a slide for each beat: SVG, PNG, PDF or a Mermaid sequence diagram
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
@@ -26,6 +26,12 @@ pub struct Arguments {
     /// Write to this file in place of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
+    /// Fit the figure into a slide of 16:9, with type of at least 1/40 of its height
+    #[arg(long)]
+    slide: bool,
+    /// Make a slide for each beat, up to 100: the pages of one PDF, or numbered files such as FILE-01.svg
+    #[arg(long)]
+    each_beat: bool,
     /// Begin the interval at this time [default: a scenario's point, or the last eight beats]
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
@@ -73,6 +79,7 @@ enum FigureName {
 enum Format {
     Svg,
     Png,
+    Pdf,
     Mermaid,
 }
 
@@ -82,8 +89,9 @@ impl Format {
         match path.extension().unwrap_or_default().to_ascii_lowercase().to_str() {
             Some("svg") => Ok(Format::Svg),
             Some("png") => Ok(Format::Png),
+            Some("pdf") => Ok(Format::Pdf),
             Some("mmd" | "mermaid") => Ok(Format::Mermaid),
-            _ => Err("--output: expected a name that ends in .svg, .png or .mmd, or else --format".into()),
+            _ => Err("--output: expected a name that ends in .svg, .png, .pdf or .mmd, or else --format".into()),
         }
     }
 }
@@ -101,8 +109,12 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         (None, Some(path)) => Format::of(path)?,
         (None, None) => Format::Svg,
     };
-    if format == Format::Png && arguments.output.is_none() && stdout().is_terminal() {
-        return Err("a terminal cannot show a PNG; name a file with --output".into());
+    if matches!(format, Format::Png | Format::Pdf) && arguments.output.is_none() && stdout().is_terminal() {
+        let name = if format == Format::Png { "PNG" } else { "PDF" };
+        return Err(format!("a terminal cannot show a {name}; name a file with --output").into());
+    }
+    if format == Format::Mermaid && (arguments.slide || arguments.each_beat) {
+        return Err("a slide is an SVG, a PNG or a PDF; Mermaid lays out its diagrams itself".into());
     }
     let moment =
         |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
@@ -121,7 +133,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut options = Options::default();
     (options.messages, options.heartbeats) = (arguments.messages, arguments.heartbeats);
     (options.width_mm, options.bare) = (arguments.width_mm, arguments.bare);
-    options.rounds = arguments.axis == Some(Axis::Rounds);
+    (options.rounds, options.slide) = (arguments.axis == Some(Axis::Rounds), arguments.slide);
     let recording = arguments.source.recording()?;
     let left_at = recording.left_at_us;
     let mut session = crate::input::session(recording)?;
@@ -131,18 +143,66 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         name => matches!(name, Some(FigureName::Storyboard)),
     };
     options.otherwise = arguments.otherwise.map(|source| Source { source }.recording()).transpose()?;
-    let figure = Figure::with(&session, shown, &request, &options)?;
-    let bytes = match format {
-        Format::Svg => figure.svg().into_bytes(),
-        Format::Png => png::render(&figure.svg())?,
-        Format::Mermaid => figure.mermaid()?.into_bytes(),
-    };
-    match arguments.output {
-        Some(path) => std::fs::write(&path, bytes).map_err(|error| format!("{}: {error}", path.display()))?,
-        None => output::write(|output| output.write_all(&bytes))?,
-    }
-    if format != Format::Mermaid {
-        figure.advice().iter().for_each(output::notice);
+    let path = arguments.output.as_deref();
+    if arguments.each_beat {
+        let title = request.title.as_ref().unwrap_or(&session.scenario().title);
+        save_slides(&Slides::of(&session, shown, &request, &options)?, title, format, path)?;
+    } else {
+        save_figure(&Figure::with(&session, shown, &request, &options)?, format, path)?;
     }
     Ok(Exit::Success)
+}
+
+fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Result<()> {
+    match format {
+        Format::Svg => save(figure.svg().as_bytes(), path)?,
+        Format::Png => save(&png::render(&figure.svg())?, path)?,
+        Format::Pdf => {
+            let document = internal::document(figure);
+            save_pdf(std::slice::from_ref(document), &document.title, path)?;
+        }
+        Format::Mermaid => return save(figure.mermaid()?.as_bytes(), path),
+    }
+    figure.advice().iter().for_each(output::notice);
+    Ok(())
+}
+
+/// Saves the slides as one PDF, or else as numbered files, whose names it prints.
+fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>) -> Result<()> {
+    if format == Format::Pdf {
+        save_pdf(internal::documents(slides), title, path)?;
+    } else {
+        let path = path.ok_or("--each-beat: expected --output with a name for the numbered files, or --format pdf")?;
+        let svgs = slides.svgs();
+        for (svg, number) in svgs.iter().zip(1..) {
+            let bytes = if format == Format::Png { png::render(svg)? } else { svg.as_bytes().to_vec() };
+            let path = numbered(path, number, svgs.len());
+            save(&bytes, Some(&path))?;
+            output::print(path.display())?;
+        }
+    }
+    slides.advice().iter().for_each(output::notice);
+    Ok(())
+}
+
+/// Returns the name of one of `count` files, such as `run-07.svg`. The names sort in the order of their numbers.
+fn numbered(path: &Path, number: usize, count: usize) -> PathBuf {
+    let mut name = path.file_stem().unwrap_or_default().to_owned();
+    name.push(format!("-{number:0digits$}", digits = count.to_string().len().max(2)));
+    path.with_file_name(name).with_added_extension(path.extension().unwrap_or_default())
+}
+
+fn save_pdf(documents: &[internal::Document], title: &str, path: Option<&Path>) -> Result<()> {
+    let (bytes, advice) = pdf::write(documents, title)?;
+    save(&bytes, path)?;
+    advice.iter().for_each(output::notice);
+    Ok(())
+}
+
+/// Writes to a file, or without one to standard output.
+fn save(bytes: &[u8], path: Option<&Path>) -> Result<()> {
+    match path {
+        Some(path) => Ok(std::fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))?),
+        None => output::write(|output| output.write_all(bytes)),
+    }
 }

@@ -7,7 +7,8 @@
 //!                                        └─ mermaid
 //! ```
 //!
-//! A figure stays a display list until `svg` writes it.
+//! A figure stays a display list until `svg` writes it. With [`Options::slide`], `slide` makes the document of a sheet.
+//! [`Slides`] has such a document for each beat.
 //!
 //! The interval of a diagram is closed under causes. It gets the whole round of each message, the request of each
 //! reply, the quorum behind each result, and the rival behind each refusal, from up to 600 events earlier. Unless the
@@ -26,14 +27,18 @@
 //! | messages in flight in the rows | the 6 newest groups of equal messages | The others are left out. |
 //! | entries, ballots and rounds in a row | by `columns` | The newest ones are shown, and for Paxos also the first ones. |
 //! | a value | 24 characters | Its middle becomes “…”. |
+//! | slides of beats | 100 | The first ones are drawn, and the advice says where to go on. |
 //! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is refused. |
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
 mod best;
 mod closing;
 mod document;
+mod each_beat;
 mod excerpt;
 mod extent;
+#[doc(hidden)]
+pub mod internal;
 mod mermaid;
 mod options;
 mod palette;
@@ -41,12 +46,14 @@ mod pixels;
 mod point;
 mod rows;
 mod sheet;
+mod slide;
 mod spacetime;
 pub(crate) mod storyboard;
 mod svg;
 mod symbol;
 pub mod words;
 
+pub use each_beat::{MOST_SLIDES, Slides};
 pub use options::{Options, WIDTH_MM};
 
 use crate::beats;
@@ -59,8 +66,10 @@ use document::Document;
 use excerpt::{Excerpt, Filter};
 use extent::{Beginning, Extent};
 use sheet::Sheet;
+use slide::Slide;
 use spacetime::rounds::Drawn;
 use std::cell::OnceCell;
+use std::iter::{once, once_with};
 use std::ops::Range;
 use storyboard::Storyboard;
 
@@ -177,6 +186,9 @@ impl<'a> Figure<'a> {
         if options.width_mm.is_some_and(|width| !(WIDTH_MM.0..=WIDTH_MM.1).contains(&width)) {
             return Err(format!("a diagram is {} to {} mm wide", WIDTH_MM.0, WIDTH_MM.1));
         }
+        if options.slide && options.width_mm.is_some() {
+            return Err(words::SLIDE_HAS_NO_WIDTH.to_owned());
+        }
         let kinds = options.kinds(session.scenario().protocol)?;
         if request.kind() == Kind::Rows && request.from.is_some() {
             return Err(words::ROWS_HAVE_NO_STRETCH.to_owned());
@@ -227,25 +239,45 @@ impl<'a> Figure<'a> {
     fn drawn(&self) -> &(Document, Vec<String>) {
         self.drawn.get_or_init(|| {
             let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
-            let (mut sheet, mut advice) = match self.request.kind() {
+            // The ways to draw the figure, each with its advice. Only a slide needs more than the first.
+            let drafts: Box<dyn Iterator<Item = (Sheet, Vec<String>)>> = match self.request.kind() {
                 _ if let Some(board) = &self.storyboard => {
-                    (board.draw(self.options.width_mm.unwrap_or(WIDTH_MM.2)), Vec::new())
+                    Box::new(self.options.widths_mm().map(|width| (board.draw(width), Vec::new())))
                 }
                 Kind::Rows => {
-                    (rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective), self.advice_on_rows())
+                    let usual = rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective);
+                    let lower = once_with(|| rows::steady::drafts(session, self.shown, *columns, *perspective));
+                    Box::new(once(usual).chain(lower.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
                 }
-                Kind::Spacetime => self.spacetime(),
+                Kind::Spacetime => Box::new(self.options.widths_mm().map(|width| self.spacetime(width))),
             };
-            if self.ends_with_script && (self.request.kind() == Kind::Rows || self.point().is_none()) {
-                advice.push(words::ENDS_WITH_SCRIPT.to_owned());
-            }
-            sheet.bare = self.options.bare;
+            let drafts = drafts.map(|(sheet, mut advice)| {
+                if self.ends_with_script && (self.request.kind() == Kind::Rows || self.point().is_none()) {
+                    advice.push(words::ENDS_WITH_SCRIPT.to_owned());
+                }
+                (Sheet { bare: self.options.bare, ..sheet }, advice)
+            });
             let title = match self.opening_elsewhere() {
                 Some(_) => words::moment_of(session.world(), self.shown, self.title()),
                 None => self.title().to_owned(),
             };
-            (sheet.finish(session.world(), &title, self.names_rule), advice)
+            self.finish(drafts, &title).expect("every figure has a draft")
         })
+    }
+
+    /// Returns the document of the first draft, or of the one that suits a slide best, with the advice.
+    fn finish(
+        &self,
+        mut drafts: impl Iterator<Item = (Sheet, Vec<String>)>,
+        title: &str,
+    ) -> Option<(Document, Vec<String>)> {
+        let world = self.session().world();
+        if !self.options.slide {
+            return drafts.next().map(|(sheet, advice)| (sheet.finish(world, title, self.names_rule), advice));
+        }
+        let slides = drafts.map(|(sheet, advice)| (vec![Slide::of(sheet, world, title, self.names_rule)], advice));
+        let (mut documents, advice) = slide::fit(slides);
+        Some((documents.pop()?, advice))
     }
 
     /// Returns the time at which the scenario opens, µs, if the rows show another moment under its title, which may describe
@@ -262,9 +294,9 @@ impl<'a> Figure<'a> {
         if unchosen { Vec::from_iter(self.opening_elsewhere().map(words::opens_at)) } else { Vec::new() }
     }
 
-    /// Returns the space–time diagram, and the advice.
-    fn spacetime(&self) -> (Sheet, Vec<String>) {
-        let (steps, width) = (self.request.steps, self.options.width_mm.unwrap_or(WIDTH_MM.2));
+    /// Returns the space–time diagram for a `width` in mm, and the advice.
+    fn spacetime(&self, width: u64) -> (Sheet, Vec<String>) {
+        let steps = self.request.steps;
         if let Some(drawn) = self.in_rounds(width) {
             return (drawn.sheet, drawn.advice);
         }

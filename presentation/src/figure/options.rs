@@ -1,6 +1,6 @@
-//! The choices for a space–time diagram beyond those of a [`Request`](super::Request).
+//! The choices for a figure beyond those of a [`Request`](super::Request).
 
-use super::words;
+use super::{slide, words};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::scenario::Recording;
 
@@ -29,12 +29,20 @@ pub struct Options {
     pub storyboard: bool,
     /// For a storyboard: a run with the same beginning, whose end becomes the last panel.
     pub otherwise: Option<Recording>,
+    /// Whether the figure fills a slide of 16:9, with type of at least 1/40 of its height. The advice says what was shortened
+    /// for that, or that the type is smaller. Any figure can be a slide.
+    pub slide: bool,
 }
 
 impl Options {
     /// Returns whether they make a choice that only a space–time diagram has.
     pub(super) fn ask_for_spacetime(&self) -> bool {
         self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some() || self.bare || self.rounds
+    }
+
+    /// Returns the widths for which a figure that adapts to its width is drawn, mm, until one of them fits.
+    pub(super) fn widths_mm(&self) -> impl Iterator<Item = u64> + use<> {
+        if self.slide { slide::WIDTHS_MM.to_vec() } else { vec![self.width_mm.unwrap_or(WIDTH_MM.2)] }.into_iter()
     }
 
     /// Returns the indices of the chosen kinds among those of `protocol`. An error is one sentence.

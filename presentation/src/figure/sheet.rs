@@ -1,6 +1,6 @@
 //! What all figures have around their drawing: title, caption, key, notes, and a description for screen readers.
 
-use super::document::Document;
+use super::document::{Document, Size};
 use super::pixels;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
@@ -26,6 +26,15 @@ pub fn width_of(width_mm: u64) -> i32 {
     (width_mm * PER_160_MM / 160) as i32 - 2 * PAGE_MARGIN
 }
 
+/// The numbered sentences with which a drawing ends. A slide sets them in its own way.
+#[derive(Clone)]
+pub struct Numbered {
+    pub sentences: Vec<String>,
+    /// The index of their first shape in the drawing, and the height at which they begin.
+    pub first_shape: usize,
+    pub top: i32,
+}
+
 /// A drawing with its words.
 #[derive(Clone, Default)]
 pub struct Sheet {
@@ -40,6 +49,7 @@ pub struct Sheet {
     pub when: String,
     /// The symbols in the drawing, and what they mean.
     pub key: Vec<(Symbol, String)>,
+    pub numbered: Option<Numbered>,
     /// The paragraphs below the key.
     pub notes: Vec<String>,
     pub broken: Option<BrokenGuarantee>,
@@ -70,23 +80,33 @@ impl Sheet {
         f64::from(self.height) * 160.0 / PER_160_MM as f64
     }
 
+    /// Returns the sentence that names the run and the moment; empty if the sheet is bare.
+    pub fn caption(&self, world: &World) -> String {
+        if self.bare { String::new() } else { format!("{}, {}.", words::run(world.scenario()), self.when) }
+    }
+
+    /// Returns the rule that a broken variant skips; empty unless it `is_named`, or if the sheet is bare.
+    pub fn rule(&self, world: &World, is_named: bool) -> String {
+        let rule = if self.bare || !is_named { None } else { missing_rule(world.scenario()) };
+        rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default()
+    }
+
     /// Returns the whole figure. With `names_rule`, it names the rule that a broken variant skips.
     pub fn finish(self, world: &World, title: &str, names_rule: bool) -> Document {
-        let scenario = world.scenario();
-        let caption = if self.bare { String::new() } else { format!("{}, {}.", words::run(scenario), self.when) };
+        let caption = self.caption(world);
         let (margin, width, [heading, body, bold]) = match self.width_mm {
             Some(_) => (PAGE_MARGIN, self.width, [Font(15, true), SMALL, Font(SMALL.0, true)]),
             None => (MARGIN, self.width.max(NARROWEST), [TITLE, BODY, BOLD]),
         };
-        let mut page = Page { drawing: Drawing::default(), margin, y: margin, width, said: String::new() };
+        let mut page = Page::new(margin, width);
         page.paragraph(title, heading, Ink::Text);
         page.paragraph(&caption, body, Ink::Soft);
-        let rule = if self.bare || !names_rule { None } else { missing_rule(scenario) };
-        page.paragraph(&rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default(), body, Ink::Text);
+        page.paragraph(&self.rule(world, names_rule), body, Ink::Text);
         page.drawing.append_group(self.drawing, pixels::point((margin, page.y + 6)));
         page.said += &self.description;
         page.y += self.height + 12;
-        page.key(&self.key);
+        let has_cells = self.key.iter().any(|(symbol, _)| matches!(symbol, Symbol::Cell(_)));
+        page.key(&self.key, BODY, (if has_cells { 38 } else { 24 }, HALF_CELL));
         if let Some(broken) = &self.broken {
             let (name, why) = words::broken(broken, self.has_too_many_liars);
             page.paragraph(&name, bold, Ink::Alarm);
@@ -99,24 +119,37 @@ impl Sheet {
         let mut drawing = Drawing::default();
         pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
         drawing.append(page.drawing);
-        let title = [title, &caption].into_iter().find(|text| !text.is_empty()).unwrap_or(words::BARE_TITLE).to_owned();
-        let description = page.said.trim_end().to_owned();
-        Document { drawing, width, height, width_mm: self.width_mm, title, description }
+        let (size, description) = (self.width_mm.map_or(Size::Pixels, Size::Paper), page.said.trim_end().to_owned());
+        Document { drawing, width, height, size, title: name(title, &caption), description }
     }
 }
 
+/// Returns the name of a figure for screen readers.
+pub fn name(title: &str, caption: &str) -> String {
+    [title, caption].into_iter().find(|text| !text.is_empty()).unwrap_or(words::BARE_TITLE).to_owned()
+}
+
+/// Returns a paragraph as a part of a description.
+pub fn said(text: &str) -> String {
+    [text, if text.ends_with(['.', '?', '!']) { " " } else { ". " }].concat()
+}
+
 /// The document, filled from top to bottom.
-struct Page {
-    drawing: Drawing,
+pub struct Page {
+    pub drawing: Drawing,
     margin: i32,
-    y: i32,
+    pub y: i32,
     width: i32,
     /// All paragraphs so far.
     said: String,
 }
 
 impl Page {
-    fn paragraph(&mut self, text: &str, font: Font, ink: Ink) {
+    pub fn new(margin: i32, width: i32) -> Page {
+        Page { drawing: Drawing::default(), margin, y: margin, width, said: String::new() }
+    }
+
+    pub fn paragraph(&mut self, text: &str, font: Font, ink: Ink) {
         if text.is_empty() {
             return;
         }
@@ -125,21 +158,27 @@ impl Page {
             self.y += font.0 + 4;
         }
         self.y += 4;
-        self.said += text;
-        self.said += if text.ends_with(['.', '?', '!']) { " " } else { ". " };
+        self.said += &said(text);
     }
 
-    fn key(&mut self, key: &[(Symbol, String)]) {
-        let row = if key.iter().any(|(symbol, _)| matches!(symbol, Symbol::Cell(_))) { 38 } else { 24 };
-        let mut x = 0;
+    /// Writes the key in rows of the height `row`. Its cells reach `half_cell` up and down.
+    pub fn key(&mut self, key: &[(Symbol, String)], font: Font, (row, half_cell): (i32, i32)) {
+        // The space between a symbol and its meaning, and before the next symbol.
+        let (mut x, (within, between)) = (0, if font == SMALL { (5, 14) } else { (10, 18) });
         for (symbol, meaning) in key {
-            let (own, width) = (symbol.width(), symbol.width() + 10 + BODY.width(meaning));
+            let (own, width) = (symbol.width(), symbol.width() + within + font.width(meaning));
             if x > 0 && x + width > self.width {
                 (x, self.y) = (0, self.y + row);
             }
-            symbol.draw(&mut self.drawing, (self.margin + x, self.y + row / 2), own, HALF_CELL);
-            pixels::text(&mut self.drawing, (self.margin + x + own + 10, self.y + row / 2), meaning, BODY, Ink::Soft);
-            x += width + 18;
+            symbol.draw(&mut self.drawing, (self.margin + x, self.y + row / 2), own, half_cell);
+            pixels::text(
+                &mut self.drawing,
+                (self.margin + x + own + within, self.y + row / 2),
+                meaning,
+                font,
+                Ink::Soft,
+            );
+            x += width + between;
         }
         if x > 0 {
             self.y += row + 6;

@@ -1,6 +1,6 @@
 //! Writes a figure as SVG. It uses only shapes, text and presentation attributes, which every converter understands.
 
-use super::document::Document;
+use super::document::{Document, Size};
 use super::palette::{self, FAINT, SHADE};
 use crate::drawing::{Align, Form, Ink, Path, Segment, Shape, Stroke, Style, Text};
 use crate::geometry::Point;
@@ -11,9 +11,13 @@ const FONTS: &str = "Helvetica, Arial, Liberation Sans, DejaVu Sans, sans-serif"
 /// Returns the SVG document of a figure.
 pub fn write(document: &Document) -> String {
     let Document { width, height, .. } = *document;
-    let size = match document.width_mm {
-        Some(mm) => format!(r#"width="{mm}mm" height="{:.2}mm""#, mm as f64 * f64::from(height) / f64::from(width)),
-        None => format!(r#"width="{width}" height="{height}""#),
+    let size = match document.size {
+        Size::Paper(mm) => {
+            format!(r#"width="{mm}mm" height="{:.2}mm""#, mm as f64 * f64::from(height) / f64::from(width))
+        }
+        Size::Pixels => format!(r#"width="{width}" height="{height}""#),
+        // A PNG has three times this size, which is that of a projector.
+        Size::Slide => r#"width="640" height="360""#.to_owned(),
     };
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" {size} viewBox=\"0 0 {width} {height}\" role=\"img\" \

@@ -90,12 +90,17 @@ pub enum Symbol {
     Empty,
     Cell(Cell),
     Words(String),
+    /// Words in two small lines, where width is scarce.
+    Lines([String; 2]),
     /// A check mark before words.
     Yes(String),
     No,
     /// A tossed coin with its result.
     Coin(String),
     Arrow,
+    /// A horizontal line, and a vertical one.
+    Line(Stroke),
+    Bar(Stroke),
     /// The sign of a message.
     Sign(Glyph),
 }
@@ -107,9 +112,11 @@ impl Symbol {
             Symbol::Empty => 0,
             Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + 12).max(2 * HALF_CELL),
             Symbol::Words(words) => BODY.width(words),
+            Symbol::Lines([first, second]) => SMALL.width(first).max(SMALL.width(second)),
             Symbol::Yes(words) => 18 + BODY.width(words),
             Symbol::Coin(_) | Symbol::Sign(_) => 22,
-            Symbol::Arrow => 28,
+            Symbol::Arrow | Symbol::Line(_) => 28,
+            Symbol::Bar(_) => 4,
             Symbol::No => 14,
         }
     }
@@ -121,6 +128,10 @@ impl Symbol {
             Symbol::Empty => {}
             Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half),
             Symbol::Words(words) => pixels::text(drawing, (x, y), words, BODY, Ink::Soft),
+            Symbol::Lines([first, second]) => {
+                pixels::text(drawing, (x, y - 7), first, SMALL, Ink::Soft);
+                pixels::text(drawing, (x, y + 6), second, SMALL, Ink::Soft);
+            }
             Symbol::Yes(words) => {
                 pixels::path(drawing, (x, y), TICK, Stroke::solid(Ink::Text, 2.0));
                 pixels::text(drawing, (x + 18, y), words, BODY, Ink::Soft);
@@ -134,6 +145,8 @@ impl Symbol {
                 pixels::line(drawing, (x, y), (x + width, y), Stroke::solid(Ink::Text, 1.2));
                 pixels::head(drawing, (x, y), (x + width, y), Ink::Text);
             }
+            Symbol::Line(stroke) => pixels::line(drawing, (x, y), (x + width, y), *stroke),
+            Symbol::Bar(stroke) => pixels::line(drawing, (middle.0, y - half), (middle.0, y + half), *stroke),
             Symbol::Sign(glyph) => draw_glyph(drawing, *glyph, middle),
         }
     }

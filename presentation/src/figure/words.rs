@@ -1,5 +1,9 @@
 //! The words in figures, and those of the dialog that makes them.
 
+mod slides;
+
+pub use slides::*;
+
 use crate::details::words::guarantee;
 pub(super) use crate::english::NO_OP;
 use crate::english::{count, joined, seconds, thousands, upper};

@@ -12,8 +12,8 @@ use crate::text::{BODY, SMALL};
 
 /// The height of a line of words.
 const LINE: i32 = 20;
-const COMMIT_LINE: Stroke = Stroke::solid(Ink::Text, 2.5);
-const WALL: Stroke = Stroke { ink: Ink::Alarm, width: 3.0, dashes: &[10.0, 5.0] };
+pub const COMMIT_LINE: Stroke = Stroke::solid(Ink::Text, 2.5);
+pub const WALL: Stroke = Stroke { ink: Ink::Alarm, width: 3.0, dashes: &[10.0, 5.0] };
 
 fn commit_lines<'a>(board: &'a Board, table: &Table) -> &'a [CommitLine] {
     if table.has_commit_lines { &board.commit_lines } else { &[] }

@@ -6,6 +6,7 @@ mod bands;
 mod flights;
 mod logs;
 mod pictures;
+pub mod steady;
 mod table;
 
 use super::pixels::{self, At};
@@ -44,8 +45,42 @@ const FONT_OF_MANY: f64 = 16.0;
 const ROW: f64 = 42.0;
 const LINKED_ROW: f64 = 58.0;
 
-/// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
-pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+/// What the rows show, before it is laid out.
+struct Rows {
+    cluster: Cluster,
+    logs: Logs,
+    picture: Picture,
+    faces: Option<Faces>,
+    table: Table,
+    work: Option<OpenWork>,
+}
+
+impl Rows {
+    /// Returns the nodes in the order of the table, in which the second faces come last.
+    fn nodes(&self) -> Vec<&Node> {
+        let second = self.faces.iter().flat_map(|faces| &faces.second);
+        self.cluster.nodes.iter().chain(second.map(|face| &face.node)).collect()
+    }
+
+    /// Returns the [`part`] of the node at this index of the table, if some node lies.
+    fn part(&self, index: usize) -> Option<String> {
+        Some(part(self.faces.as_ref()?, self.nodes()[index].id, usize::from(index >= self.cluster.nodes.len())))
+    }
+
+    /// Returns the word for an epoch beside a node. The pictures number the epochs themselves.
+    fn epoch_word(&self) -> &'static str {
+        if self.picture == Picture::Lists { self.cluster.epoch_word } else { "" }
+    }
+
+    /// Returns the [`role`] of each node.
+    fn roles(&self, many: bool) -> Vec<[String; 2]> {
+        let role = |(index, node)| role(&self.cluster, node, self.part(index), self.epoch_word(), many);
+        self.nodes().into_iter().enumerate().map(role).collect()
+    }
+}
+
+/// Reads the rows at the cursor. The sheet has their key and their notes, but no drawing yet.
+fn read(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> (Sheet, Rows) {
     let world = session.world();
     let protocol = world.scenario().protocol;
     let viewer = viewer.filter(|viewer| viewer.0 < world.scenario().nodes);
@@ -91,38 +126,68 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         work.nodes.extend(of_faces.into_iter().map(Option::unwrap_or_default));
         pictures::work(&mut table, &mut sheet, &work);
     }
-    // The pictures number the epochs themselves.
-    let lists = picture == Picture::Lists;
-    let epoch_word = if lists { cluster.epoch_word } else { "" };
-    let flights = if viewer.is_none() { flights::of(world) } else { Vec::new() };
+    (sheet, Rows { cluster, logs, picture, faces, table, work })
+}
+
+/// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
+pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+    let (world, protocol) = (session.world(), session.scenario().protocol);
+    let (mut sheet, mut rows) = read(session, shown, columns, viewer);
+    let Rows { cluster, logs, picture, faces, table, .. } = &rows;
+    let flights = if cluster.perspective.is_none() { flights::of(world) } else { Vec::new() };
     let scene = Scene::paused(session, shown.max(world.now()));
     let traffic = if flights.is_empty() { Traffic::default() } else { Traffic::of(&scene, Telling::default()) };
-    let mut content = Content::new(&cluster, &logs, &picture, protocol.problem, traffic.inboxes());
+    let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
     content.faces = faces.as_ref();
     let Layout { board, flow, .. } = lay_out(&content, &traffic, if table.links.is_empty() { ROW } else { LINKED_ROW });
-    let radius = NODE.min(board.sizes.node as i32 / 2 - 1);
     // Without messages, their space is cut off.
-    let cut = if flights.is_empty() { board.rows[0].disc.middle().x as i32 - radius - 2 } else { 0 };
-    let nodes: Vec<&Node> = cluster.nodes.iter().chain(second.iter().map(|face| &face.node)).collect();
-    let part = |index: usize| Some(part(faces.as_ref()?, nodes[index].id, usize::from(index >= cluster.nodes.len())));
-    let role = |index: usize| role(&cluster, nodes[index], part(index), epoch_word, board.sizes.many);
-    let roles: Vec<_> = (0..nodes.len()).map(role).collect();
+    let cut = if flights.is_empty() { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 } else { 0 };
+    let roles = rows.roles(board.sizes.many);
     let role_x = board.rows[0].role_area.x as i32 - cut;
     let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
-    sheet.width = table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board)) + 16) + 6;
+    sheet.width = rows.table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board)) + 16) + 6;
+    let Rows { cluster, logs, table, work, .. } = &rows;
     table.headings(&mut sheet.drawing, board.rows[0].area.y as i32);
-    let rise = bands::rise(&board, &table);
-    bands::draw(&mut sheet, &board, &table, &logs, rise);
+    let rise = bands::rise(&board, table);
+    bands::draw(&mut sheet, &board, table, logs, rise);
     for side in &cluster.sides {
-        if let Some((title, text)) = SideNote::of(&cluster, side, protocol.problem).map(SideNote::words) {
+        if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(SideNote::words) {
             let (nodes, colon) = (crate::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
             sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
         }
     }
     let half_cell = HALF_CELL.min(board.sizes.row as i32 / 2 - if table.links.is_empty() { 4 } else { 6 });
     for link in &table.links {
-        draw_link(&mut sheet.drawing, link, &table, &board, half_cell);
+        draw_link(&mut sheet.drawing, link, table, &board, half_cell);
     }
+    draw_nodes(&mut sheet, &rows, &roles, &board, cut, role_x, half_cell);
+    if !flights.is_empty() {
+        flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
+        flights::list(&mut sheet, &flights);
+    }
+    let drawn = std::mem::take(&mut sheet.drawing);
+    sheet.drawing.append_group(drawn, pixels::point((0, rise)));
+    sheet.height = board.height as i32 + rise;
+    sheet
+}
+
+fn radius(board: &Board) -> i32 {
+    NODE.min(board.sizes.node as i32 / 2 - 1)
+}
+
+/// Draws and describes each node with its role and its symbols. The nodes stand further left by `cut`.
+fn draw_nodes(
+    sheet: &mut Sheet,
+    all: &Rows,
+    roles: &[[String; 2]],
+    board: &Board,
+    cut: i32,
+    role_x: i32,
+    half_cell: i32,
+) {
+    let (cluster, table, nodes, epoch_word) = (&all.cluster, &all.table, all.nodes(), all.epoch_word());
+    let second = all.faces.as_ref().map_or(&[][..], |faces| &faces.second);
+    let (radius, lists) = (radius(board), all.picture == Picture::Lists);
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
@@ -151,7 +216,7 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists)), part(index));
+        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists)), all.part(index));
         let name = stage::node(node, epoch_word) + &part.map(|part| format!(", {part}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
@@ -159,14 +224,6 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
             sheet.notes.push(format!("{} {}.", node.id, stage::reaches(reached)));
         }
     }
-    if !flights.is_empty() {
-        flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
-        flights::list(&mut sheet, &flights);
-    }
-    let drawn = std::mem::take(&mut sheet.drawing);
-    sheet.drawing.append_group(drawn, pixels::point((0, rise)));
-    sheet.height = board.height as i32 + rise;
-    sheet
 }
 
 /// Lays out a stage whose rows are `row` high, as far as they can be.
@@ -245,6 +302,7 @@ fn spoken(symbol: &Symbol, entry: bool) -> String {
         Symbol::Cell(cell) if entry => format!("{} ({})", cell.text, stage::meaning(cell.look)),
         Symbol::Cell(cell) => cell.text.clone(),
         Symbol::Words(words) | Symbol::Yes(words) => words.clone(),
+        Symbol::Lines(lines) => lines.join(" "),
         Symbol::No => paxos::words::TOO_LATE.to_owned(),
         Symbol::Coin(result) => format!("{}: {result}", ben_or::words::COIN),
         _ => String::new(),

@@ -40,6 +40,8 @@ pub struct Table {
     pub links: Vec<Link>,
     /// Whether the commit lines of the stage stand between its columns.
     pub has_commit_lines: bool,
+    /// The lines of the headings that keep their space while they are empty.
+    pub reserved_lines: Vec<usize>,
     next_group: Option<[String; 2]>,
 }
 
@@ -76,12 +78,14 @@ impl Table {
     }
 
     /// Returns which lines the headings have: the titles of the groups, their subtitles, and the labels of the columns.
-    fn heading_lines(&self) -> impl Iterator<Item = usize> {
+    pub fn heading_lines(&self) -> impl Iterator<Item = usize> {
         let has = |line: usize, column: &Column| match line {
             2 => !column.label.is_empty(),
             _ => column.group.as_ref().is_some_and(|group| !group[line].is_empty()),
         };
-        (0..3).filter(move |line| self.columns.iter().any(|column| has(*line, column)))
+        (0..3).filter(move |line| {
+            self.reserved_lines.contains(line) || self.columns.iter().any(|column| has(*line, column))
+        })
     }
 
     pub fn heading_height(&self) -> i32 {

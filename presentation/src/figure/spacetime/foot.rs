@@ -3,7 +3,7 @@
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
 use crate::english::upper;
 use crate::figure::excerpt::Excerpt;
-use crate::figure::sheet::Sheet;
+use crate::figure::sheet::{Numbered, Sheet};
 use crate::geometry::point;
 use crate::spacetime::content::MarkKind;
 use crate::spacetime::markers::{self, Marker};
@@ -22,6 +22,8 @@ pub fn write(sheet: &mut Sheet, world: &World, excerpt: &Excerpt, used: &BTreeSe
     let (mut below, height) = markers::legend(used, world.scenario().protocol, point(0.0, y), whole, SMALL);
     y += height + 6.0;
     let sentences = &excerpt.sentences;
+    let first_shape = sheet.drawing.shapes.len() + below.shapes.len();
+    sheet.numbered = Some(Numbered { sentences: sentences.clone(), first_shape, top: y as i32 });
     let columns = if excerpt.brief { (whole / COLUMN).max(1.0) as usize } else { 1 };
     let (top, width, rows) = (y, whole / columns as f64, sentences.len().div_ceil(columns));
     let mut bottom = y;

@@ -1,0 +1,138 @@
+//! Paints the display list of a figure on a page.
+
+use super::font::Font;
+use consensus_presentation::figure::internal::{self as figure, Document, FAINT, SHADE, printable};
+use consensus_presentation::geometry::{Point, Rect};
+use consensus_presentation::internal::drawing::{Align, Form, Ink, Path, Segment, Shape, Style, Text};
+use pdf_writer::{Content, Name, Str};
+
+/// The names of the regular and the bold font among the resources of a page.
+pub const FONTS: [Name<'_>; 2] = [Name(b"Regular"), Name(b"Bold")];
+/// The graphics states of a faint shape and of a shade, with their opacities.
+pub const OPACITIES: [(Name<'_>, f32); 2] = [(Name(b"Faint"), FAINT as f32), (Name(b"Shade"), SHADE as f32)];
+
+/// The distance from the end of a quarter circle to its control point, as a part of the radius.
+const CONTROL: f32 = 0.552_284_8;
+
+/// Returns the content stream of a page. `scale` is the size of a pixel, pt.
+pub fn content(document: &Document, scale: f32, fonts: &mut [Font; 2]) -> Vec<u8> {
+    let mut painter = Painter { content: Content::new(), fonts };
+    // In a figure, `y` grows downwards. Corners are cut off as in SVG.
+    painter.content.transform([scale, 0.0, 0.0, -scale, 0.0, scale * document.height as f32]).set_miter_limit(4.0);
+    document.drawing.shapes.iter().for_each(|shape| painter.shape(shape));
+    painter.content.finish().into_vec()
+}
+
+struct Painter<'a> {
+    content: Content,
+    fonts: &'a mut [Font; 2],
+}
+
+impl Painter<'_> {
+    fn shape(&mut self, Shape { form, style, whole_pixels }: &Shape) {
+        self.content.save_state();
+        self.set(style);
+        match form {
+            Form::Line(from, to) => self.path(&Path::through(*from, [*to])),
+            Form::Polygon(corners) => self.polygon(corners),
+            Form::Path(path) => self.path(path),
+            Form::Circle(middle, radius) => self.rounded(Rect::around(*middle, 2.0 * radius, 2.0 * radius), *radius),
+            Form::Box(area, radius) => self.rounded(*area, *radius),
+            Form::Text(text) => self.text(text, *whole_pixels),
+            Form::Group(origin, shapes) => {
+                self.content.transform([1.0, 0.0, 0.0, 1.0, origin.x as f32, origin.y as f32]);
+                shapes.iter().for_each(|shape| self.shape(shape));
+            }
+        }
+        match (form, style.fill, style.stroke) {
+            (Form::Text(_) | Form::Group(..), ..) => &mut self.content,
+            (_, Some(_), Some(_)) => self.content.fill_nonzero_and_stroke(),
+            (_, Some(_), None) => self.content.fill_nonzero(),
+            (_, None, Some(_)) => self.content.stroke(),
+            (_, None, None) => self.content.end_path(),
+        }
+        .restore_state();
+    }
+
+    fn set(&mut self, style: &Style) {
+        let [(faint, _), (shade, _)] = OPACITIES;
+        if style.faint {
+            self.content.set_parameters(faint);
+        } else if style.fill == Some(Ink::Shade) && style.stroke.is_none() {
+            self.content.set_parameters(shade);
+        }
+        if let Some([red, green, blue]) = figure::fill(style).map(rgb) {
+            self.content.set_fill_rgb(red, green, blue);
+        }
+        if let Some(stroke) = style.stroke {
+            let [red, green, blue] = rgb(figure::colour(stroke.ink));
+            self.content.set_stroke_rgb(red, green, blue).set_line_width(stroke.width as f32);
+            self.content.set_dash_pattern(stroke.dashes.iter().map(|length| *length as f32), 0.0);
+        }
+    }
+
+    fn polygon(&mut self, corners: &[Point]) {
+        if let [first, others @ ..] = corners {
+            self.path(&Path::through(*first, others.iter().copied()));
+            self.content.close_path();
+        }
+    }
+
+    fn path(&mut self, path: &Path) {
+        let (mut start, mut at) = (path.start, path.start);
+        self.content.move_to(at.x as f32, at.y as f32);
+        for segment in &path.segments {
+            at = match *segment {
+                Segment::LineTo(point) => point,
+                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: at.x + x, y: at.y + y },
+                Segment::HorizontalTo(x) => Point { x, ..at },
+                Segment::VerticalTo(y) => Point { y, ..at },
+                Segment::VerticalBy(y) => Point { y: at.y + y, ..at },
+                Segment::Close => start,
+            };
+            match segment {
+                Segment::MoveBy(..) => {
+                    start = at;
+                    self.content.move_to(at.x as f32, at.y as f32)
+                }
+                Segment::Close => self.content.close_path(),
+                _ => self.content.line_to(at.x as f32, at.y as f32),
+            };
+        }
+    }
+
+    /// Outlines a rectangle with round corners.
+    fn rounded(&mut self, area: Rect, radius: f64) {
+        let [left, top, right, bottom] = [area.x, area.y, area.right(), area.bottom()].map(|edge| edge as f32);
+        let radius = radius.min(area.width / 2.0).min(area.height / 2.0) as f32;
+        let near = radius * (1.0 - CONTROL);
+        (self.content.move_to(left + radius, top))
+            .line_to(right - radius, top)
+            .cubic_to(right - near, top, right, top + near, right, top + radius)
+            .line_to(right, bottom - radius)
+            .cubic_to(right, bottom - near, right - near, bottom, right - radius, bottom)
+            .line_to(left + radius, bottom)
+            .cubic_to(left + near, bottom, left, bottom - near, left, bottom - radius)
+            .line_to(left, top + radius)
+            .cubic_to(left, top + near, left + near, top, left + radius, top)
+            .close_path();
+    }
+
+    fn text(&mut self, text: &Text, whole_pixels: bool) {
+        let (weight, size) = (usize::from(text.bold), text.size as f32);
+        let (codes, width) = self.fonts[weight].encode(text.words.chars().map(printable));
+        let before = match text.align {
+            Align::Left => 0.0,
+            Align::Middle => size * width / 2.0,
+            Align::Right => size * width,
+        };
+        let (x, y) = (text.anchor().x as f32 - before, figure::baseline(text, whole_pixels) as f32);
+        self.content.begin_text().set_font(FONTS[weight], size).set_text_matrix([1.0, 0.0, 0.0, -1.0, x, y]);
+        self.content.show(Str(&codes)).end_text();
+    }
+}
+
+/// Returns the parts of a colour that is written as `#rrggbb`, from 0 to 1.
+fn rgb(colour: &str) -> [f32; 3] {
+    [1, 3, 5].map(|at| f32::from(u8::from_str_radix(&colour[at..at + 2], 16).unwrap_or(0)) / 255.0)
+}

@@ -1,0 +1,86 @@
+//! The words on slides, the advice about them, and the dialog's words for them.
+
+use crate::english::{joined, nodes, upper};
+use consensus_engine::protocol::{NodeId, NodeSet};
+
+pub const EACH_BEAT: &str = "Every beat as a slide";
+pub const AS_SLIDE: &str = "Fit a slide (16:9)";
+pub const SAVE_SLIDES: &str = "Save slides";
+pub const SAVING_SLIDES: &str = "Saving the slides…";
+
+/// Names the slide in the preview, as in "Slide 3 of 12".
+pub fn slide_of(number: usize, count: usize) -> String {
+    format!("Slide {number} of {count}")
+}
+
+pub(crate) const SLIDE_HAS_NO_WIDTH: &str = "a slide has its own width; choose a slide or a width";
+pub(crate) const BEATS_SHOW_ROWS: &str =
+    "the slides of the beats show the rows, so they have no axis, width, choice of messages or bare form";
+pub(crate) const NODE_HAS_NO_BEATS: &str = "the view of one node has no beats";
+pub(crate) const NO_BEATS: &str = "the interval has no beat; choose a longer one";
+pub(crate) const SHORTENED: &str = "Each number has only its first sentence, because the slide has no room for more.";
+pub(crate) const SCROLLS: &str = "The run has more columns than fit on a slide, so later ones take the places of earlier ones. To avoid that, choose a shorter interval.";
+pub(crate) const BETWEEN_SIDES: &str = "No message passes between the sides.";
+pub(crate) const COMMIT_LINE: &str = "committed up to here";
+
+pub(crate) fn page(number: usize, count: usize) -> String {
+    format!("{number} / {count}")
+}
+
+/// Returns the caption of a slide whose heading is a beat, after the `title` of the run.
+pub(crate) fn under_title(title: &str, caption: &str) -> String {
+    if title.is_empty() { caption.to_owned() } else { format!("{} · {caption}", title.trim_end_matches('.')) }
+}
+
+/// Names the side of a partition with this index.
+pub(crate) fn side(index: usize) -> String {
+    format!("side {}", char::from(b'A' + index as u8))
+}
+
+/// Returns the note of a side, which is named by its `letter` or else by its nodes.
+pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, title: &str, text: &str) -> String {
+    let name = letter.map_or_else(|| nodes(members), |index| upper(&side(index)));
+    format!("{name}: {}, {text}.", title.to_lowercase())
+}
+
+/// Says that only some messages of a beat are drawn. They go to these `receivers`.
+pub(crate) fn only_to(receivers: NodeSet) -> String {
+    match receivers.len() {
+        0 => "The messages are not drawn.".to_owned(),
+        1 => format!("Only the messages to {} are drawn.", nodes(receivers)),
+        _ => "Only some of the messages are drawn.".to_owned(),
+    }
+}
+
+/// Counts the messages that are held back or late, given their `receivers`.
+pub(crate) fn undelivered(receivers: impl Iterator<Item = NodeId>) -> Option<String> {
+    let mut receivers = Vec::from_iter(receivers);
+    receivers.sort();
+    let counts = Vec::from_iter(receivers.chunk_by(|a, b| a == b).map(|same| format!("{} to {}", same.len(), same[0])));
+    (!counts.is_empty()).then(|| format!("Delayed messages, not drawn: {}.", joined(&counts)))
+}
+
+/// Says that a slide is `ratio` times as high as its smallest type, and that it should be at most `legible` times.
+pub(crate) fn small_type(ratio: i32, legible: i32, has_interval: bool) -> String {
+    let remedy = match has_interval {
+        true => "Choose a shorter interval, or a slide for each beat.",
+        false => "Use fewer nodes or columns, or shorter values.",
+    };
+    format!("The smallest type is 1/{ratio} of the slide’s height, and a lecture hall needs 1/{legible}. {remedy}")
+}
+
+pub(crate) fn without_notes(notes: &[String]) -> String {
+    format!("The slide has no room for these notes: {}", notes.join(" "))
+}
+
+pub(crate) fn with_fewer_notes(slides: impl Iterator<Item = usize>) -> String {
+    let numbers: Vec<String> = slides.map(|number| number.to_string()).collect();
+    let slides = if numbers.len() == 1 { "slide" } else { "slides" };
+    format!("Some notes are left out on {slides} {}, for lack of room.", joined(&numbers))
+}
+
+pub(crate) fn more_beats(most: usize, event: u32) -> String {
+    format!(
+        "Only the first {most} beats have a slide. For the next ones, begin at event {event} (on the command line, --from-event {event})."
+    )
+}
