@@ -214,7 +214,7 @@ pub fn features() -> Vec<Feature> {
         other(Teach, "Lab plan", Page::Plan("lab".to_owned()).into(), "A ready lab, with slides, a handout and programming exercises.", "practical tutorial session"),
         other(Teach, "Homework", Page::Material.into(), "Make a challenge or a practice set, and hand it out.", "set assignment SCORM Moodle own editor"),
         other(Teach, "Slides", Destination::Deck("decks/consensus.json".to_owned(), 0).into(), "A deck of runs for a projector and a clicker.", "presentation"),
-        other(Teach, "Figures", dialog(Dialog::Figure), "Save a run as SVG, PNG or Mermaid, for notes or slides.", "export print image diagram"),
+        other(Teach, "Figures", dialog(Dialog::Figure), "Save a run as SVG, PNG or Mermaid, or every beat as a slide.", "export print image diagram storyboard Beamer PowerPoint"),
         other(Teach, "Embedding", dialog(Dialog::Share), "Put a live run into course notes or slides with two lines of HTML.", "embed iframe element"),
     ]
 }

@@ -104,6 +104,7 @@ test("an archive of headless has a notice for each crate that the release links"
   assert(linked.some((name) => name.startsWith("resvg ")));
   assert.deepEqual(withoutNotice(notices, [...linked, "Rust standard library"]), []);
   assert.match(notice(notices, "libmimalloc-sys"), /Microsoft/, "the C library inside the crate");
+  assert.match(notice(notices, "dejavu"), /Bitstream/, "the fonts inside the crate");
 });
 
 async function assertShowsNotices(page) {

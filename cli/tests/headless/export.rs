@@ -30,7 +30,7 @@ fn choices_that_do_not_fit_are_refused() {
 
 #[test]
 fn a_png_has_three_times_the_size_and_the_text() {
-    assert!(bad(&["export", "fifo-two-orders", "--output", "figure.pdf"]).contains(".svg, .png or .mmd"));
+    assert!(bad(&["export", "fifo-two-orders", "--output", "figure.eps"]).contains(".svg, .png, .pdf or .mmd"));
     let alone = program(&["export", "fifo-two-orders", "--format", "png"]).env("PATH", "").output().unwrap();
     assert_eq!(alone.status.success(), cfg!(feature = "png"));
     assert_eq!(text(&alone.stderr).starts_with("a PNG needs the program rsvg-convert"), !cfg!(feature = "png"));
@@ -77,4 +77,45 @@ fn a_figure_ends_with_a_manual_script_unless_the_retries_are_asked_for() {
     }
     assert!(good(&["export", &path, "--at-ms", "5000"]).contains("at 5.000 s"));
     assert!(outcome(&["export", &path, "--from-ms", "5000"]).1.contains("from 5.000 s"));
+}
+
+/// Returns the size of each page of a PDF, as it is written there.
+fn pages(pdf: &[u8]) -> Vec<String> {
+    let text = String::from_utf8_lossy(pdf);
+    assert!(text.starts_with("%PDF-"));
+    text.split("/MediaBox [0 0 ").skip(1).map(|rest| rest.split(']').next().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn each_beat_is_a_page_or_a_numbered_file() {
+    let svg = file("beat.svg", "");
+    let names = good(&["export", "paxos-two-phases", "--each-beat", "--output", &svg]);
+    let names: Vec<&str> = names.lines().collect();
+    assert!(names.len() > 4 && names[0].ends_with("beat-01.svg"), "{names:?}");
+    assert!(std::fs::read_to_string(names[0]).unwrap().contains(&format!(">1 / {}<", names.len())));
+    let pdf = program(&["export", "paxos-two-phases", "--each-beat", "--format", "pdf"]).env("PATH", "").output();
+    let sizes = pages(&pdf.unwrap().stdout);
+    assert_eq!(sizes.len(), names.len());
+    // 160 mm by 90 mm.
+    assert!(sizes.iter().all(|size| size.starts_with("453.5") && size.contains(" 255.1")), "{sizes:?}");
+}
+
+#[test]
+fn a_pdf_has_the_width_of_its_figure_and_names_the_characters_that_it_cannot_show() {
+    let path = file("figure.pdf", "");
+    let export =
+        |title: &str| outcome(&["export", "paxos-two-phases", "--width-mm=127", "--title", title, "--output", &path]);
+    assert_eq!(export("Übung: Ω → Ж"), (0, String::new(), String::new()));
+    assert!(matches!(&pages(&std::fs::read(&path).unwrap())[..], [size] if size.starts_with("360")));
+    assert!(export("Paxos 共识").2.starts_with("The PDF cannot show these characters properly: 共 识."));
+}
+
+#[test]
+fn choices_that_do_not_fit_a_slide_are_refused() {
+    let refused = |options: &[&str]| bad(&[&["export", "paxos-own-value"], options].concat());
+    assert!(refused(&["--each-beat"]).contains("expected --output"));
+    assert!(refused(&["--each-beat", "--format=pdf", "--bare"]).starts_with("the slides of the beats show the rows"));
+    assert!(refused(&["--each-beat", "--format=pdf", "--to-event=1"]).starts_with("the interval has no beat"));
+    assert!(refused(&["--slide", "--format=mermaid"]).starts_with("a slide is an SVG"));
+    assert!(refused(&["--slide", "--width-mm=100"]).starts_with("a slide has its own width"));
 }

@@ -22,7 +22,7 @@ mod remedies;
 mod stage;
 mod stalls;
 mod storyboard;
-mod visitor;
+pub mod visitor;
 mod witness;
 mod wording;
 

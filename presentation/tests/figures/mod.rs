@@ -4,6 +4,7 @@ mod clocks;
 mod history;
 mod print;
 mod rounds;
+mod slides;
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, library};

@@ -5,10 +5,11 @@ use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::download;
 use crate::state::Overlay;
-use consensus_engine::protocol::MessageKind;
+use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::scenario::bounds;
+use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
-use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, WIDTH_MM, words};
+use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
 use consensus_presentation::internal::axis;
 use yew::prelude::*;
 
@@ -31,10 +32,75 @@ pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
     html! { <button type="button" class="link" {onclick}>{ words::OPEN }</button> }
 }
 
+/// What the dialog makes.
+#[derive(Clone, Copy, PartialEq)]
+enum Product {
+    Rows,
+    Spacetime,
+    EachBeat,
+}
+
+impl Product {
+    /// The products in the order of the menu, with their labels.
+    const MENU: [(Product, &str); 3] = [
+        (Product::Rows, words::KINDS[0]),
+        (Product::Spacetime, words::KINDS[1]),
+        (Product::EachBeat, words::EACH_BEAT),
+    ];
+
+    /// Returns the word for it in the name of a file.
+    fn name(self) -> &'static str {
+        match self {
+            Product::Rows => "rows",
+            Product::Spacetime => "diagram",
+            Product::EachBeat => "slides",
+        }
+    }
+
+    fn has_range(self) -> bool {
+        self != Product::Rows
+    }
+
+    fn formats(self) -> &'static [Format] {
+        match self {
+            Product::Rows => &[Format::Svg, Format::Png],
+            Product::Spacetime => &[Format::Svg, Format::Png, Format::Mermaid],
+            Product::EachBeat => &[Format::Zip],
+        }
+    }
+}
+
+/// A kind of file that the dialog saves.
+#[derive(Clone, Copy)]
+enum Format {
+    Svg,
+    Png,
+    Mermaid,
+    /// Numbered PNG files.
+    Zip,
+}
+
+impl Format {
+    fn label(self) -> &'static str {
+        match self {
+            Format::Svg => words::SAVE[0],
+            Format::Png => words::SAVE[1],
+            Format::Mermaid => words::SAVE[2],
+            Format::Zip => words::SAVE_SLIDES,
+        }
+    }
+}
+
+/// The SVG documents of a product, at least one, and the advice about them.
+struct Pictures {
+    svgs: Vec<String>,
+    advice: String,
+}
+
 /// What the visitor has chosen.
 #[derive(Clone, PartialEq)]
 struct Choices {
-    kind: Kind,
+    product: Product,
     /// The two ends as they are typed, and whether they count events.
     ends: [String; 2],
     events: bool,
@@ -46,6 +112,7 @@ struct Choices {
     omitted: Vec<String>,
     heartbeats: bool,
     bare: bool,
+    slide: bool,
 }
 
 impl Choices {
@@ -57,7 +124,7 @@ impl Choices {
         };
         let events = matches!(request.from.or(request.to), Some(Moment::Event(_)));
         Choices {
-            kind: request.kind(),
+            product: if request.kind() == Kind::Rows { Product::Rows } else { Product::Spacetime },
             ends: [request.from, request.to].map(text),
             events,
             axis: request.steps.map_or(0, |steps| 1 + usize::from(steps)),
@@ -65,14 +132,16 @@ impl Choices {
             omitted: Vec::new(),
             heartbeats: false,
             bare: false,
+            slide: false,
         }
     }
 
-    /// Returns the choices that only a space–time diagram has. An error is one sentence.
+    /// Returns the choices beyond the [request](Choices::request). An error is one sentence.
     fn options(&self, kinds: &[MessageKind]) -> Result<Options, String> {
         let mut options = Options::default();
-        if self.kind == Kind::Spacetime {
-            let width = Some(self.width.trim()).filter(|width| !width.is_empty());
+        options.slide = self.slide;
+        if self.product == Product::Spacetime {
+            let width = Some(self.width.trim()).filter(|width| !width.is_empty() && !self.slide);
             options.width_mm = width.map(str::parse).transpose().map_err(|_| words::NOT_A_MOMENT)?;
             let drawn = kinds.iter().map(|kind| kind.name.to_owned()).filter(|name| !self.omitted.contains(name));
             options.messages = (!self.omitted.is_empty()).then(|| drawn.collect());
@@ -86,7 +155,7 @@ impl Choices {
     fn file_name(&self, actions: &Actions) -> String {
         let name = actions.playback.query(|player| {
             let (scenario, [from, to]) = (player.session().scenario(), &self.ends);
-            let (kind, from) = if self.kind == Kind::Rows { ("rows", "") } else { ("diagram", from.trim()) };
+            let (kind, from) = (self.product.name(), if self.product.has_range() { from.trim() } else { "" });
             let unit = if self.events { "events" } else { "ms" };
             let moments = if from.is_empty() && to.trim().is_empty() {
                 format!("{} ms", player.shown() / 1000)
@@ -102,22 +171,62 @@ impl Choices {
         words.join("-")
     }
 
-    /// Makes the figure, and returns what `write` makes of it. An error is one sentence.
-    fn make<T>(&self, actions: &Actions, write: fn(&Figure<'_>) -> Result<T, String>) -> Result<T, String> {
+    /// Returns the request for a page that shows the knowledge of `viewer`. An error is one sentence.
+    fn request(&self, viewer: Option<NodeId>) -> Result<Request, String> {
         let moment = |text: &str| match text.trim().parse::<u32>() {
             _ if text.trim().is_empty() => Ok(None),
             Ok(event) if self.events => Ok(Some(Moment::Event(event))),
             Ok(ms) => Ok(Some(Moment::Time(u64::from(ms).min(bounds::AT_MS) * 1000))),
             Err(_) => Err(words::NOT_A_MOMENT),
         };
-        let from = if self.kind == Kind::Rows { None } else { moment(&self.ends[0])? };
-        let (kind, to, steps) =
-            (Some(self.kind), moment(&self.ends[1])?, matches!(self.axis, 1 | 2).then_some(self.axis == 2));
-        actions.playback.query(|player| {
-            let request = Request { kind, from, to, steps, perspective: player.perspective(), ..Request::default() };
-            let options = self.options(player.session().scenario().protocol.message_kinds())?;
-            write(&Figure::with(player.session(), player.shown(), &request, &options)?)
+        let from = if self.product.has_range() { moment(&self.ends[0])? } else { None };
+        let request = Request { from, to: moment(&self.ends[1])?, ..Request::default() };
+        let steps = matches!(self.axis, 1 | 2).then_some(self.axis == 2);
+        Ok(match self.product {
+            Product::Rows => Request { kind: Some(Kind::Rows), perspective: viewer, ..request },
+            Product::Spacetime => Request { kind: Some(Kind::Spacetime), steps, ..request },
+            Product::EachBeat => request,
         })
+    }
+
+    /// Returns what `make` makes of the run and the choices. An error is one sentence.
+    fn make<T>(
+        &self,
+        actions: &Actions,
+        make: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, String>,
+    ) -> Result<T, String> {
+        actions.playback.query(|player| {
+            let options = self.options(player.session().scenario().protocol.message_kinds())?;
+            make(player.session(), player.shown(), &self.request(player.perspective())?, &options)
+        })
+    }
+
+    fn pictures(&self, actions: &Actions) -> Result<Pictures, String> {
+        self.make(actions, |session, shown, request, options| {
+            if self.product == Product::EachBeat {
+                let slides = Slides::of(session, shown, request, options)?;
+                return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
+            }
+            let figure = Figure::with(session, shown, request, options)?;
+            Ok(Pictures { svgs: vec![figure.svg()], advice: figure.advice().join(" ") })
+        })
+    }
+
+    /// Offers a file for download. `preview` is the element that shows the first of `svgs`. An error is one sentence.
+    async fn save(&self, actions: &Actions, format: Format, svgs: &[String], preview: &NodeRef) -> Result<(), String> {
+        let name = self.file_name(actions);
+        match format {
+            Format::Svg => download::save(&format!("{name}.svg"), &svgs[0]),
+            Format::Png => super::png::save(&format!("{name}.png"), preview).ok_or(words::NO_PNG)?,
+            Format::Mermaid => {
+                let text = self.make(actions, |session, shown, request, options| {
+                    Figure::with(session, shown, request, options)?.mermaid()
+                })?;
+                download::save(&format!("{name}.mmd"), &text);
+            }
+            Format::Zip => super::png::save_slides(&name, svgs.to_vec()).await?,
+        }
+        Ok(())
     }
 }
 
@@ -132,11 +241,10 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let actions = use_actions();
     let choices = use_state(|| Choices::of(request));
     let refusal = use_state(|| None::<String>);
+    let (is_saving, page) = (use_state(|| false), use_state(|| 0_usize));
     let preview = use_node_ref();
     use_effect_with(actions.playback.clone(), |playback| playback.pause());
-    let figure = use_memo((*choices).clone(), |choices| {
-        choices.make(&actions, |figure| Ok((figure.svg(), figure.advice().join(" "))))
-    });
+    let figure = use_memo((*choices).clone(), |choices| choices.pictures(&actions));
     let change = |change: fn(&mut Choices, &Event)| {
         let (choices, refusal) = (choices.clone(), refusal.setter());
         Callback::from(move |event: Event| {
@@ -146,22 +254,22 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             refusal.set(None);
         })
     };
-    let save = |format: usize| {
-        let (actions, choices, refusal) = (actions.clone(), (*choices).clone(), refusal.setter());
-        let (svg, preview) = ((*figure).clone(), preview.clone());
-        let disabled = svg.is_err();
+    let save = |&format: &Format| {
+        let disabled = figure.is_err();
+        let shared = (actions.clone(), (*choices).clone(), figure.clone(), preview.clone());
+        let (is_saving, refusal) = (is_saving.clone(), refusal.setter());
         let onclick = move |_| {
-            let name = choices.file_name(&actions);
-            let saved = match format {
-                0 => svg.as_ref().map(|(svg, _)| download::save(&format!("{name}.svg"), svg)).map_err(String::clone),
-                1 => super::png::save(&format!("{name}.png"), &preview).ok_or_else(|| words::NO_PNG.to_owned()),
-                _ => choices
-                    .make(&actions, |own| own.mermaid())
-                    .map(|text| download::save(&format!("{name}.mmd"), &text)),
-            };
-            refusal.set(saved.err());
+            let (actions, choices, figure, preview) = shared.clone();
+            let (is_saving, refusal) = (is_saving.clone(), refusal.clone());
+            yew::platform::spawn_local(async move {
+                if let (Ok(pictures), false) = (&*figure, *is_saving) {
+                    is_saving.set(matches!(format, Format::Zip));
+                    refusal.set(choices.save(&actions, format, &pictures.svgs, &preview).await.err());
+                    is_saving.set(false);
+                }
+            });
         };
-        html! { <button type="button" class="button second" {disabled} {onclick}>{ words::SAVE[format] }</button> }
+        html! { <button type="button" class="button second" {disabled} {onclick}>{ format.label() }</button> }
     };
     let select = |label: &'static str, names: &[&'static str], chosen: usize, onchange: Callback<Event>| {
         let option = |(place, name): (usize, &&str)| html! { <option selected={place == chosen}>{ *name }</option> };
@@ -183,9 +291,16 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             </label>
         }
     };
-    let has_range = choices.kind == Kind::Spacetime;
+    let product = choices.product;
+    let (has_range, is_diagram) = (product.has_range(), product == Product::Spacetime);
+    let place = Product::MENU.iter().position(|(own, _)| *own == product).unwrap_or(0);
+    let (svgs, advice) = figure.as_ref().as_ref().map_or((&[][..], ""), |it| (&it.svgs[..], it.advice.as_str()));
+    let shown = (*page).min(svgs.len().saturating_sub(1));
+    let on_page: Callback<InputEvent> =
+        dom::bind(&page, |event| dom::value(event).parse::<usize>().map_or(0, |it| it - 1));
     let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
-    let on_kind = change(|next, event| next.kind = if dom::chosen(event) == 1 { Kind::Spacetime } else { Kind::Rows });
+    let on_kind = change(|next, event| next.product = Product::MENU[dom::chosen(event)].0);
+    let on_slide = change(|next, _| next.slide ^= true);
     let on_unit = change(|next, event| (next.events, next.ends) = (dom::chosen(event) == 1, Default::default()));
     let on_axis = change(|next, event| next.axis = dom::chosen(event));
     let on_width = change(|next, event| next.width = dom::value(event));
@@ -203,15 +318,17 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     html! {
         <Dialog title={words::TITLE}>
             <div class="figure-choices">
-                { select(words::KIND, &words::KINDS, has_range.into(), on_kind) }
+                { select(words::KIND, &Product::MENU.map(|(_, label)| label), place, on_kind) }
                 if has_range {
                     { field(words::FROM, words::AUTOMATIC, &choices.ends[0], on_from) }
                 }
                 { field(if has_range { words::TO } else { words::AT }, if has_range { words::AUTOMATIC } else { words::NOW }, &choices.ends[1], on_to) }
                 { select(words::UNIT, &words::UNITS, choices.events.into(), on_unit) }
-                if has_range {
+                if is_diagram {
                     { select(words::AXIS, &axis::OF_FIGURES, choices.axis, on_axis) }
-                    { field(words::WIDTH, &WIDTH_MM.2.to_string(), &choices.width, on_width) }
+                    if !choices.slide {
+                        { field(words::WIDTH, &WIDTH_MM.2.to_string(), &choices.width, on_width) }
+                    }
                     <fieldset>
                         <legend class="soft">{ words::MESSAGES }</legend>
                         { for kinds.iter().map(message) }
@@ -219,18 +336,26 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
                     </fieldset>
                     { check(words::BARE, choices.bare, on_bare) }
                 }
+                if product != Product::EachBeat {
+                    { check(words::AS_SLIDE, choices.slide, on_slide) }
+                } else if !svgs.is_empty() {
+                    <label>
+                        <span class="soft">{ words::slide_of(shown + 1, svgs.len()) }</span>
+                        <input type="range" min="1" max={svgs.len().to_string()} value={(shown + 1).to_string()} oninput={on_page} />
+                    </label>
+                }
             </div>
-            <div class={classes!("figure-preview", has_range.then_some("long"))} role="group" aria-label={words::TITLE} tabindex="0">
-                if let Ok((svg, _)) = &*figure {
+            <div class={classes!("figure-preview", (is_diagram && !choices.slide).then_some("long"))} role="group" aria-label={words::TITLE} tabindex="0">
+                if let Some(svg) = svgs.get(shown) {
                     <img ref={preview.clone()} alt={words::PREVIEW}
                         src={format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))} />
                 }
             </div>
-            <p class="soft figure-advice" role="status">{ figure.as_ref().as_ref().map_or("", |(_, advice)| advice) }</p>
+            <p class="soft figure-advice" role="status">{ if *is_saving { words::SAVING_SLIDES } else { advice } }</p>
             if let Some(sentence) = sentence {
-                <p class="refused" role="alert">{ upper(sentence) }{ "." }</p>
+                <p class="refused" role="alert">{ upper(sentence.trim_end_matches('.')) }{ "." }</p>
             }
-            <div class="foot">{ for (0..if has_range { 3 } else { 2 }).map(save) }</div>
+            <div class="foot">{ for product.formats().iter().map(save) }</div>
         </Dialog>
     }
 }

@@ -1,9 +1,11 @@
-//! Saves an image of the page as a PNG file.
+//! Saves an image of the page as a PNG file, and a series of slides as a zip file of them.
 
-use crate::download;
+use crate::{download, files};
 use consensus_presentation::figure::png_scale;
 use gloo::utils::document;
+use js_sys::Promise;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, HtmlCanvasElement};
 use yew::NodeRef;
 
@@ -18,6 +20,19 @@ extern "C" {
     type Context;
     #[wasm_bindgen(method, catch, js_name = drawImage)]
     fn draw(this: &Context, image: &Image, x: u32, y: u32, width: u32, height: u32) -> Result<(), JsValue>;
+
+    /// The module `www/scripts/download/index.js`.
+    type Archives;
+    #[wasm_bindgen(method, js_name = zipSlides)]
+    fn zip_slides(this: &Archives, name: &str, slides: Vec<String>) -> Promise;
+}
+
+/// Offers SVG documents of 16:9 for download, as numbered pictures in the file `name`.zip. An error is a sentence.
+pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), String> {
+    let module: Archives = JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?.unchecked_into();
+    let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(files::sentence)?;
+    download::save_blob(&format!("{name}.zip"), zip.unchecked_ref());
+    Ok(())
 }
 
 /// Offers the `img` element `image` for download. Returns `None` if the browser cannot draw it.

@@ -2,7 +2,7 @@
 
 use super::{Run, error, event_count};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request};
+use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides};
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
@@ -38,8 +38,27 @@ export interface FigureOptions {
   columns?: number;
   /** The title in place of the scenario's; "" for none. */
   title?: string;
+  /** Whether the figure fills a slide of 16:9, with type of at least 1/40 of its height. */
+  slide?: boolean;
+}
+
+/** The choices for `Run.exportEachBeat`. By default, the interval begins with the run. */
+export type EachBeatOptions = Pick<FigureOptions, "from" | "to" | "fromEvent" | "toEvent" | "columns" | "title">;
+
+/** The beats of a run as slides. */
+export interface BeatSlides {
+  /** For each beat, up to 100, the text of an SVG file of 16:9. */
+  slides: string[];
+  /** What the author should know about them, as sentences. */
+  advice: string[];
 }
 "#;
+
+#[derive(serde::Serialize)]
+struct BeatSlides<'a> {
+    slides: Vec<String>,
+    advice: &'a [String],
+}
 
 #[wasm_bindgen]
 impl Run {
@@ -61,6 +80,20 @@ impl Run {
     ) -> Result<Vec<String>, JsError> {
         let (request, choices, _) = read(&options)?;
         Ok(Figure::with(&self.session, 0, &request, &choices).map_err(error)?.advice().to_vec())
+    }
+
+    /// Returns a slide for each beat. All have one size and one layout. The cursor stays where it is.
+    #[wasm_bindgen(js_name = exportEachBeat, unchecked_return_type = "BeatSlides")]
+    pub fn export_each_beat(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "EachBeatOptions")] options: JsValue,
+    ) -> Result<JsValue, JsError> {
+        let (request, choices, mermaid) = read(&options)?;
+        if mermaid {
+            return Err(JsError::new("exportEachBeat makes SVG only"));
+        }
+        let slides = Slides::of(&self.session, 0, &request, &choices).map_err(error)?;
+        Ok(serde_wasm_bindgen::to_value(&BeatSlides { slides: slides.svgs(), advice: slides.advice() })?)
     }
 }
 
@@ -108,6 +141,7 @@ fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
             ("heartbeats", _) => choices.heartbeats = Some(flag()?),
             ("widthMm", _) => choices.width_mm = Some(whole()?),
             ("bare", _) => choices.bare = flag()?,
+            ("slide", _) => choices.slide = flag()?,
             ("title", _) => request.title = Some(text.ok_or_else(|| wrong("a string"))?),
             _ => return Err(error(format!("export has no option \"{name}\""))),
         }

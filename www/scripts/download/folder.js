@@ -8,7 +8,7 @@ const PAGE = "index.html";
 const MOST_BYTES = 64 << 20;
 
 /** Marks the files as readable files of Unix. Info-ZIP's `unzip` reads the names of other systems in a code page of DOS. */
-const UNIX = /** @type {const} */ ({ os: 3, attrs: 0o100644 << 16 });
+export const UNIX = /** @type {const} */ ({ os: 3, attrs: 0o100644 << 16 });
 
 /**
  * Returns the zip file of a folder.

@@ -5,6 +5,8 @@ import { withHome } from "../loader/home.mjs";
 import { SINGLE_FILE } from "../loader/names.mjs";
 import { WORKER, pageIn, zipFolder } from "./folder.js";
 
+export { zipSlides } from "./slides.js";
+
 /** The collection or the practice set in the page of a SCORM package. */
 const IN_PACKAGE = /data-file="lessons\/(?:collection|set)\.json">([\w+/=]+)</;
 
