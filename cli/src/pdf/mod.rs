@@ -34,7 +34,7 @@ impl File {
         Ref::new(self.objects)
     }
 
-    /// Begins a compressed stream.
+    /// Writes a compressed stream. `more` adds entries to its dictionary.
     fn stream(&mut self, id: Ref, bytes: &[u8], more: impl FnOnce(&mut Stream<'_>)) {
         let compressed = miniz_oxide::deflate::compress_to_vec_zlib(bytes, 6);
         more(self.pdf.stream(id, &compressed).filter(Filter::FlateDecode));

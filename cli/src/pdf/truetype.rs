@@ -34,6 +34,6 @@ impl TrueType {
 
     /// Returns the unsigned big-endian number at an offset.
     fn number<const BYTES: usize>(self, at: usize) -> usize {
-        self.0[at..at + BYTES].iter().fold(0, |number, byte| number << 8 | usize::from(*byte))
+        self.0[at..at + BYTES].iter().fold(0, |number, byte| (number << 8) | usize::from(*byte))
     }
 }

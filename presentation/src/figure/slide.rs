@@ -28,7 +28,7 @@ pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
 /// The greatest width of a drawing on a legible slide.
 pub const WIDTH: i32 = 16 * LEGIBLE - 2 * MARGIN;
 
-/// A slide has 16 by 9 *units*. These are the least unit, the greatest legible one, and the step between two, px.
+/// A slide has 16 by 9 *units*. These are the least unit, the greatest legible one, and the least step between two, px.
 const LEAST_UNIT: i32 = 40;
 const LEGIBLE: i32 = SMALL.0 * LEAST_TYPE / 9;
 const STEP: i32 = 2;
@@ -187,7 +187,7 @@ impl Frame {
                     return frame;
                 }
             }
-            unit += STEP;
+            unit += STEP.max(unit / 32);
         }
     }
 
@@ -221,15 +221,11 @@ impl Frame {
         let key = MARGIN + self.head + self.drawing.1 + 2 * GAP + spare;
         let mut drawing = Drawing::default();
         pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
-        let parts = [
-            (slide.head(self.width).drawing, (MARGIN, MARGIN)),
-            (slide.key(self.width).drawing, (MARGIN, key)),
-            (text.drawing, (MARGIN, key + self.key)),
-        ];
-        let [head, key, text] = parts;
-        for (part, origin) in [head, (slide.sheet.drawing, ((width - self.drawing.0) / 2, top)), key, text] {
-            drawing.append_group(part, pixels::point(origin));
-        }
+        let [head, entries] = [slide.head(self.width), slide.key(self.width)];
+        drawing.append_group(head.drawing, pixels::point((MARGIN, MARGIN)));
+        drawing.append_group(slide.sheet.drawing, pixels::point(((width - self.drawing.0) / 2, top)));
+        drawing.append_group(entries.drawing, pixels::point((MARGIN, key)));
+        drawing.append_group(text.drawing, pixels::point((MARGIN, key + self.key)));
         let (y, page) = (height - MARGIN - CAPTION / 2 + 2, SMALL.width(&slide.page));
         let caption = text::truncated(&slide.caption, SMALL.0.into(), false, (self.width - page - MARGIN).into());
         pixels::text(&mut drawing, (MARGIN, y), &caption, SMALL, Ink::Soft);

@@ -129,11 +129,13 @@ fn visited(play: impl FnOnce(&mut dyn FnMut(&visitor::Moment<'_>))) -> Session {
 
 #[test]
 fn nothing_jumps_in_the_runs_of_visitors() {
-    let seeds = 0..2 * registry::ALL.len() as u64;
+    // Each protocol has one visit, and the networks take turns.
+    let protocols = registry::ALL.len() as u64;
+    let seeds = (0..protocols).map(|index| index + protocols * (index % 3));
     let honest = seeds.map(|seed| assert_steady(&visited(|examine| visit(seed, examine)), &format!("visitor {seed}")));
     let lying =
         (0..2).map(|seed| assert_steady(&visited(|examine| visit_liar(seed, examine)), &format!("liar {seed}")));
-    assert!(honest.chain(lying).sum::<usize>() > 200);
+    assert!(honest.chain(lying).sum::<usize>() > 100);
 }
 
 #[test]

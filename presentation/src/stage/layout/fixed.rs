@@ -13,6 +13,8 @@ use consensus_engine::protocol::NodeId;
 /// The greatest size of a node, and the width for its role, px.
 const NODE: f64 = 38.0;
 const ROLE: f64 = 118.0;
+/// The signs of messages shrink with the nodes. Beside a node of this height, they still have legible names.
+const LEGIBLE_NODE: f64 = 33.0;
 
 /// The places of rows that are all equally high, without bands between them.
 pub(crate) struct Places<'a> {
@@ -37,7 +39,8 @@ impl Board {
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = all.into_iter().partition(|row| row.face == 0);
         let mut by_node: Vec<&Row> = rows.iter().collect();
         by_node.sort_by_key(|row| row.node);
-        let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
+        let disc = |row: &Row| Rect::around(row.disc.middle(), node, node.max(LEGIBLE_NODE));
+        let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (disc(row), &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, gutter, height), room.font, discs, &inboxes);
         if let Some(faces) = content.faces {
             gutter.split(second_faces.iter().map(|row| (row.node, row.disc)), faces.audiences);

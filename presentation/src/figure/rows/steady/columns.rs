@@ -1,9 +1,10 @@
 //! One set of columns for the tables of several moments. A column is recognised by its headings, and is as wide as it ever
 //! needs to be.
 
-use crate::figure::rows::table::{Column, Table};
+use crate::figure::rows::table::{Column, Link, Table};
 use crate::figure::symbol::Symbol;
 use crate::text::{BODY, BOLD, SMALL};
+use consensus_engine::protocol::NodeId;
 
 /// The space to the right of the last column, for the frame of a cell.
 const END: i32 = 8;
@@ -111,10 +112,9 @@ impl Common {
             }
         }
         let places: Vec<Option<usize>> = indices.iter().map(|index| self.places[*index]).collect();
-        table.links.retain_mut(|link| {
-            let ends = places[link.from.1].zip(places[link.to.1]);
-            ends.map(|ends| (link.from.1, link.to.1) = ends).is_some()
-        });
+        let moved = |(node, column): (NodeId, usize)| Some((node, places[column]?));
+        let link = |link: &Link| Some(Link { from: moved(link.from)?, to: moved(link.to)?, ..*link });
+        table.links = table.links.iter().filter_map(link).collect();
         table.reserved_lines = self.table.heading_lines().collect();
         places
     }

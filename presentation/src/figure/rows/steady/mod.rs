@@ -24,14 +24,15 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 
 /// The least and the greatest width of the room for messages.
-const GUTTER: (i32, i32) = (130, 200);
-/// The height that a slide needs for its words and headings, roughly.
+const GUTTER: (i32, i32) = (120, 200);
+/// The height that a slide needs for a low row, and for its words and headings, roughly.
+const LOW_ROW: i32 = 32;
 const WORDS: i32 = 200;
 /// The distance from the room for messages to the roles.
 const BEFORE_ROLE: i32 = 46;
 /// The heights of a row that are tried, and those of one with lines to other rows.
-const ROWS: [i32; 4] = [54, 44, 37, 32];
-const LINKED_ROWS: [i32; 4] = [66, 56, 48, 40];
+const ROWS: [i32; 5] = [54, 44, 37, 32, 29];
+const LINKED_ROWS: [i32; 5] = [66, 56, 48, 42, 36];
 /// The height of a line of words below the rows.
 const LINE: i32 = 17;
 
@@ -203,7 +204,7 @@ impl Series {
 
 /// Returns the width that rows in this order may take. Many rows make a slide larger, and that gives them more.
 fn room(order: &[(NodeId, usize)]) -> i32 {
-    slide::WIDTH.max((order.len() as i32 * ROWS[3] + WORDS) * 16 / 9)
+    slide::WIDTH.max((order.len() as i32 * LOW_ROW + WORDS) * 16 / 9)
 }
 
 fn draw_commit_lines(sheet: &mut Sheet, board: &Board, still: &Still) {
