@@ -62,6 +62,16 @@ pub enum Note {
     CutShort { node: NodeId, kind: u8, reached: NodeSet },
     /// A cut stops the consent of these nodes on its way to the asker.
     Stopped { from: NodeSet, asker: NodeId },
+    /// The links from the node to these receivers of its messages are cut.
+    CutOff { node: NodeId, from: NodeSet },
+    /// The messages have waited for the disk since this epoch, which their sender has left.
+    Outdated(u64),
+    /// The node has heard of this epoch, which is later than the one that it led.
+    LaterEpoch(u64),
+    /// The node has got a broadcast from `by`, because its origin cannot reach it.
+    Relayed { node: NodeId, by: NodeId },
+    /// The item also commits the command of this thread.
+    Completes(Thread),
     /// Of the commands that have been removed from logs: those that are committed in other entries, and those that are not
     /// committed. Of several such notes, the last one holds.
     Fates { moved: Vec<Command>, open: Vec<Command> },
@@ -114,6 +124,12 @@ impl Item {
     /// Returns the item as a part of a thread and of a group.
     pub fn within(self, thread: Option<Thread>, group: Option<u32>) -> Item {
         Item { thread, group, ..self }
+    }
+
+    /// Returns its thread, and then the others that it completes.
+    pub fn threads(&self) -> impl Iterator<Item = Thread> {
+        let completed = |note: &Note| if let Note::Completes(thread) = note { Some(*thread) } else { None };
+        self.thread.into_iter().chain(self.notes.iter().filter_map(completed))
     }
 
     /// Returns whether its thread is of this kind.

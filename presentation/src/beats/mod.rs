@@ -32,10 +32,11 @@
 //! | in full | the first election that fails, the first that succeeds, and the last one after which the log grows; the first command of each leader, or the first epoch of a log without one | the first two ballots that fail or the first two rounds, and the one that decides, with the round before it | the first two messages, with every delivery |
 //! | folded into one beat | further elections and commands | further ballots or rounds | further messages |
 //!
-//! Where a script or a person delivers each message, the narration has more detail, including the repair of logs. It
-//! never has heartbeats, retransmissions, or answers that come too late to matter. If nothing but commands follows
-//! within 2,000 events, Next goes on command by command or epoch by epoch, and skips those that overlap, but never
-//! yours. The beat of a command names the earlier ones that were skipped.
+//! Where a script or a person delivers each message, the narration has more detail, including the repair of logs. Each
+//! ballot, election and command that they ask for is told, unless a script asks for more than 16. No narration has heartbeats,
+//! retransmissions, or answers that come too late to matter. If nothing but commands follows within 2,000 events,
+//! Next goes on command by command or epoch by epoch, and skips those that overlap, but never yours. The beat of a
+//! command names the earlier ones that were skipped.
 //!
 //! Beats depend on where the narration begins. A link keeps the moment, but not the beat. The view of one node has no
 //! beats, since they reveal what a node cannot know.

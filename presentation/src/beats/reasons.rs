@@ -19,7 +19,7 @@ pub fn applied<'a>(
     let table = if handler.rules.is_empty() { &[] } else { phrases::narration(world.scenario().protocol).reasons };
     table.iter().filter(move |told| wanted(told.used)).flat_map(move |told| {
         // Operands that the sentence omits are left empty, so that nodes which differ only in those share a beat.
-        let is_named = move |index: usize| told.words.contains(&format!("{{{index}}}"));
+        let is_named = move |index: usize| told.words.contains(&format!("{{{index}"));
         let named = move |(index, operand)| if is_named(index) { show(world, operand) } else { String::new() };
         handler.rules.iter().filter(|applied| applied.rule.name == told.rule.name).map(move |applied| Reason {
             event: handler.number,

@@ -1,11 +1,12 @@
 //! Chooses the items that are told. After each fault, the first thread of each kind is told in full, as is the election
-//! after which the log grows again. The other threads are repetitions.
+//! after which the log grows again, and what a script or a person has asked for. The other threads are repetitions.
 
 use super::claim::{BeatClaim, Silence};
 use super::faces::Face;
 use super::item::{Item, Note, Thread, ThreadKind};
 use consensus_engine::protocol::Command;
 use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::simulation::FIRST_ONE_SHOT;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most commands that are skipped before the first fault of a story.
@@ -37,6 +38,10 @@ pub struct Context<'a> {
     pub preemption: Option<&'static str>,
     /// Whether a script or a person picks each message. The narration then has more detail.
     pub manual: bool,
+    /// Whether a script or a person also fires each timer, so that every event is asked for.
+    pub by_hand: bool,
+    /// Whether the script asks for so much that it repeats itself, as in a duel of twenty ballots.
+    pub is_series: bool,
     /// The items of the part, and those that are known to follow.
     pub items: &'a [Item],
     pub length: usize,
@@ -50,6 +55,7 @@ impl Context<'_> {
     /// Returns how often a routine may be told between two faults.
     fn quota(&self, routine: Routine) -> usize {
         match routine {
+            Routine::Disturbance if self.by_hand => usize::MAX,
             Routine::Failure if self.problem == Problem::Consensus => 2,
             Routine::Command(_) if self.manual => 2 + usize::from(self.problem == Problem::Broadcast),
             Routine::Command(_) if self.problem == Problem::Broadcast => 2,
@@ -64,6 +70,16 @@ impl Context<'_> {
     /// Returns whether a thread orders commands: it is a command, or an epoch of a log without a leader.
     fn orders(&self, thread: Thread) -> bool {
         thread.kind == ThreadKind::Command || thread.kind == ThreadKind::Round && self.problem == Problem::Replication
+    }
+
+    /// Returns whether a script or a person has asked for the attempt or the command that an item opens.
+    fn is_asked(&self, first: &Item) -> bool {
+        let last = first.messages.first().and_then(|message| message.commands().next_back());
+        let is_proposed = last.is_some_and(|command| !command.is_noop() && command.client.0 >= FIRST_ONE_SHOT);
+        let is_command = first.is_in(ThreadKind::Command);
+        let is_asked =
+            if self.by_hand { is_command || first.is_in(ThreadKind::Attempt) } else { is_command && is_proposed };
+        first.opens && is_asked && !self.is_series
     }
 
     fn part(&self) -> &[Item] {
@@ -140,8 +156,8 @@ impl<'a> Survey<'a> {
             decisive: decisive(context),
             conflict: part.iter().find_map(conflict),
             fork: fork(context),
-            successes: context.items.iter().filter(succeeds).filter_map(|item| item.thread).collect(),
-            ends: part.iter().filter_map(|item| Some((item.thread?, item.event))).collect(),
+            successes: context.items.iter().filter(succeeds).flat_map(Item::threads).collect(),
+            ends: part.iter().flat_map(|item| item.threads().map(|thread| (thread, item.event))).collect(),
             calm_from: (!context.leads_somewhere && threads_from(calm_from) > 2).then_some(calm_from),
             is_prelude: threads_from(0) <= PRELUDE
                 && part
@@ -199,7 +215,10 @@ impl Selection {
     }
 
     fn choose_item(&mut self, survey: &Survey<'_>, item: &Item) -> Choice {
-        let Some(thread) = item.thread else { return self.choose_single(survey.context, item) };
+        let is_told = |thread: &Thread| self.threads.get(thread).is_some_and(|choice| choice.is_told());
+        let Some(thread) = item.threads().find(is_told).or(item.thread) else {
+            return self.choose_single(survey.context, item);
+        };
         if item.claim == BeatClaim::Lost {
             return self.choose_loss(survey, thread, item);
         }
@@ -274,7 +293,7 @@ impl Selection {
             Choice::Told
         } else if is_command && thread.face.is_some() && !survey.fork.is_empty() {
             Choice::Folded
-        } else if survey.conflict.is_some_and(|threads| threads.contains(&thread)) {
+        } else if survey.conflict.is_some_and(|threads| threads.contains(&thread)) || survey.context.is_asked(first) {
             self.count(survey.context, routine);
             Choice::Told
         } else if is_command && survey.is_prelude {

@@ -7,6 +7,7 @@ use super::reader::Reader;
 use super::selection::{Context, Selection};
 use crate::state::run;
 use consensus_engine::learning::deck::Stop;
+use consensus_engine::scenario::{Scheduler, Verb};
 use consensus_engine::session::Session;
 use std::ops::Range;
 
@@ -21,6 +22,8 @@ const SLOW_PART_EVENTS: u32 = 300;
 const BEYOND: u32 = 8;
 /// The story ends after this many consecutive parts without a beat.
 const SILENT_PARTS: u32 = 10;
+/// The most proposals and timeouts in a script that are all told.
+const SERIES: usize = 16;
 
 /// The beats of a run from one event on.
 pub struct Story {
@@ -125,6 +128,8 @@ impl Story {
             problem: run::problem(world),
             preemption: self.reader.narration().preemption.map(|rule| rule.name),
             manual: self.reader.is_manual(),
+            by_hand: world.network().config().scheduler == Scheduler::Manual,
+            is_series: world.scenario().script.iter().filter(|step| begins_thread(&step.verb)).count() > SERIES,
             items,
             length,
             leads_somewhere: leads_somewhere || ends,
@@ -190,6 +195,10 @@ impl Story {
         self.read = self.read || !self.reader.read();
         !self.read
     }
+}
+
+fn begins_thread(verb: &Verb) -> bool {
+    matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. } | Verb::Fire { .. })
 }
 
 /// Returns the beats of `events` on the current branch, without changing the session. The range may reach into the future.

@@ -7,6 +7,7 @@
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
 //! | `{position}` | the position of the last command |
 //! | `{#t}` | the number in the field `t` of the message |
+//! | `{0}`, `{0 or itself}` | an operand of a rule; the second form for a node that can be the subject |
 //! | `{turn}` | "n2, because 7 mod 5 = 2": the node whose turn an epoch is |
 //! | `{quorum}` | " (n1, n2 and n0 itself)": the nodes that the subject has counted, if they are known |
 //! | `{with what}` | ", with" and the commands, if there are any |
@@ -96,8 +97,12 @@ impl Blanks<'_> {
                 field.map_or(0, |(_, number)| *number).to_string()
             }
             _ => {
-                let operand = name.parse().ok().and_then(|index: usize| self.operands.get(index));
-                operand.unwrap_or_else(|| panic!("{{{name}}} is no placeholder")).clone()
+                let reflexive = name.strip_suffix(" or itself");
+                let operand = reflexive.unwrap_or(name).parse().ok().and_then(|index: usize| self.operands.get(index));
+                match operand.unwrap_or_else(|| panic!("{{{name}}} is no placeholder")) {
+                    node if reflexive.is_some() && *node == nodes(self.from) => "itself".to_owned(),
+                    operand => operand.clone(),
+                }
             }
         }
     }

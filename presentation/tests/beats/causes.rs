@@ -230,11 +230,7 @@ fn every_delivery_of_lamport_has_its_condition_and_its_timestamp() {
         };
         let Some(sent) = beats.iter().find(carries) else { continue };
         let stamp = sent.sentence.split_once("logical time ").unwrap().1.split(',').next().unwrap();
-        assert!(
-            beat.sentence.ends_with(&format!("has been heard at its timestamp {stamp} or later.")),
-            "{}",
-            beat.sentence
-        );
+        assert!(beat.sentence.ends_with(&format!("has sent a timestamp of at least {stamp}.")), "{}", beat.sentence);
         deliveries += 1;
     }
     assert!(deliveries >= 2);

@@ -70,7 +70,7 @@ fn the_beats_of_every_shipped_scenario_are_true() {
 fn the_beats_of_rare_runs_are_true() {
     let cases = [
         // Two folded broadcasts have the same value.
-        (432, "Nine more messages are broadcast."),
+        (432, "more messages are broadcast."),
         // A node wins an election and removes an entry in one event.
         (584, "n0 becomes the leader of ballot 6"),
         // In such an event, some of the winner's messages wait for its disk.

@@ -33,7 +33,7 @@ fn an_election_of_raft_has_a_beat_for_timeout_request_votes_and_result() {
             "n2 times out. The election in which n2 took part has not ended in time, so n2 tries again.",
             "n2 asks for votes. n2 begins term 5 as a candidate, votes for itself, and sends RequestVote to all others.",
             "n0 votes for n2. With n2 itself, that makes two once the answers arrive; a quorum is two.",
-            "n2 leads. With the answers of a quorum (n0 and n2 itself), n2 becomes the leader of term 5, and says so."
+            "n2 leads. With the answers of a quorum (n0 and n2 itself), n2 becomes the leader of term 5, and announces it with AppendEntries."
         ]
     );
 }
@@ -48,7 +48,7 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
             "n1 calls for view 1. n1 leaves its view, and sends STARTVIEWCHANGE for view 1 to all others. The next primary is n1, because 1 mod 3 = 1.",
             "n2 joins the view change. It sends STARTVIEWCHANGE back to n1, and to every other node.",
             "n2 sends its log to n1. The primary of view 1 is n1, because 1 mod 3 = 1. It needs the logs of a quorum, and n2 sends DOVIEWCHANGE.",
-            "n1 leads. It is n1’s turn as the primary of view 1. With the reports of a quorum (n2 and n1 itself), it begins that view, and says so. The view starts with the log of n1."
+            "n1 leads. It is n1’s turn as the primary of view 1. With the reports of a quorum (n2 and n1 itself), it begins that view, and announces it with STARTVIEW. The view starts with the log of n1."
         ]
     );
 }
@@ -156,4 +156,61 @@ fn a_decision_has_an_arrow_for_each_acceptance_although_the_network_duplicates_t
         assert!(told(&session, 600).iter().any(|beat| beat.sentence.contains("accepted it in ballot")), "seed {seed}");
         assert_eq!(examine("duplicates", &session, &mut Default::default()), [""; 0], "seed {seed}");
     }
+}
+
+fn started(json: &str) -> Session {
+    let mut session = Session::new(Scenario::from_json(json).unwrap()).unwrap();
+    session.start_nodes();
+    assert_eq!(examine("own run", &session, &mut Default::default()), [""; 0]);
+    session
+}
+
+#[test]
+fn a_partitioned_log_tells_each_command_from_its_sending_to_its_commit() {
+    let mut session = started(
+        r#"{"version": 1, "protocol": "raft", "nodes": 7, "seed": 113, "settings": {"pre_vote": false, "check_quorum": false},
+            "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
+            "clients": {"count": 3, "operations": 100, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+            "script": [{"at_ms": 1168.177, "do": "partition", "groups": [[0], [1, 2, 3, 4, 5, 6]]}], "stop": {"at_ms": 4000}}"#,
+    );
+    session.advance(1_100_000);
+    says(&session, "The partition separates n0 from the other six nodes.");
+    says(&session, "with A2. n0 is cut off from n2, n5 and n6.");
+    says(&session, "n5 sends AppendEntries to n1, n2, n3, n4 and n6, with A2.");
+    let names: Vec<String> = told(&session, 500).into_iter().map(|beat| beat.name).collect();
+    for command in names.iter().filter_map(|name| name.strip_prefix("n5 sends ")).take(4) {
+        assert!(names.iter().any(|name| name.starts_with("n5 commits") && name.contains(command)), "{names:#?}");
+    }
+}
+
+#[test]
+fn every_ballot_and_every_drop_of_a_short_script_is_told() {
+    let ballot = |(node, value): (usize, &str)| {
+        let other = (node + 1) % 3;
+        format!(
+            r#"{{"do": "propose", "node": {node}, "value": "{value}", "retry": false}},
+               {{"do": "deliver", "match": {{"kind": "Prepare", "from": {node}, "to": {other}}}}},
+               {{"do": "deliver", "match": {{"kind": "Promise", "to": {node}}}}}, {{"do": "drop", "count": "all"}}"#
+        )
+    };
+    let script: Vec<String> = ["ash", "yew", "fir"].into_iter().enumerate().map(ballot).collect();
+    let session = started(&format!(
+        r#"{{"version": 1, "protocol": "paxos", "nodes": 3, "network": {{"model": "asynchronous", "scheduler": "manual"}},
+            "script": [{}], "stop": {{"at_ms": 500}}}}"#,
+        script.join(",")
+    ));
+    let names = told(&session, 200).into_iter().map(|beat| beat.name);
+    let names: Vec<String> = names.filter(|name| name.contains("proposes") || name.contains("dropped")).collect();
+    let dropped = "five messages are dropped";
+    assert_eq!(names, ["n0 proposes “ash”", dropped, "n1 proposes “yew”", dropped, "n2 proposes “ash”", dropped]);
+}
+
+#[test]
+fn a_message_that_passes_a_cut_has_been_relayed() {
+    let session = started(
+        r#"{"version": 1, "protocol": "reliable", "nodes": 3, "network": {"model": "asynchronous"}, "stop": {"at_ms": 3000},
+            "script": [{"at_ms": 1, "do": "cut", "from": 0, "to": 2}, {"do": "propose", "node": 0, "value": "red"}]}"#,
+    );
+    says(&session, "n0 is cut off from n2.");
+    says(&session, "n2 gets it by relay, from n1.");
 }

@@ -2,9 +2,9 @@
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
-use consensus_engine::protocol::{NodeId, NodeSet, Purpose};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::{Event, EventKind};
-use consensus_presentation::beats::{Beat, BeatClaim, Fate};
+use consensus_presentation::beats::{Beat, BeatClaim, BeatMessage, Fate};
 
 /// Returns the nodes that a text names.
 pub fn named(text: &str) -> NodeSet {
@@ -41,6 +41,30 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
         // A list of many nodes is shortened.
         let told = named(&format!("{} {}", beat.title(), beat.sentence));
         ensure!(tally.have.len() > 5 || tally.have.iter().all(|node| told.contains(node)));
+    }
+    if let Some((before, rest)) = beat.sentence.split_once(" is cut off from ") {
+        let node = named(before.rsplit(' ').next().unwrap()).iter().next().ok_or("no node is cut off")?;
+        let is_blocked = |to: NodeId| {
+            let sent = beat.messages.iter().filter(|message| (message.from, message.to) == (node, to));
+            let mut events = sent.map(|message| world.trace().messages[message.id as usize].sent);
+            events.any(|event| witness.around(event).1.network().blocked(node, to))
+        };
+        ensure!(named(rest.split('.').next().unwrap()).iter().all(is_blocked));
+    }
+    for (before, rest) in beat.sentence.split('.').filter_map(|part| part.split_once(" refuses, because it has ")) {
+        ensure!(named(before).is_disjoint(named(rest)), "a node is named where it is itself");
+    }
+    if let BeatClaim::Sent { from, .. } = &beat.claim
+        && from.len() == 1
+        // Each follower gets a history of its own, whenever it has answered.
+        && !beat.sentence.contains("NEWLEADER")
+        && protocol.problem == Problem::Replication
+        && protocol.leader_word.is_some()
+        && !witness.worlds[end as usize].network().manual()
+    {
+        let is_stale =
+            |message: &BeatMessage| message.fate == Fate::Arrived && message.contents.purpose == Purpose::Store;
+        ensure!(!beat.messages.iter().any(is_stale), "a receiver has the command before the beat that sends it");
     }
     match &beat.claim {
         BeatClaim::Sent { from, epoch, joins: true, .. } => {

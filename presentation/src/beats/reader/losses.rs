@@ -70,6 +70,16 @@ impl Reader {
         self.rounds.iter().rev().take(RECENT).find_map(stopped)
     }
 
+    /// Returns the running receivers that a sender cannot reach. Cuts that leave it a quorum do not matter, except to a broadcast.
+    pub(super) fn cut_off(&self, node: NodeId, to: NodeSet) -> Option<Note> {
+        let world = self.world();
+        let is_blocked = |other: &NodeId| world.network().blocked(node, *other);
+        let reached = world.up().iter().filter(|other| !is_blocked(other)).count();
+        let matters = reached < world.quorum() || self.protocol().problem == Problem::Broadcast;
+        let from: NodeSet = to.intersection(world.up()).iter().filter(is_blocked).collect();
+        (matters && !from.is_empty()).then_some(Note::CutOff { node, from })
+    }
+
     /// Notes whether the node of an event has sent only a part of a broadcast, because the rest waits for its disk.
     pub(super) fn read_unsent(&mut self, seen: &TraceEvent) {
         let node = seen.event.node;

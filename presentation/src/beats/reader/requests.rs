@@ -5,13 +5,13 @@ use super::rounds::{Round, RoundKey};
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Silence, Vote};
 use crate::beats::faces::Face;
-use crate::beats::item::{Item, Thread, ThreadKind};
+use crate::beats::item::{Item, Note, Thread, ThreadKind};
 use crate::beats::reasons;
 use crate::protocols::narration::{Part, Use};
 use crate::state::run;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Contents, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
-use consensus_engine::simulation::EventKind;
+use consensus_engine::simulation::{EventKind, MessageStatus};
 
 /// The number of rounds, or of entries of a log, among which a repetition is recognised.
 const RECENT: usize = 16;
@@ -98,6 +98,7 @@ impl Reader {
             sent.drain(..sent.len() - sent.iter().map(|message| message.to).collect::<NodeSet>().len());
         }
         round.senders.insert(node);
+        round.grouped.extend(sent.iter().map(|message| message.id));
         round.links.extend(sent.iter().map(|message| (node, message.to)));
         round.receivers.extend(sent.iter().map(|message| message.to));
         let late = round.settled || is_idle;
@@ -127,6 +128,11 @@ impl Reader {
         {
             notes.extend(self.completed_quorum(handler));
         }
+        notes.extend(self.cut_off(node, to));
+        let has_moved_on = self.world().cluster().summary(node).is_some_and(|own| own.epoch > epoch && !own.leads);
+        if has_moved_on && event != handler.number && part == Part::Command && self.is_log() && first.face.is_none() {
+            notes.push(Note::Outdated(epoch));
+        }
         let (item, position) = (Item::new(event, node, claim).within(Some(thread), Some(group)), first.position());
         self.items.push(Item { opens: opens && !times_out, late, parent, position, messages: sent, notes, ..item });
     }
@@ -148,7 +154,8 @@ impl Reader {
     }
 
     /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts there.
-    /// The message is told only if that round has left out its receiver.
+    /// The message is told only if that round has left out its receiver, and it can arrive. It joins the beat of that round
+    /// only while no receiver has the command, because a beat shows the moment of its last event.
     fn repeat(&mut self, event: u32, message: &BeatMessage) {
         let Contents { epoch, commands, .. } = &message.contents;
         let repeats = |round: &Round| {
@@ -163,10 +170,18 @@ impl Reader {
         };
         self.index.by_message.insert(message.id, round_index);
         let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_committed(last));
+        let can_arrive =
+            self.world().up().contains(message.to) && !self.world().network().blocked(message.from, message.to);
+        let is_there = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;
+        let is_late = self.rounds[round_index].grouped.iter().any(is_there);
         let round = &mut self.rounds[round_index];
-        if is_open && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
+        if is_open && can_arrive && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
             let (from, to) = (NodeSet::of(message.from), NodeSet::of(message.to));
             let claim = BeatClaim::Sent { kind: message.kind, from, to, epoch: *epoch, joins: false, reason: None };
+            if is_late {
+                (round.group, round.grouped) = (self.groups.create(), Vec::new());
+            }
+            round.grouped.push(message.id);
             let item = Item::new(event, message.from, claim).within(Some(round.thread), Some(round.group));
             self.items.push(Item { position: message.position(), messages: vec![message.clone()], ..item });
         }

@@ -1,5 +1,6 @@
 //! Finds faults and results: elections, commits, deliveries, changed logs and violations.
 
+use super::rounds::Round;
 use super::{Reader, Topic};
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Fault, Reason, Support};
@@ -25,8 +26,8 @@ const CONSEQUENCE_EVENTS: u32 = 1000;
 
 /// The number of positions by which a node can be behind without lagging.
 const USUAL_LAG: u64 = 2;
-/// The number of recent rounds that are searched for those of a won election.
-const ELECTION_ROUNDS: usize = 64;
+/// The number of recent rounds that are searched for those of a won election or of a committed command.
+const RECENT_ROUNDS: usize = 64;
 
 /// The state that is needed to recognise later results.
 #[derive(Default)]
@@ -131,6 +132,9 @@ impl Reader {
         } else if self.is_log() && gains && self.results.lagging.contains(node) && !lies {
             claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
         }
+        let is_later =
+            |epoch: &u64| handler.received().is_some() && before.is_some_and(|old| old.summary.epoch < *epoch);
+        let later_epoch = Some(summary.epoch).filter(is_later);
         let rules = reasons::beats(world, handler);
         // A message that is held back belongs to its broadcast.
         let thread = if self.is_log() { None } else { self.cause(handler).map(|round| self.rounds[round].thread) };
@@ -150,6 +154,7 @@ impl Reader {
             let group = topic.map(|topic| self.groups.of(topic));
             let (notes, position) = match claim {
                 BeatClaim::StepsDown { .. } if lies => (vec![Note::FirstFace], None),
+                BeatClaim::StepsDown { .. } => (Vec::from_iter(later_epoch.map(Note::LaterEpoch)), None),
                 BeatClaim::Removed { .. } => (vec![self.fates(&gone)], gone.first().map(|(position, _)| *position)),
                 _ => (Vec::new(), None),
             };
@@ -217,7 +222,7 @@ impl Reader {
         self.rounds
             .iter_mut()
             .rev()
-            .take(ELECTION_ROUNDS)
+            .take(RECENT_ROUNDS)
             .filter(|round| Some(round.thread) == thread)
             .for_each(|round| round.settled = true);
         let group = self.groups.create();
@@ -274,6 +279,14 @@ impl Reader {
             notes.extend(
                 (!decides && index > 0 && reason.is_some()).then(|| Note::Waited(deliveries[index - 1].command)),
             );
+            let origin = thread.map(|thread| thread.node).filter(|_| !decides && self.world().needed_node().is_none());
+            if let Some((origin, message)) = origin.zip(messages.first())
+                && brings(message)
+                && message.from != origin
+                && self.world().network().blocked(origin, node)
+            {
+                notes.push(Note::Relayed { node, by: message.from });
+            }
             self.items.push(Item { thread, group, messages, notes, ..Item::new(number, node, claim) });
         }
     }
@@ -298,6 +311,13 @@ impl Reader {
         let is_leaderless = self.protocol().is_leaderless_log() && self.has_phrases();
         let epoch = if is_leaderless { self.last_round(node).map(|round| self.rounds[round].thread) } else { None };
         let thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied()).or(epoch);
+        // One commit can end several threads: those of later commands, and those in which a new leader has sent one again.
+        let sends = |round: &&Round| {
+            let is_own = round.thread.kind == ThreadKind::Command && round.from == node;
+            is_own && round.commands.last().is_some_and(|(_, last)| commands.contains(last))
+        };
+        let recent = self.rounds.iter().rev().take(RECENT_ROUNDS);
+        let mut notes: Vec<Note> = recent.filter(sends).map(|round| Note::Completes(round.thread)).collect();
         let stored = self.is_trusted() && !is_leaderless && self.world().lying().is_empty();
         // Where each position is decided by itself, each has a quorum of its own.
         let has_one_quorum = all == 1 || !protocols::view(self.protocol()).decides_by_position;
@@ -310,8 +330,14 @@ impl Reader {
         // A follower trusts its leader, which may be one face of a liar.
         let is_believed = |message: &BeatMessage| message.face.is_some() && !cause.has_led() && !self.has_echoes();
         let messages = Vec::from_iter(BeatMessage::about(cause).filter(is_believed));
-        let (position, notes) = (Some(last.position), Vec::from_iter(quorum));
-        self.items.push(Item { thread, position, messages, notes, ..Item::new(event, node, claim) });
+        notes.extend(quorum);
+        self.items.push(Item {
+            thread,
+            position: Some(last.position),
+            messages,
+            notes,
+            ..Item::new(event, node, claim)
+        });
     }
 
     pub(super) fn read_violation(&mut self, seen: &TraceEvent) {

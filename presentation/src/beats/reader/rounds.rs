@@ -65,6 +65,8 @@ pub struct Round {
     /// The group of its messages, and that of their answers or of the nodes that join.
     pub group: u32,
     pub replies: u32,
+    /// The numbers of the messages in `group`.
+    pub grouped: Vec<u32>,
     /// The group of its messages and answers that are lost.
     pub losses: u32,
     /// The messages that were lost while the round needed them, and how many of these already have an item.
@@ -184,6 +186,7 @@ impl Reader {
             group: self.groups.create(),
             replies: self.groups.create(),
             losses: self.groups.create(),
+            grouped: Vec::new(),
             lost: Vec::new(),
             told_losses: 0,
             links: IndexSet::new(),

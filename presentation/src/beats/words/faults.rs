@@ -2,19 +2,21 @@
 
 use super::{NAMED, Words};
 use crate::beats::claim::Fault;
+use crate::beats::phrases;
 use crate::beats::template::{Blanks, nodes};
-use crate::english::{count, joined, number};
+use crate::english::{count, joined, number, upper};
 use crate::state::run;
-use consensus_engine::protocol::NodeSet;
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
 use consensus_engine::session::describe;
 use consensus_engine::simulation::EventKind;
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 
 impl Words<'_> {
     pub(super) fn faults(&self, faults: &[Fault]) -> (String, String) {
         let leader = self.protocol.leader_word();
-        let is_log = run::is_log(self.world);
+        // A proposer leads only its own ballot.
+        let has_leader = self.protocol.problem != Problem::Consensus;
         let all = |kind: EventKind| faults.iter().all(|fault| fault.event.kind == kind);
         let blanks = Blanks::of(faults.iter().map(|fault| fault.event.node).collect());
         let clause = |Fault { event, .. }: &Fault| match event.kind {
@@ -35,7 +37,7 @@ impl Words<'_> {
         match faults {
             _ if all(EventKind::Crash) => {
                 let cut_short = self.cut_short();
-                let sentence = match faults.iter().find(|fault| fault.led && is_log) {
+                let sentence = match faults.iter().find(|fault| fault.led && has_leader && cut_short.is_empty()) {
                     Some(fault) => {
                         format!("The {leader} {} falls silent. No message tells the others why.", fault.event.node)
                     }
@@ -48,6 +50,12 @@ impl Words<'_> {
                 blanks.fill("{from} restart{s}"),
                 blanks.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}."),
             ),
+            [Fault { sides, .. }] if sides.len() == 2 => {
+                let [few, many] = if sides[0].len() <= sides[1].len() { [0, 1] } else { [1, 0] }.map(|at| sides[at]);
+                let other =
+                    if many.len() > NAMED { format!("the other {} nodes", number(many.len())) } else { nodes(many) };
+                (listed, format!("The partition separates {} from {other}.", nodes(few)))
+            }
             [Fault { sides, .. }] if sides.len() > 1 => {
                 let sides: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
                 (listed, format!("The partition separates these groups: {}.", sides.join("; ")))
@@ -84,9 +92,11 @@ impl Words<'_> {
             _ if all(EventKind::Drop) || all(EventKind::Delay) => {
                 let fate = if all(EventKind::Drop) { "dropped" } else { "delayed" };
                 let name = count(faults.len(), &format!("message is {fate}"), &format!("messages are {fate}"));
-                // Messages of one kind on one link share a clause.
-                let sum = if clauses.len() < faults.len() { format!(" In all, {name}.") } else { String::new() };
-                (name, format!("{listed}.{sum}"))
+                (name, self.disturbed(fate))
+            }
+            _ if all(EventKind::Pause) => {
+                let sentence = "{from} keep{s} {its} memory, but handle{s} no message and no timer for now.";
+                (blanks.fill("{from} {is} paused"), blanks.fill(sentence))
             }
             [fault] => {
                 let detail = run::detail(self.world, fault.number);
@@ -94,5 +104,19 @@ impl Words<'_> {
             }
             _ => (format!("{} changes at once", number(clauses.len())), format!("{listed}.")),
         }
+    }
+
+    /// Says which messages are dropped or delayed. Those of one kind and sender share a clause.
+    fn disturbed(&self, fate: &str) -> String {
+        let mut receivers: IndexMap<(u8, NodeId), NodeSet> = IndexMap::new();
+        for message in self.messages {
+            receivers.entry((message.kind, message.from)).or_default().insert(message.to);
+        }
+        let clause = |(&(kind, from), to): (&(u8, NodeId), &NodeSet)| {
+            format!("{} from {from} to {}", phrases::kind_name(self.protocol, kind), nodes(*to))
+        };
+        let clauses: Vec<String> = receivers.iter().take(NAMED).map(clause).collect();
+        let more = if receivers.len() > NAMED { "; and others" } else { "" };
+        format!("{}: {}{more}.", upper(fate), clauses.join("; "))
     }
 }

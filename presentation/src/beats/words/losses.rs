@@ -60,6 +60,17 @@ impl Words<'_> {
         self.notes.iter().rev().find_map(sentence).unwrap_or_default()
     }
 
+    /// Says which receivers the only sender of a beat cannot reach.
+    pub(super) fn cut_off(&self, senders: NodeSet) -> String {
+        let sentence = |note: &Note| match *note {
+            Note::CutOff { node, from } if senders == NodeSet::of(node) => {
+                Some(format!("{node} is cut off from {}.", nodes(from)))
+            }
+            _ => None,
+        };
+        self.notes.iter().rev().find_map(sentence).unwrap_or_default()
+    }
+
     /// Says which nodes have crashed in the middle of a broadcast, and how far they have come.
     pub(super) fn cut_short(&self) -> String {
         let sentence = |note: &Note| {
@@ -94,7 +105,7 @@ impl Words<'_> {
             1 if self.messages.len() == 1 => "The message is lost.".to_owned(),
             all if all == self.messages.len() => "All these messages are lost.".to_owned(),
             1 => format!("The message from {} to {} is lost.", nodes(from), nodes(to)),
-            _ if self.messages.iter().all(|message| from == NodeSet::of(message.from)) => {
+            some if some == self.messages.iter().filter(|message| to.contains(message.to)).count() => {
                 format!("The messages to {} are lost.", nodes(to))
             }
             some => format!("{} of these messages are lost.", upper(&number(some))),

@@ -121,7 +121,7 @@ impl Words<'_> {
         // Nodes with the same reason share a clause.
         let mut alike: IndexMap<(bool, String, u8), (NodeSet, &Option<Reason>)> = IndexMap::new();
         for (answer, message) in answers.iter().zip(self.messages) {
-            let key = (!answer.yes, self.reason(&answer.reason, NodeSet::of(asker), Some(asker)), message.kind);
+            let key = (!answer.yes, self.reason(&answer.reason, NodeSet::default(), Some(asker)), message.kind);
             alike.entry(key).or_insert((NodeSet::default(), &answer.reason)).0.insert(answer.from);
         }
         let mut alike = Vec::from_iter(&alike);

@@ -130,8 +130,8 @@ impl Words<'_> {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);
                 let sentence = if self.quorum().is_empty() { sentence } else { self.with_quorum() + &sentence };
                 let remark = self.reason(reason, *from, None);
-                let parts = [sentence, self.other_face(), self.echoes(*from), remark, self.left_out(), self.losses()];
-                (name, parts.join(" "))
+                let meaning = [sentence, self.other_face(), self.echoes(*from), remark, self.left_out()].join(" ");
+                (name, [meaning, self.outdated(), self.cut_off(*from), self.losses()].join(" "))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
             BeatClaim::Voted { votes } => self.votes(votes),
@@ -143,7 +143,8 @@ impl Words<'_> {
                         format!("{why}{node} became the {leader}{of}, but it stepped down while its disk was writing.");
                     return (format!("{node} led only briefly"), sentence);
                 }
-                let tells = if self.messages.is_empty() { "" } else { ", and says so" };
+                let kind = self.messages.first().map(|first| phrases::kind_name(self.protocol, first.kind));
+                let tells = kind.map_or(String::new(), |kind| format!(", and announces it with {kind}"));
                 let remark = self.reason(reason, NodeSet::of(*node), None);
                 // A remark that only names the quorum adds nothing to the first sentence.
                 let names_quorum =
@@ -160,6 +161,7 @@ impl Words<'_> {
             }
             BeatClaim::StepsDown { node, reason } => {
                 let why = self.reason(reason, NodeSet::of(*node), None);
+                let why = if why.is_empty() { self.later_epoch() } else { why };
                 let why = if why.is_empty() { why } else { format!(", because {why}") };
                 let face =
                     if self.notes.iter().any(|note| matches!(note, Note::FirstFace)) { "’s first copy" } else { "" };
@@ -295,7 +297,7 @@ impl Words<'_> {
             }
             _ => blanks.fill("{from} deliver{s} {what} to {its} application{plural}."),
         };
-        let crashes = self.cut_short();
+        let (sentence, crashes) = (format!("{sentence} {}", self.relays()), self.cut_short());
         (name, if crashes.is_empty() { sentence } else { format!("{sentence} Earlier, {crashes}") })
     }
 

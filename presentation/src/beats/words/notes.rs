@@ -89,6 +89,27 @@ impl Words<'_> {
         fates.into_iter().zip(words).map(sentence).collect::<Vec<_>>().join(" ")
     }
 
+    /// Says that the messages belong to an epoch that their sender has left.
+    pub(super) fn outdated(&self) -> String {
+        let epoch = |note: &Note| if let Note::Outdated(epoch) = note { self.epoch(*epoch) } else { None };
+        let sentence = |epoch| format!("These messages belong to {epoch}, and have waited for the disk since then.");
+        self.notes.iter().find_map(epoch).map(sentence).unwrap_or_default()
+    }
+
+    /// Says why a leader steps down that has no rule to tell.
+    pub(super) fn later_epoch(&self) -> String {
+        let epoch = |note: &Note| if let Note::LaterEpoch(epoch) = note { self.epoch(*epoch) } else { None };
+        self.notes.iter().find_map(epoch).map(|epoch| format!("it has heard of {epoch}")).unwrap_or_default()
+    }
+
+    /// Says how a broadcast has reached the nodes that are cut off from its origin.
+    pub(super) fn relays(&self) -> String {
+        let relay = |note: &Note| if let Note::Relayed { node, by } = *note { Some((node, by)) } else { None };
+        let (from, by): (Vec<NodeId>, Vec<NodeId>) = self.notes.iter().filter_map(relay).unzip();
+        let blanks = Blanks { to: nodes(NodeSet::from_iter(by)), ..Blanks::of(NodeSet::from_iter(from)) };
+        if blanks.from.is_empty() { String::new() } else { blanks.fill("{from} get{s} it by relay, from {to}.") }
+    }
+
     /// Says for how many reports a node of Ben-Or waits before it proposes.
     pub(super) fn awaited(&self) -> String {
         let Some(Note::Heard { zeros, ones, .. }) = self.notes.first() else { return String::new() };

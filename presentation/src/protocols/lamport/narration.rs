@@ -15,11 +15,11 @@ pub const NARRATION: Narration = Narration {
         ),
     )],
     reasons: &[
-        told(rule::ACKNOWLEDGE, Use::Addition, "stamp{s} that with {1}"),
+        told(rule::ACKNOWLEDGE, Use::Addition, "send{s} the timestamp {1}"),
         told(
             rule::DELIVER,
             Use::Delivery,
-            "it is now first in the queue, and every other node has been heard at its timestamp {1} or later",
+            "that message is now first in the queue, and every other node has sent a timestamp of at least {1}",
         ),
         told(rule::DELIVER, Use::Note, "heard t ≥ {1} from all"),
         told(

@@ -12,7 +12,7 @@ pub const NARRATION: Narration = Narration {
             "PRE-PREPARE",
             phrase(
                 Part::Command,
-                "{from} numbers {what}",
+                "{from} assigns number {position} to {what}",
                 "{from} gives {what} sequence number {position}, and sends PRE-PREPARE to {to}.",
                 "",
             ),

@@ -36,7 +36,7 @@ pub const NARRATION: Narration = Narration {
         told(rule::STILL_LEADS, Use::Refusal, "{it} lead{s} term {0}"),
         told(rule::BOUND_BY_LEASE, Use::Refusal, LEASE),
         told(rule::STALE_CANDIDATE, Use::Refusal, "{it} {is} already in term {1}"),
-        told(rule::ALREADY_VOTED, Use::Refusal, "{it} {has} already voted for {0} in term {1}"),
+        told(rule::ALREADY_VOTED, Use::Refusal, "{it} {has} already voted for {0 or itself} in term {1}"),
         told(rule::OLDER_LAST_TERM, Use::Refusal, NEWER_LOG),
         told(rule::SHORTER_LOG, Use::Refusal, NEWER_LOG),
         told(rule::PRE_VOTE_TERM_USED, Use::Refusal, "{it} {is} already in term {1}"),

@@ -13,7 +13,7 @@ pub const NARRATION: Narration = Narration {
             "Order",
             phrase(
                 Part::Command,
-                "{from} numbers {what}",
+                "{from} assigns a number to {what}",
                 "The sequencer {from} gives {what} the next number, and sends it to {to}.",
                 "",
             ),

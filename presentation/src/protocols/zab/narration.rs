@@ -41,7 +41,7 @@ pub const NARRATION: Narration = Narration {
         ("PROPOSE", LOG),
     ],
     reasons: &[
-        told(rule::PROMISED_ELSEWHERE, Use::Refusal, "{it} {has} promised epoch {0} to {1}"),
+        told(rule::PROMISED_ELSEWHERE, Use::Refusal, "{it} {has} promised epoch {0} to {1 or itself}"),
         told(rule::QUORUM_SILENT, Use::StepDown, NO_QUORUM),
         told(
             rule::LATER_PROMISE,
