@@ -10,7 +10,18 @@ pub mod words;
 pub use choice::FaultChoice;
 pub use faults::Mark;
 pub use protocols::with_same_faults;
-pub use stalls::{Reason, Stall};
+pub use stalls::{Reason, Spell, Stall};
+
+/// What only the page uses. It is not offered to programs.
+#[doc(hidden)]
+pub mod internal {
+    use super::{Comparing, Kind};
+
+    /// Returns what a comparison shows, and what that means. It tells a lasting stall from one in which a run merely ends.
+    pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
+        super::words::headline_with(&comparing.comparison, &comparing.stalls, kind)
+    }
+}
 
 use crate::setup::{self, LateMessages};
 use crate::state::origin::{self, CORRECT};
@@ -20,7 +31,7 @@ use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
 use consensus_engine::scenario::{Model, Recording, Scenario, Scheduler, Verb, default_clients};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Options, World};
-use stalls::Observations;
+use stalls::{Observations, STILL_US};
 use std::rc::Rc;
 
 /// The time that is shown after an adversary has begun, and the longest time that a protocol without a leader may take for a
@@ -76,8 +87,6 @@ pub struct Comparison {
 
 /// The number of seeds. One seed is an anecdote.
 pub const SEEDS: u64 = 20;
-/// A run stands still if it commits nothing for so long, µs.
-const STILL_US: u64 = 200_000;
 /// The longest pause of a client between two commands, µs.
 const THINK_US: u64 = 100_000;
 /// The time after the last fault in which a run may recover, µs, and the longest time that is shown.
@@ -237,7 +246,7 @@ impl Comparing {
                     let gap = (running.committed_at, now);
                     running.gaps.push(gap);
                     let recovers = confirmed > running.committed;
-                    let stall = running.observations.as_ref().map(|seen| seen.stall(gap, &running.world, recovers));
+                    let stall = running.observations.as_mut().map(|seen| seen.stall(gap, &running.world, recovers));
                     self.stalls[running.bar].extend(stall);
                 }
                 (running.committed_at, running.committed) = (now, confirmed);

@@ -97,28 +97,57 @@ fn holds_up(verb: &Verb) -> bool {
     )
 }
 
-/// What the comparison shows, and what it means.
+/// What becomes of a run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outcome {
+    Violates,
+    /// It ends in a stall that will last.
+    StaysStalled,
+    /// It has recovered from a stall, and has stalled again.
+    StallsRepeatedly,
+    /// It ends during its only stall, which may be over soon.
+    EndsStalled,
+    Recovers,
+    NeverStalls,
+}
+
+impl Outcome {
+    fn of(bar: &Bar, stalls: &[Stall], span: u64) -> Outcome {
+        match bar.gaps[..] {
+            _ if bar.violated.is_some() => Outcome::Violates,
+            _ if stalls.last().is_some_and(|stall| stall.is_lasting) => Outcome::StaysStalled,
+            [] => Outcome::NeverStalls,
+            [(_, to)] if to >= span => Outcome::EndsStalled,
+            [_] => Outcome::Recovers,
+            _ => Outcome::StallsRepeatedly,
+        }
+    }
+
+    fn words(self) -> Option<&'static str> {
+        Some(match self {
+            Outcome::Violates => "violates a guarantee",
+            Outcome::StaysStalled => "stays stalled",
+            Outcome::StallsRepeatedly => "stalls repeatedly",
+            Outcome::EndsStalled => "is stalled at the last moment shown",
+            Outcome::Recovers => "stalls for a while",
+            Outcome::NeverStalls => return None,
+        })
+    }
+}
+
+/// What the comparison shows, and what it means. It calls no stall lasting, because only the stall's reason tells that.
 pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
-    let bars = &comparison.bars;
-    let all = number(bars.len());
-    let stood = bars.iter().filter(|bar| !bar.gaps.is_empty()).count();
-    let back = bars.iter().filter(|bar| bar.gaps.last().is_none_or(|(_, to)| *to < comparison.span)).count();
-    let violated = violations(bars, kind);
-    let title = match (stood, back) {
-        _ if kind == Kind::Networks => in_networks(comparison),
-        _ if violated.is_some() => violated.unwrap_or_default(),
-        (0, _) => format!("All {all} run without stalling."),
-        (stood, back) if (stood, back) == (bars.len(), bars.len()) => {
-            format!("All {all} stall, and all {all} recover.")
-        }
-        (_, back) if back == bars.len() => {
-            format!("{} of {all} {} for a while.", upper(&number(stood)), if stood == 1 { "stalls" } else { "stall" })
-        }
-        _ => {
-            let still = |bar: &&Bar| bar.gaps.last().is_some_and(|(_, to)| *to >= comparison.span);
-            let names: Vec<_> = bars.iter().filter(still).map(|run| self::bar(run, kind).0).collect();
-            format!("Still stalled at the end: {}.", joined(&names))
-        }
+    headline_with(comparison, &[], kind)
+}
+
+/// Does the same with the stalls of each bar.
+pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind: Kind) -> (String, &'static str) {
+    let Comparison { bars, span, .. } = comparison;
+    let outcome = |(place, bar)| (bar, Outcome::of(bar, stalls.get(place).map_or(&[], Vec::as_slice), *span));
+    let outcomes: Vec<(&Bar, Outcome)> = bars.iter().enumerate().map(outcome).collect();
+    let title = match kind {
+        Kind::Networks => in_networks(&outcomes),
+        _ => violations(bars, kind).unwrap_or_else(|| standstills(&outcomes, *span, kind)),
     };
     let lead = match kind {
         Kind::Protocols if bars.iter().any(|bar| liars::of(&bar.scenario).is_some()) => {
@@ -137,27 +166,41 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     (title, lead)
 }
 
+/// Says which runs stall, and whether they recover.
+fn standstills(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
+    let names = |wanted: Outcome| -> Vec<String> {
+        outcomes.iter().filter(|(_, outcome)| *outcome == wanted).map(|(run, _)| bar(run, kind).0).collect()
+    };
+    let (lasting, open) = (names(Outcome::StaysStalled), names(Outcome::EndsStalled));
+    let (all, stood) = (number(outcomes.len()), outcomes.len() - names(Outcome::NeverStalls).len());
+    let recover = outcomes.iter().all(|(bar, _)| bar.gaps.last().is_none_or(|(_, to)| *to < span));
+    let ending = |count: usize| if count == 1 { "s" } else { "" };
+    match stood {
+        _ if !lasting.is_empty() => format!("{} stay{} stalled.", joined(&lasting), ending(lasting.len())),
+        _ if !open.is_empty() => format!("Still stalled at the end: {}.", joined(&open)),
+        0 => format!("All {all} run without stalling."),
+        _ if stood < outcomes.len() => {
+            format!("{} of {all} stall{} for a while.", upper(&number(stood)), ending(stood))
+        }
+        _ if recover => format!("All {all} stall, and all {all} recover."),
+        _ => format!("All {all} stall for a while."),
+    }
+}
+
 /// Names the protocol of a comparison of networks, and what goes wrong in which of them.
-fn in_networks(comparison: &Comparison) -> String {
-    let Comparison { bars, span, .. } = comparison;
-    let outcome = |bar: &Bar| match bar.gaps.last() {
-        _ if bar.violated.is_some() => Some("violates a guarantee"),
-        Some((_, to)) if to >= span => Some("stays stalled"),
-        Some(_) => Some("stalls for a while"),
-        None => None,
-    };
-    let clause = |alike: &[Bar]| {
-        let names = alike.iter().map(|bar| format!("the {}", crate::setup::words::model(bar.scenario.network.model)));
+fn in_networks(outcomes: &[(&Bar, Outcome)]) -> String {
+    let clause = |alike: &[(&Bar, Outcome)]| {
+        let name = |(bar, _): &(&Bar, _)| format!("the {}", crate::setup::words::model(bar.scenario.network.model));
         let networks = match alike.len() {
-            all if all == bars.len() => format!("all {} networks", number(all)),
-            _ => format!("{} network", joined(&Vec::from_iter(names))),
+            all if all == outcomes.len() => format!("all {} networks", number(all)),
+            _ => format!("{} network", joined(&Vec::from_iter(alike.iter().map(name)))),
         };
-        Some(format!("{} in {networks}", outcome(&alike[0])?))
+        Some(format!("{} in {networks}", alike[0].1.words()?))
     };
-    let clauses: Vec<String> = bars.chunk_by(|a, b| outcome(a) == outcome(b)).filter_map(clause).collect();
-    let title = bars.first().map_or("", |bar| bar.scenario.protocol.title);
+    let clauses: Vec<String> = outcomes.chunk_by(|a, b| a.1 == b.1).filter_map(clause).collect();
+    let title = outcomes.first().map_or("", |(bar, _)| bar.scenario.protocol.title);
     match clauses[..] {
-        [] => format!("{title} runs without stalling in all {} networks.", number(bars.len())),
+        [] => format!("{title} runs without stalling in all {} networks.", number(outcomes.len())),
         _ => format!("{title} {}.", clauses.join(", and ")),
     }
 }
@@ -237,11 +280,16 @@ pub fn faults_described(comparison: &Comparison) -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// Returns each reason of a run's stalls once: when it stalled for that reason, and the reason.
+/// Returns each reason of a run's stalls once: when that reason was true, and the reason.
 pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
     let mut times: IndexMap<String, Vec<String>> = IndexMap::new();
     for stall in stalls {
-        times.entry(reason(&stall.reason)).or_default().push(period(stall.from, stall.to, span));
+        for spell in &stall.spells {
+            // "From 5.1 s on" would say that it lasts.
+            let when = period(spell.from, spell.to, if stall.is_lasting { span } else { u64::MAX });
+            let cut = if spell.to >= span && !stall.is_lasting { " (end of the run)" } else { "" };
+            times.entry(reason(&spell.reason)).or_default().push(when + cut);
+        }
     }
     times.into_iter().map(|(reason, times)| (format!("Stalled {}:", joined(&times)), reason)).collect()
 }

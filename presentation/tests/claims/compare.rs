@@ -7,7 +7,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EventKind;
-use consensus_presentation::compare::{Comparing, Kind, Reason, words};
+use consensus_presentation::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
 use consensus_presentation::setup;
 
 /// Computes the runs that are drawn, and none of the other seeds.
@@ -97,7 +97,8 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
         for (place, bar) in comparing.comparison.bars.iter().enumerate() {
             let stalls = comparing.stalls(place);
             assert_eq!(stalls.iter().map(|stall| (stall.from, stall.to)).collect::<Vec<_>>(), bar.gaps);
-            for stall in stalls {
+            assert!(stalls.iter().all(|stall| stall.spells.iter().any(|spell| spell.reason == stall.reason)));
+            for stall in stalls.iter().flat_map(|stall| &stall.spells) {
                 let (session, witness) = played(&bar.scenario, stall.event);
                 let world = session.world();
                 let leading = |node| world.cluster().summary(node).filter(|summary| summary.leads);
@@ -133,6 +134,37 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
 }
 
 #[test]
+fn a_reason_begins_after_its_cause_and_a_run_that_ends_in_a_stall_has_not_stalled_for_good() {
+    let crash = FaultChoice::Crash.applied_to(Recording::new(setup::opening())).unwrap();
+    let comparing = compared(crash, Kind::Networks);
+    let span = comparing.comparison.span;
+    let (when, reason) = words::stalls(comparing.stalls(0), span).remove(0);
+    assert_eq!((when.as_str(), reason.as_str()), ("Stalled from 2.2 to 2.5 s:", "No running node leads."));
+    let last = comparing.stalls(2).last().unwrap();
+    assert!(last.to == span && !last.is_lasting, "{last:?}");
+    let title = internal::headline(&comparing, Kind::Networks).0;
+    assert!(title.ends_with("stalls repeatedly in the asynchronous network."), "{title}");
+}
+
+#[test]
+fn a_lasting_stall_outlasts_its_comparison() {
+    let mut lasting = 0;
+    for comparing in comparisons() {
+        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
+            if comparing.stalls(place).last().is_some_and(|stall| stall.is_lasting) {
+                let mut scenario = (*bar.scenario).clone();
+                scenario.stop.at_us = Some(2 * comparing.comparison.span);
+                let mut session = Session::new(scenario).unwrap();
+                session.run();
+                assert_eq!(session.world().frontier(), bar.confirmed, "{}", bar.scenario.protocol.id);
+                lasting += 1;
+            }
+        }
+    }
+    assert!(lasting > 1);
+}
+
+#[test]
 fn a_replica_that_cannot_recover_is_the_reason_of_its_stall() {
     let comparing = compared(open("C1").recording(), Kind::Protocols);
     let labels: Vec<_> = comparing.comparison.marks(620.0).into_iter().map(|mark| mark.label).collect();
@@ -160,7 +192,9 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
     session.advance(setup::OPENING_US);
     let node = session.world().leaderships().last().unwrap().node;
     assert!(session.perform(Verb::Crash { node }));
-    let comparison = compared(session.recording(), Kind::Protocols).comparison;
+    let comparing = compared(session.recording(), Kind::Protocols);
+    assert_eq!(internal::headline(&comparing, Kind::Protocols).0, "Lamport’s total order stays stalled.");
+    let comparison = comparing.comparison;
     assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Lamport’s total order.");
     let calm = compared(Recording::new(setup::opening()), Kind::Protocols).comparison;
     assert_eq!(words::headline(&calm, Kind::Protocols).0, "All six run without stalling.");
