@@ -229,12 +229,13 @@ fn no_run_of_the_map_contradicts_its_promise() {
                 assert_eq!(results.stalled() as u64, SEEDS, "{name}");
             } else if promise.progress != Liveness::NotPromised {
                 assert_eq!(results.stalled(), 0, "{name}");
+            } else if promise.safety == Safety::Always {
+                assert!(results.stalled() <= 2, "{name}: random delays seldom stop a protocol, {}", results.stalled());
             }
+            // A slow log finishes after the end of its curve.
+            let is_slow = is_leaderless_log(cell) || promise.progress == Liveness::NotPromised;
             let complete = results.runs.iter().all(|run| !run.finished || run.curve.last() == Some(&cell.most()));
-            assert!(
-                complete || crash || is_leaderless_log(cell) || cell.protocol.problem == Problem::Consensus,
-                "{name}"
-            );
+            assert!(complete || crash || is_slow || cell.protocol.problem == Problem::Consensus, "{name}");
         }
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! A click opens the theorem, and for each protocol of the row the runs with the seeds 1 to 20 and one run to watch. In
 //! these runs, three clients send seven commands each. A run counts as stalled if a running node still lacks something
-//! after 8 s. Single decisions and broadcasts get 30 s against the adversary. The two logs without a leader get 60 s,
-//! and so does PBFT with a Byzantine node.
+//! after 8 s. Single decisions and broadcasts get 30 s against the adversary. A log gets 60 s, unless the adversary holds
+//! up its leaders.
 //!
 //! | fault | when and where |
 //! |---|---|
@@ -64,8 +64,8 @@ const LIE_US: u64 = setup::OPENING_US + 10_000;
 /// The time that a single decision and a broadcast get against the adversary, µs. It delays each message of Ben-Or and of the
 /// broadcasts by a second, and a slow run must not count as stalled.
 const ADVERSARY_LIMIT_US: u64 = 30_000_000;
-/// The time that a log without a leader gets, µs.
-const LEADERLESS_LIMIT_US: u64 = 60_000_000;
+/// The time that a slow log gets, µs.
+const SLOW_LIMIT_US: u64 = 60_000_000;
 /// The time at which the adversary comes to a run with clients, µs. A single decision has it from the start.
 const ADVERSARY_US: u64 = setup::OPENING_US + 50_000;
 
@@ -206,10 +206,10 @@ impl Trial {
         let curve = (0..=SAMPLES).map(sample).collect();
         let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
         advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
-        // A log without a leader is slow, and so are clients that ask a liar. They get more time.
-        while (self.cell.protocol.is_leaderless_log() || self.liar && !self.adversary && world.can_progress())
+        // A deadline is no stall, so a log that may only be slow gets more time.
+        while (self.cell.protocol.is_leaderless_log() || run::is_log(&world) && !self.adversary && world.can_progress())
             && height(&world) < self.cell.most()
-            && world.now() < LEADERLESS_LIMIT_US
+            && world.now() < SLOW_LIMIT_US
             && world.step()
         {}
         let properties = world.properties(None);

@@ -1,6 +1,6 @@
 //! Words of earlier releases. The page does not use them.
 
-use super::{ADVERSARY_LIMIT_US, Cell, LEADERLESS_LIMIT_US, LIMIT_US, NODES, SEEDS, adversary_span, span};
+use super::{ADVERSARY_LIMIT_US, Cell, LIMIT_US, NODES, SEEDS, SLOW_LIMIT_US, adversary_span, span};
 use crate::english::number;
 use consensus_engine::protocol::Problem;
 
@@ -36,11 +36,11 @@ pub fn notes() -> [String; 4] {
             .to_owned(),
         format!(
             "Stalled: after {} s, a running node still lacks a command, a decision or a message; against the adversary, \
-             single decisions and broadcasts get {} s. The slow logs without a leader get {} s, and so does PBFT with a Byzantine node. \
+             single decisions and broadcasts get {} s. A log gets {} s, unless the adversary holds up its leaders. \
              A shaded stretch is unstable and ends at GST, or belongs to the adversary. A cross marks the crash.",
             LIMIT_US / 1_000_000,
             ADVERSARY_LIMIT_US / 1_000_000,
-            LEADERLESS_LIMIT_US / 1_000_000
+            SLOW_LIMIT_US / 1_000_000
         ),
         "Without a Byzantine node, theory assumes that nodes fail only by crashing, and that no link between correct nodes stays cut. Paxos and the \
          logs with a leader also need timeouts that are long enough for Δ. Paxos, Multi-Paxos and Raft rely on random \

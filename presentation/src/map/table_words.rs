@@ -1,7 +1,7 @@
 //! The labels of the map's table, and the theorem behind each square.
 
 use super::table::{Column, Row, Section, Square, Verdict};
-use super::{ADVERSARY_LIMIT_US, LEADERLESS_LIMIT_US, LIMIT_US, NODES, SEEDS};
+use super::{ADVERSARY_LIMIT_US, LIMIT_US, NODES, SEEDS, SLOW_LIMIT_US};
 use crate::english::number;
 use crate::setup::{Family, Liveness, Needs, Safety};
 
@@ -113,7 +113,7 @@ pub fn theorem(square: Square) -> &'static str {
         }
         (.., Liveness::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. Random \
-             delays seldom stall a protocol for long, but they can produce the same runs as the adversary."
+             delays slow a protocol down and seldom stop it, but they can produce the same runs as the adversary."
         }
         _ if Family::of(protocol) == Family::WeakerOrder => {
             "Nodes need not agree on an order, so they wait for no quorum and the FLP theorem does not apply. Two nodes may \
@@ -137,9 +137,9 @@ pub fn runs() -> String {
 
 /// Returns what the counts of a square's runs mean.
 pub fn limits() -> String {
-    let [usual, adversary, slow] = [LIMIT_US, ADVERSARY_LIMIT_US, LEADERLESS_LIMIT_US].map(|us| us / 1_000_000);
+    let [usual, adversary, slow] = [LIMIT_US, ADVERSARY_LIMIT_US, SLOW_LIMIT_US].map(|us| us / 1_000_000);
     format!(
         "These runs have a fixed amount of work, so their curves level off. A run counts as stalled if it is unfinished after \
-         {usual} s. Slow protocols get {adversary} or {slow} s."
+         {usual} s. A run that may only be slow continues beyond its curve, for up to {adversary} or {slow} s."
     )
 }

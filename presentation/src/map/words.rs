@@ -31,6 +31,8 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Safety::WithinBounds => return format!("Safe, and decides after f + 1 rounds, {}.", needs(promise.needs)),
         Safety::NoAgreement => return "Not safe: nodes can decide different values.".to_owned(),
     };
+    // The only node that has a value may crash before it has sent it.
+    let proposer = if info.problem == Problem::Consensus { ", provided that a proposer survives" } else { "" };
     let when = match promise.progress {
         Liveness::NotPromised => return format!("{safety} Progress is not promised."),
         Liveness::FixedRounds => " after f + 1 rounds",
@@ -39,10 +41,12 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Liveness::Eventually => " eventually",
         Liveness::WithTimeouts => "",
         Liveness::WithTimeoutsAfterGst => " after GST",
-        Liveness::ProbabilityOne => return format!("{safety} {does} with probability 1 if fewer than half crash."),
+        Liveness::ProbabilityOne => {
+            return format!("{safety} {does} with probability 1 if fewer than half crash{proposer}.");
+        }
     };
     let needs = if info.tolerates_liars() { "if more than two thirds stay up" } else { needs(promise.needs) };
-    format!("{safety} {does}{when} {needs}.")
+    format!("{safety} {does}{when} {needs}{proposer}.")
 }
 
 /// What theory promises for the runs of a cell.
