@@ -59,3 +59,16 @@ fn a_plain_word_stands_only_beside_the_fields_word() {
     }
     assert!(found.is_empty(), "{found:#?}");
 }
+
+#[test]
+fn each_variable_in_the_pseudocode_is_one_word() {
+    use consensus_engine::protocol::pseudocode::Declared;
+    for protocol in consensus_engine::protocols::registry::ALL {
+        let all = protocol.pseudocode().unwrap().declarations();
+        let variables = all.iter().filter(|declared| matches!(declared.kind, Declared::Durable | Declared::Volatile));
+        for declared in variables {
+            let shown = consensus_presentation::algorithm::internal::with_identifiers(protocol, declared.name());
+            assert!(!shown.contains(' '), "{}: {shown}", protocol.id);
+        }
+    }
+}

@@ -1,5 +1,6 @@
 //! A changed variable, short enough for one row.
 
+use super::identifiers::identifier;
 use crate::state::names::name_commands;
 use consensus_engine::session::VariableChange;
 use consensus_engine::simulation::World;
@@ -25,7 +26,7 @@ impl Change {
             (before, after) => (before.clone().unwrap_or_default(), after.clone().unwrap_or_default()),
         };
         let shown = |value: String| if value.is_empty() { ABSENT.to_owned() } else { name_commands(&value, world) };
-        Change { name: change.name, before: shown(before), after: shown(after) }
+        Change { name: identifier(world.scenario().protocol, change.name), before: shown(before), after: shown(after) }
     }
 }
 

@@ -1,11 +1,18 @@
 //! The algorithm beside the run: its pseudocode, and the lines that a node took in the last event.
 
 mod changes;
+pub(crate) mod identifiers;
 mod preamble;
 pub mod words;
 
 pub use changes::Change;
 pub use preamble::{Section, preamble};
+
+/// What only the page uses. It is not offered to programs.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::identifiers::with_identifiers;
+}
 
 use crate::state::names::name_commands;
 use crate::state::origin::CORRECT;

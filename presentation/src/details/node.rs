@@ -100,7 +100,8 @@ impl NodeDetail {
             let sentence = datum.as_ref().and_then(|datum| (words.variable)(field.name, datum, &Subject { world, id }));
             let meaning = words.meanings.iter().find(|(name, _)| *name == field.name);
             let sentence = sentence.or_else(|| Some(node_words::meaning(meaning?.1, &field.value)));
-            list.push(Variable { name: field.name, value: field.value, datum, sentence, changed });
+            let name = algorithm::identifiers::identifier(world.scenario().protocol, field.name);
+            list.push(Variable { name, value: field.value, datum, sentence, changed });
         }
         let protocol = world.scenario().protocol;
         let name = |timer: u8| protocol.timers().get(usize::from(timer)).copied().unwrap_or("?");

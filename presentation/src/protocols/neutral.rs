@@ -29,6 +29,7 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
         Problem::Consensus | Problem::Replication => Picture::Lists,
     },
     meanings: &[],
+    identifiers: &[],
     work: |_, _| None,
     all_to_all: &[],
     votes: &[],

@@ -38,6 +38,8 @@ pub struct ProtocolView {
     pub picture: fn(&Perspective<'_>, &Cluster, &Past, u64) -> Picture,
     /// What the variables mean that have no sentence, by their names.
     pub meanings: &'static [(&'static str, &'static str)],
+    /// The variables whose names in reports have several words, each with the one word that the page shows.
+    pub identifiers: &'static [(&'static str, &'static str)],
     /// Returns what the nodes are working on, beside their logs. A viewer sees only its own.
     pub work: fn(&World, Option<NodeId>) -> Option<OpenWork>,
     /// The kinds of message that every node sends to all others in a round. The stage draws those of one receiver at a time,

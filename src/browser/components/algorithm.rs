@@ -2,8 +2,10 @@
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
+use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::library;
+use consensus_presentation::algorithm::internal::with_identifiers;
 use consensus_presentation::algorithm::{
     Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
 };
@@ -48,7 +50,8 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
     });
     let Some(model) = model.as_ref() else { return html! { <p>{ words::NO_PSEUDOCODE }</p> } };
     let sections = actions.playback.read(|session, _| preamble(session.scenario()));
-    let listing = Listing { actions: &actions, model, node: *node, note: &note };
+    let protocol = actions.playback.read(|session, _| session.scenario().protocol);
+    let listing = Listing { actions: &actions, protocol, model, node: *node, note: &note };
     let said = note.as_ref().filter(|(_, at)| at == hash).map(|(sentence, _)| sentence.clone());
     html! {
         <div class="algorithm">
@@ -64,7 +67,7 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
                 if !sections.is_empty() {
                     <details class="preamble">
                         <summary>{ words::PREAMBLE }</summary>
-                        { for sections.iter().map(declarations) }
+                        { for sections.iter().map(|section| declarations(protocol, section)) }
                     </details>
                 }
                 { for model.blocks.iter().map(|block| listing.block(block)) }
@@ -128,13 +131,13 @@ fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool
     }
 }
 
-fn declarations(section: &Section) -> Html {
+fn declarations(protocol: &AnyProtocol, section: &Section) -> Html {
     html! {
         <>
             <h3>{ section.heading }</h3>
             <dl>
                 for declaration in &section.declarations {
-                    <div><dt>{ declaration.text }</dt>{ " " }<dd>{ declaration.meaning }</dd></div>
+                    <div><dt>{ with_identifiers(protocol, declaration.text) }</dt>{ " " }<dd>{ declaration.meaning }</dd></div>
                 }
             </dl>
         </>
@@ -199,6 +202,7 @@ pub fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
 /// The pseudocode, and what its lines need to react to a click.
 struct Listing<'a> {
     actions: &'a Actions,
+    protocol: &'static AnyProtocol,
     model: &'a Model,
     node: Option<NodeId>,
     note: &'a Note,
@@ -225,7 +229,7 @@ impl Listing<'_> {
         let row = |Row { depth, code, comment, .. }: Row| {
             html! {
                 <span data-depth={depth.min(3).to_string()}>
-                    { code }{ " " }
+                    { with_identifiers(self.protocol, code) }{ " " }
                     if !comment.is_empty() {
                         <i>{ "//\u{a0}" }{ comment }{ " " }</i>
                     }

@@ -21,6 +21,13 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     },
     narration: narration::NARRATION,
     topic: Some("flp"),
+    identifiers: &[
+        ("reported 0", "reported[0]"),
+        ("reported 1", "reported[1]"),
+        ("proposed 0", "proposed[0]"),
+        ("proposed 1", "proposed[1]"),
+        ("proposed ?", "proposed[?]"),
+    ],
     meanings: &[
         ("x", "Its estimate"),
         ("proposal", "Its proposal in this round"),

@@ -15,6 +15,12 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     election_rule: |_| Some(Election::Turns),
     narration: narration::NARRATION,
     succession: "The next node in line leads.",
+    identifiers: &[
+        ("view-number on disk", "saved-view"),
+        ("STARTVIEWCHANGE from", "joined"),
+        ("DOVIEWCHANGE from", "reports"),
+        ("RECOVERYRESPONSE from", "answers"),
+    ],
     meanings: &[
         ("status", "Its status"),
         ("op-number", "Entries in its log"),

@@ -14,6 +14,12 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     election_rule: |_| Some(Election::NewestHistory),
     narration: narration::NARRATION,
     succession: "The node with the newest history in a quorum leads, and its followers copy that history.",
+    identifiers: &[
+        ("CEPOCH of", "joined"),
+        ("ACK-E of", "promisers"),
+        ("NEWLEADER sent to", "recipients"),
+        ("ACK-LD of", "synced"),
+    ],
     meanings: &[
         ("state", "Whether it is looking for a leader, following or leading"),
         ("round", "Its election round"),
