@@ -1,6 +1,6 @@
 //! Claims about the total order broadcasts that have no leader.
 
-use crate::english::{count, nodes};
+use crate::english::{count, nodes, upper};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use consensus_engine::properties::Assumption;
@@ -27,6 +27,9 @@ pub enum OrderClaim {
     GoesOn { nodes: NodeSet, held_up: bool },
     /// Two logs of the FloodSet log differ, although no node has crashed.
     UnequalSets,
+    /// This many different messages are delivered, and a node's sequence is no prefix of the longest one. No two nodes have
+    /// delivered two messages in opposite orders.
+    Skipped(usize),
 }
 
 /// Returns the nodes that have started, and are down or paused.
@@ -79,6 +82,9 @@ impl OrderClaim {
             OrderClaim::Unheard { from, to } => format!("{to} cannot hear {from}, so its deliveries stall."),
             OrderClaim::UnequalSets => {
                 "Rounds end by the clock, so a node ended an epoch without a command that another one appended.".to_owned()
+            }
+            OrderClaim::Skipped(messages) => {
+                format!("{} delivered, but the nodes’ sequences differ.", upper(&count(messages, "message", "messages")))
             }
             OrderClaim::WaitsForAll => {
                 "This protocol waits for every node. A silent node might only be slow, with an earlier message in flight."

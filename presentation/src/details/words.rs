@@ -66,6 +66,25 @@ pub fn guarantee(name: &str) -> &str {
     if name == Name::P2c.text() { "Proposals respect earlier ballots (P2c)" } else { name }
 }
 
+/// The words that only the page uses.
+#[doc(hidden)]
+pub mod internal {
+    use crate::details::properties::PropertyLine;
+    use consensus_engine::properties::Name;
+    use consensus_engine::protocol::Problem;
+
+    /// Returns the status of a guarantee. Of one that is not promised, it first says what has happened in this run.
+    pub fn status(line: &PropertyLine, problem: Problem) -> &'static str {
+        // Progress that is not promised is not judged.
+        let is_judged = Name::of(line.name).is_some_and(|name| !name.liveness(problem));
+        match (line.status, line.event) {
+            ("not promised", Some(_)) => "violated in this run; not promised",
+            ("not promised", None) if is_judged => "holds so far; not promised",
+            (status, _) => status,
+        }
+    }
+}
+
 pub fn not_up(started: bool) -> &'static str {
     if started { "It has crashed: its memory is lost, but its disk is not." } else { "It has not started yet." }
 }

@@ -3,7 +3,7 @@
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::words;
-use crate::claims::{BroadcastClaim, OrderClaim};
+use crate::claims::{BroadcastClaim, OrderClaim, Statement};
 use crate::interventions;
 use crate::protocols::broadcast::orders::Orders;
 use crate::state::run;
@@ -11,7 +11,7 @@ use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::properties::{Assumption, Name};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
-use consensus_engine::simulation::FIRST_ONE_SHOT;
+use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 
 pub(super) fn summary(situation: Situation<'_>, orders: &Orders, diagnosis: Option<&Diagnosis>) -> Summary {
     let Situation { world, cluster } = situation;
@@ -69,11 +69,19 @@ pub(super) fn summary(situation: Situation<'_>, orders: &Orders, diagnosis: Opti
 }
 
 /// Returns how many messages are delivered, and whether in one order.
-pub(super) fn title(situation: Situation<'_>, orders: &Orders) -> BroadcastClaim {
-    match orders.total {
-        0 | 1 => BroadcastClaim::Opening(situation.cluster.nodes.len()),
-        messages => BroadcastClaim::Delivered { messages, one_order: orders.inversion.is_none() },
+pub(super) fn title(situation: Situation<'_>, orders: &Orders) -> Statement {
+    match (orders.total, orders.inversion.is_none()) {
+        (0 | 1, _) => BroadcastClaim::Opening(situation.cluster.nodes.len()).into(),
+        (messages, true) if !are_prefixes(situation.world) => OrderClaim::Skipped(messages).into(),
+        (messages, one_order) => BroadcastClaim::Delivered { messages, one_order }.into(),
     }
+}
+
+/// Returns whether each node has delivered a prefix of one sequence.
+fn are_prefixes(world: &World) -> bool {
+    let sequence = |node| world.application(node).delivered.iter().filter(|own| own.applied).map(|own| own.command);
+    let longest = run::nodes(world).max_by_key(|node| world.application(*node).applied).unwrap_or(NodeId(0));
+    run::nodes(world).all(|node| sequence(node).zip(sequence(longest)).all(|(own, other)| own == other))
 }
 
 /// Tells in which orders the nodes have delivered.

@@ -18,6 +18,12 @@ pub fn one_order(witness: &Witness) -> bool {
     orders.iter().all(|one| orders.iter().all(|other| common(one, other) == common(other, one)))
 }
 
+/// Returns whether the sequence of each node begins that of every longer one.
+pub fn are_prefixes(witness: &Witness) -> bool {
+    let orders: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.order(node)).collect();
+    orders.iter().all(|one| orders.iter().all(|other| one.starts_with(other) || other.starts_with(one)))
+}
+
 /// Lets a node broadcast, and returns the future with the message.
 fn probe(moment: &Moment<'_>, node: NodeId) -> Option<(Future, Command)> {
     let mut future = Future::of(moment).calm();
@@ -43,7 +49,7 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
     match *claim {
         BroadcastClaim::Opening(nodes) => ensure!(nodes == witness.all.len() && total < 2),
         BroadcastClaim::Delivered { messages, one_order: same } => {
-            ensure!(messages == total && same == one_order(witness))
+            ensure!(messages == total && same == one_order(witness) && same == are_prefixes(witness))
         }
         BroadcastClaim::Inversion { nodes, ref messages } => {
             let place =

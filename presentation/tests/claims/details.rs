@@ -169,3 +169,15 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
     ensure!(found.have == found.acknowledged.len() + 1 && 2 * found.have > before.members().len(), "{found:?}");
     Ok(())
 }
+
+#[test]
+fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
+    use consensus_presentation::details::{properties::Properties, words::internal::status};
+    let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().scenario().unwrap();
+    let mut session = consensus_engine::session::Session::new(scenario).unwrap();
+    session.run();
+    let lines = Properties::of(&session, None).lines;
+    let of = |name| status(lines.iter().find(|line| line.name == name).unwrap(), session.scenario().protocol.problem);
+    let expected = ["holds", "holds so far; not promised", "violated in this run; not promised"];
+    assert_eq!(["FIFO order", "Causal order", "Total order"].map(of), expected);
+}

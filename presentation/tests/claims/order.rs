@@ -1,10 +1,10 @@
 //! Checks the claims about total order broadcasts without a leader, and the open work beside the lists.
 
 use crate::claims::Checked;
-use crate::claims::broadcast::deliverers;
+use crate::claims::broadcast::{are_prefixes, deliverers, one_order};
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
-use crate::claims::witness::is_named;
+use crate::claims::witness::{distinct, is_named};
 use consensus_engine::protocol::{NodeId, NodeSet, Wait};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::EventKind;
@@ -53,6 +53,10 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
         OrderClaim::UnequalSets => {
             ensure!(world.scenario().protocol.id == "floodset-log" && witness.up == witness.all);
             ensure!(world.monitor().violated().is_some());
+        }
+        OrderClaim::Skipped(messages) => {
+            ensure!(messages == distinct(witness.all.iter().flat_map(|node| witness.list(node))).len());
+            ensure!(one_order(witness) && !are_prefixes(witness));
         }
         _ => panic!("{claim:?} has no check"),
     }

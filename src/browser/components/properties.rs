@@ -17,12 +17,14 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
                 onclick={move |_| playback.seek(event + 1)}>{ words::jump(event) }</button>
         }
     };
+    let problem = playback.read(|session, _| session.scenario().protocol.problem);
     let line = |line: &PropertyLine| {
         let (class, mark) = match line.status {
             "holds" => ("holds", "✓"),
             "violated" => ("violated", "✕"),
             "pending" => ("pending", "…"),
             "stalled" => ("stalled", "!"),
+            "not promised" if line.event.is_some() => ("open", "✕"),
             _ => ("open", "–"),
         };
         let (says, source) = line.source.rsplit_once(". ").unwrap_or((line.source.trim_end_matches('.'), ""));
@@ -31,7 +33,7 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             <li {class}>
                 <span class="mark" aria-hidden="true">{ mark }</span>
                 <span>{ words::guarantee(line.name) }</span>
-                <em>{ line.status }</em>
+                <em>{ words::internal::status(line, problem) }</em>
                 if let Some(event) = line.event {
                     { jump(line.name, event) }
                 }
