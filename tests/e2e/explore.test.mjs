@@ -283,7 +283,7 @@ test("the clients see their own operations only, and a history of another system
   await headline(page, /^To the clients, it looks like one copy/);
   const operations = page.getByRole("list", { name: /^The operations/ }).getByRole("listitem");
   // The page first has to measure for how many operations there is room.
-  await eventually(async () => assert.match(await operations.first().textContent(), /^Client B: B1 at position 1$/));
+  await eventually(async () => assert.match(await operations.first().textContent(), /^Client B: B1 at position 2$/));
   assert.equal(await node(page, 0).count(), 0);
   await assertAccessible(page);
   const openHistory = (text) => {

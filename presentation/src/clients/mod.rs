@@ -4,6 +4,7 @@
 pub mod history_file;
 pub(crate) mod incidents;
 mod judged;
+mod naming;
 pub mod words;
 
 use crate::clients::history_file::JudgedHistory;
@@ -14,9 +15,10 @@ use consensus_engine::properties::{Action, Name, Reply, Status};
 use consensus_engine::protocol::{ClientId, Value};
 use consensus_engine::report;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{ClientOperation, FIRST_ONE_SHOT, World, letters};
+use consensus_engine::simulation::{ClientOperation, World};
 use incidents::Incident;
 use indexmap::{IndexMap, IndexSet};
+use naming::Naming;
 use serde::{Deserialize, Serialize};
 use std::iter::successors;
 
@@ -160,10 +162,10 @@ impl Clients {
     ) -> (Clients, Vec<Incident>) {
         let world = session.world();
         let history = world.clients().history();
-        let regular = world.scenario().clients.map_or(0, |clients| u32::from(clients.count));
         let replicates = run::is_log(world);
         let conflict = if replicates { last.at(session) } else { None };
         let (core, order) = conflict.cloned().unwrap_or_default();
+        let naming = Naming::of(world, &Vec::from_iter(core.iter().filter_map(|place| history.get(*place))));
         let waits = |operation: &ClientOperation| operation.answered.is_none();
         let recent = |place: usize| place + SHOWN >= history.len();
         let chosen = history.iter().enumerate().filter(|(place, operation)| {
@@ -172,7 +174,7 @@ impl Clients {
         });
         let chosen: Vec<(usize, &ClientOperation)> = chosen.collect();
         let time = ShownTime::of(chosen.iter().map(|(_, operation)| *operation), now);
-        let tell = |own: &ClientOperation| operation(world, own, regular, now, &time);
+        let tell = |own: &ClientOperation| operation(world, own, &naming, now, &time);
         let now = time.of_moment(now);
         // Nearly as many operations as there is space for, and those in conflict.
         let recent = chosen.get(chosen.len().saturating_sub(capacity)).map(|(_, operation)| *operation);
@@ -185,7 +187,8 @@ impl Clients {
         let mut operations: Vec<Operation> = chosen.iter().map(|(_, operation)| tell(operation)).collect();
         operations.retain(|operation| operation.to.is_none_or(|to| to > from));
         let asking = operations.iter().map(|operation| operation.client.clone());
-        let rows = Vec::from_iter((0..regular).map(client).chain(asking).collect::<IndexSet<_>>());
+        let regular = (0..naming.regular).map(|number| naming.client(ClientId(number)));
+        let rows = Vec::from_iter(regular.chain(asking).collect::<IndexSet<_>>());
         let told = |places: Vec<usize>| -> Vec<Operation> {
             places.into_iter().filter_map(|place| history.get(place)).map(tell).collect()
         };
@@ -198,7 +201,7 @@ impl Clients {
         let unknown = operations.iter().filter(|operation| operation.outcome == Outcome::Unknown).count();
         let until = from + span;
         let nodes = usize::from(world.scenario().nodes);
-        let incidents = incidents::since(world, from, |at| time.of_moment(at), |id| client_of(id, regular));
+        let incidents = incidents::since(world, from, |at| time.of_moment(at), |id| naming.client(id));
         (
             Clients { rows, operations, all: history.len(), unknown, from, until, now: Some(now), nodes, answers },
             incidents,
@@ -298,28 +301,17 @@ fn numbered(clients: impl Iterator<Item = u64>) -> Vec<(u64, usize)> {
     clients.map(number).collect()
 }
 
-/// Returns the name of a client: "A" for the first one.
-fn client(number: u32) -> String {
-    letters(number).to_ascii_uppercase()
-}
-
-/// Returns the name of a client of a run. Clients that ask only once come after the `regular` ones.
-fn client_of(ClientId(number): ClientId, regular: u32) -> String {
-    client(number.checked_sub(FIRST_ONE_SHOT).map_or(number, |place| regular + place))
-}
-
 /// Returns an operation of a run.
-fn operation(world: &World, operation: &ClientOperation, regular: u32, now: u64, time: &ShownTime) -> Operation {
+fn operation(world: &World, operation: &ClientOperation, naming: &Naming<'_>, now: u64, time: &ShownTime) -> Operation {
     let ClientOperation { command, invoked, answered } = *operation;
     let values = world.values();
     let show = |value: Value| colour::operand(value, values);
     let shown = |value: Option<Value>| value.map_or(words::NOTHING.to_owned(), show);
     let reply = answered.map(|(.., reply)| reply);
     let asked = values.operation(command.value, world.clients().machine());
-    let numbered = run::is_log(world);
     let (request, colour) = match (asked.action, reply) {
-        (Action::Append(_), reply) => {
-            let place = if numbered && let Some(Reply::Length(place)) = reply { Some(place) } else { None };
+        (Action::Append(_), _) => {
+            let place = naming.position(operation);
             (Request::Add(colour::name(command, values), place), colour::colour(command, values).unwrap_or(NO_VALUE))
         }
         (Action::Read, Some(Reply::Read(value))) => (Request::Read(Some(shown(value))), of_value(value.map(show))),
@@ -329,7 +321,7 @@ fn operation(world: &World, operation: &ClientOperation, regular: u32, now: u64,
         (Action::Cas(old, new), _) => (Request::Replace(shown(old), show(new)), of_value(Some(show(new)))),
     };
     Operation {
-        client: client_of(command.client, regular),
+        client: naming.client(command.client),
         request,
         key: asked.key.map(show),
         outcome: match reply {

@@ -2,6 +2,7 @@
 
 use crate::clients::incidents::Incident;
 use crate::clients::judged::JudgedHistory;
+use crate::clients::naming::VISITOR;
 use crate::clients::{Answers, Clients, Conflict, Operation, Outcome, Request};
 use crate::english::{count, number, short_seconds, thousands, upper};
 use consensus_engine::properties::linearizable::Progress;
@@ -56,6 +57,7 @@ pub const CANCEL: &str = "Cancel";
 pub fn incident(incident: &Incident) -> String {
     match incident {
         Incident::Crash { node, .. } => format!("{node} crashes"),
+        Incident::Retry { client, .. } if is_visitor(client) => format!("{client} time out and retry"),
         Incident::Retry { client, .. } => format!("{client} times out and retries"),
     }
 }
@@ -147,7 +149,7 @@ fn contradiction(clients: &Clients, Conflict { pair, apart, .. }: &Conflict) -> 
     let [first, second] = pair.map(|place| &clients.operations[place]);
     let (mut one, other) = (who(first), who(second));
     let sentence = if *apart {
-        if one == other {
+        if one == other && !is_visitor(&one) {
             one = "it".to_owned();
         }
         format!("{other} {} after {one} had {}.", past(second, 1), past(first, 2))
@@ -161,6 +163,10 @@ fn contradiction(clients: &Clients, Conflict { pair, apart, .. }: &Conflict) -> 
 fn who(operation: &Operation) -> String {
     let name = &operation.client;
     if is_process(name) { format!("process {name}") } else { name.clone() }
+}
+
+fn is_visitor(name: &str) -> bool {
+    name.starts_with(VISITOR)
 }
 
 /// The clients of a run have letters, and those of a file have their numbers.
@@ -185,6 +191,9 @@ pub fn curtain(nodes: usize) -> String {
 }
 
 pub fn client(name: &str) -> String {
+    if is_visitor(name) {
+        return upper(name);
+    }
     format!("{} {name}", if is_process(name) { "Process" } else { "Client" })
 }
 

@@ -2,21 +2,14 @@
 
 use crate::assignment::Assignment;
 use crate::english::joined;
+pub(crate) use crate::state::requests::sent;
 use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::scenario::{Action, StateMachine, Verb};
+use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::simulation::World;
 
 /// The most characters of a command.
 pub const LONGEST: usize = 24;
-
-/// Returns the commands that the visitor has sent so far, each with the event of its request.
-pub(crate) fn sent(world: &World) -> impl DoubleEndedIterator<Item = (u32, &str)> {
-    world.interventions().iter().filter_map(|done| match &done.action {
-        Action::Step(Verb::Propose { value, .. }) => Some((u32::try_from(done.event).ok()?, value.as_str())),
-        _ => None,
-    })
-}
 
 /// Returns whether the visitor has sent a command with this text.
 pub(crate) fn is_visitors(world: &World, command: Command) -> bool {

@@ -77,7 +77,7 @@ impl StageProps {
         let mut content = Content::new(&self.cluster, &self.logs, &self.picture, self.problem, inboxes);
         (content.broken, content.opened, content.bets) = (self.broken.as_deref(), opened, &self.bets);
         (content.work, content.faces) = (self.work.as_ref(), self.faces.as_ref());
-        content.numbered = matches!(self.details, Some(Details::Algorithm(_)));
+        content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
         content.unrolled = self.past.is_some();
         content.commands = Some(&self.commands);
         content
