@@ -34,6 +34,21 @@ pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
 
+/// The words that only the page uses.
+#[doc(hidden)]
+pub mod internal {
+    use consensus_engine::scenario::Scenario;
+
+    /// Names what the model checker examines. `is_shown`: the page shows that run behind the dialog.
+    pub fn subject(scenario: &Scenario, is_shown: bool) -> String {
+        let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
+        let variant = variant.map_or(String::new(), |variant| format!(" Broken variant: {}.", variant.title));
+        let nodes = crate::english::count(scenario.nodes.into(), "node", "nodes");
+        let origin = if is_shown { "" } else { ", as set up under Play" };
+        format!("{} on {nodes}{origin}.{variant}", scenario.protocol.title)
+    }
+}
+
 /// Returns the verdict of a report as a sentence. `violated` is the property that the report names.
 ///
 /// A verdict that begins with that property gets its name from [`guarantee`].

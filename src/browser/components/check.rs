@@ -10,7 +10,6 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
 use consensus_presentation::authoring::internal::Fields;
 use consensus_presentation::check::words;
-use consensus_presentation::learning::words::internal::checked;
 use consensus_presentation::player::Player;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -207,9 +206,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     };
     html! {
         <Dialog title={words::TITLE}>
-            if !actions.state().has_run() {
-                <p id="check-subject"><b>{ checked(scenario.protocol.title, scenario.nodes) }</b></p>
-            }
+            <p id="check-subject"><b>{ words::internal::subject(scenario, actions.state().has_run()) }</b></p>
             <p class="soft">{ words::NOTE }</p>
             { input(words::CRASHES, "check-crashes", "0", &crashes) }
             { input(words::TIMEOUTS, "check-timeouts", &CheckRequest::usual_timeouts(scenario).to_string(), &timeouts) }
