@@ -4,7 +4,8 @@ use crate::protocols::work::{OpenWork, Tally, Work};
 use consensus_engine::protocol::{NodeId, Wait};
 use consensus_engine::simulation::World;
 
-const KEY: &str = "A seat fills when that node’s report or proposal has arrived. A node goes on with n − f of them.";
+const KEY: &str =
+    "Each box stands for a node, and fills when its report or proposal arrives. A node goes on with n − f of them.";
 
 pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     Some(OpenWork::with_seats(world, viewer, KEY, work))

@@ -1,4 +1,4 @@
-//! The open epoch of a node: one chip for the batch of each node.
+//! The open epoch of a node: a chip for each batch with commands or with a coin, and one for the undecided rest.
 
 use crate::colour::Names;
 use crate::protocols::facts::state_of;
@@ -10,14 +10,16 @@ use consensus_engine::protocols::ben_or_log::{BenOrLog, Standing};
 use consensus_engine::simulation::World;
 
 const TITLE: &str = "Batches of the open epoch";
-const KEY: &str = "After the line come each node’s batches and its vote on each: in, out, or chosen by a \
+const KEY: &str = "After the line come the batches with commands, and the node’s vote on each: in, out, or chosen by a \
                        coin. A dashed frame means that the vote is not decided yet.";
-const STAGE_KEY: &str = "Each node gathers batches and votes them in or out; a dashed one is undecided. A seat fills when that node’s step has arrived.";
-/// The most nodes among which a batch has room for the name of its first command.
+const STAGE_KEY: &str = "Nodes vote each batch of commands in or out; dashed means undecided. Each box stands for a node, and fills when \
+                         its message arrives.";
+/// The most batches with commands that have room for the names of their nodes.
 const NAMED: usize = 3;
 
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
-    Some(OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work))
+    let votes = ["batches without commands", "vote or proposal"];
+    Some(OpenWork { votes, ..OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work) })
 }
 
 fn work(world: &World, node: NodeId) -> Option<Work> {
@@ -25,11 +27,14 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
     let Some(step) = state.last_step() else { return Some(Work::default()) };
     let vote = |is_in| if is_in { "in" } else { "out" };
     let names = Names::new(world.values());
+    let is_blank = |owner: &NodeId| state.batch(*owner).is_empty();
+    let has_room = run::nodes(world).filter(|owner| !is_blank(owner)).count() <= NAMED;
     let chip = |owner: NodeId| {
         let (detail, look) = match state.standing(owner) {
+            Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), Look::Waiting),
+            _ if is_blank(&owner) => return None,
             Standing::Gathering(true) => (String::new(), Look::Waiting),
             Standing::Voting(is_in) => (vote(is_in).to_owned(), Look::Waiting),
-            Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), Look::Waiting),
             Standing::Decided(true) => (vote(true).to_owned(), Look::Confirmed),
             Standing::Decided(false) => (vote(false).to_owned(), Look::Replaced),
             _ => return None,
@@ -37,8 +42,11 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
         let batch = state.batch(owner);
         let (name, colour) = batch.first().map(|command| names.of(*command)).unzip();
         let more = if batch.len() > 1 { "…" } else { "" };
-        let name = name.filter(|_| usize::from(world.scenario().nodes) <= NAMED);
-        let name = name.map_or(owner.to_string(), |name| format!("{owner}: {name}{more}"));
+        let name = match name {
+            Some(name) if has_room => format!("{owner}: {name}{more}"),
+            Some(name) => format!("{name}{more}"),
+            None => owner.to_string(),
+        };
         Some(Chip::new(name, detail, colour.flatten(), look))
     };
     let (doing, kind, subject) = match step.round() {
@@ -55,6 +63,10 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
     };
     let Wait::Quorum { have, need, .. } = world.cluster().waits(node).pop()? else { return None };
     let notes = vec![format!("{doing}: heard {} of the {need} it needs", have.len()), doing];
-    let work = Work::new(run::nodes(world).filter_map(chip).collect(), notes);
+    // The epoch also waits for the votes on batches that are empty, or unknown to this node.
+    let open = run::nodes(world).filter(is_blank).filter(|owner| matches!(state.standing(*owner), Standing::Voting(_)));
+    let rest = Some(open.count()).filter(|open| *open > 0);
+    let rest = rest.map(|open| Chip::new(format!("+{open}"), "undecided", None, Look::Waiting));
+    let work = Work::new(run::nodes(world).filter_map(chip).chain(rest).collect(), notes);
     Some(work.with_tally(Tally::quorum([kind, kind], have, need), subject))
 }

@@ -6,8 +6,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::floodset::{FloodSet, internal};
 use consensus_engine::simulation::World;
 
-const KEY: &str =
-    "A seat fills when that node’s set has arrived. A round ends by the clock, however many seats are empty.";
+const KEY: &str = "Each box stands for a node, and fills when its set arrives. A round ends by the clock, however many boxes are empty.";
 
 pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     Some(OpenWork::with_seats(world, viewer, KEY, work))

@@ -37,7 +37,7 @@ pub const PRESENTER: Presenter = VIEW.presenter();
 const TITLE: &str = "Open epoch";
 const KEY: &str = "After the line come the commands that each node floods in this epoch. It appends them when the \
                               last round ends. A command marked “next” waits for the next round 1.";
-const STAGE_KEY: &str = "Each node floods the commands after the line, and appends them after the last round. A seat fills when that node’s set has arrived.";
+const STAGE_KEY: &str = "Each node floods the commands after the line, and appends them after the last round. Each box stands for a node, and fills when its set arrives.";
 
 fn claims(world: &World) -> Vec<OrderClaim> {
     let is_kept = world.ledger().is_clean() && world.network().whole() && world.lapses(world.now()).is_empty();

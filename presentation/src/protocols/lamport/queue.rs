@@ -14,8 +14,8 @@ use consensus_engine::simulation::World;
 const TITLE: &str = "Queue";
 const KEY: &str = "After the line comes each node’s queue, sorted by (timestamp, sender). The first message crosses the \
                        line once every other node has been heard with a timestamp at least as high.";
-const STAGE_KEY: &str = "A queue is sorted by (timestamp, sender). Its first message needs all seats. A seat fills when that node’s \
-                         timestamp is at least as high.";
+const STAGE_KEY: &str = "A queue is sorted by (timestamp, sender). Its first message waits until each node has sent that \
+                         timestamp or a higher one, which fills the node’s box.";
 /// Takes their place in a broken variant, which has other rules.
 const BARE_KEY: &str = "After the line comes each node’s queue. Each message has its timestamp and its sender.";
 

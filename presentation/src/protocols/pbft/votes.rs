@@ -15,10 +15,8 @@ const KEY: &str =
     "A replica executes its next accepted command once it holds a quorum of PREPARE for it, then of COMMIT.";
 const KEY_WITHOUT_COMMIT: &str =
     "In this variant, a replica executes its next accepted command once it holds a quorum of PREPARE for it.";
-const STAGE_KEY: &str =
-    "A seat fills when that replica’s vote has arrived. A command needs a quorum of PREPARE (P), then of COMMIT (C).";
-const STAGE_KEY_WITHOUT_COMMIT: &str =
-    "A seat fills when that replica’s vote has arrived. In this variant, a command needs only a quorum of PREPARE (P).";
+const STAGE_KEY: &str = "Each box stands for a replica, and fills when its vote arrives. A command needs a quorum of PREPARE (P), then of COMMIT (C).";
+const STAGE_KEY_WITHOUT_COMMIT: &str = "Each box stands for a replica, and fills when its vote arrives. In this variant, a command needs only a quorum of PREPARE (P).";
 
 /// Returns the votes of all replicas. A `viewer` sees only its own.
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
