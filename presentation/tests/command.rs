@@ -5,8 +5,10 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Verb, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
+use consensus_presentation::clients::{Clients, Request};
+use consensus_presentation::colour;
 use consensus_presentation::headline::Try;
-use consensus_presentation::internal::command::{chart, input};
+use consensus_presentation::internal::command::{chart, input, words};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup::{self, Family};
 use consensus_presentation::view::ViewOptions;
@@ -123,6 +125,10 @@ fn after_a_crash_the_client_retries_and_the_command_takes_effect_once() {
 
         let (shown, link) = (player.commands(), player.link().unwrap());
         assert_eq!(shown.client.as_ref().unwrap().timeouts, 1, "{}", protocol.id);
+        let (client, cost) = shown.cost.as_ref().unwrap();
+        let mentions_election = words::cost_note(client, *cost).is_some_and(|note| note.contains("new leader"));
+        let is_replaced = player.session().world().leaderships().len() > 1;
+        assert!(if protocol.leader_word.is_some() { mentions_election || !is_replaced } else { !mentions_election });
         player.open(link::decode(&link).unwrap().0).unwrap();
         player.view();
         assert_eq!(player.commands(), shown, "{}: a link shows the same", protocol.id);
@@ -170,6 +176,38 @@ fn the_chart_has_the_costs_of_the_lesson_and_the_delays_of_the_papers() {
     assert_eq!(measured, lesson);
     assert_eq!(chart::measure(registry::find("raft").unwrap(), 5).unwrap().writes, 5);
     assert!(chart::protocols().all(|protocol| chart::measure(protocol, chart::NODES.0).is_some()));
+}
+
+#[test]
+fn a_reply_that_waits_for_no_other_node_has_a_note() {
+    for (id, note) in [("sequencer", Some("n0 replied without waiting.")), ("raft", None)] {
+        let mut player = player(registry::find(id).unwrap());
+        send(&mut player, "x = 7");
+        play(&mut player);
+        let (client, cost) = player.commands().cost.clone().unwrap();
+        assert_eq!(words::cost(&client, cost).1[0].1, "message delays until the reply");
+        let said = words::cost_note(&client, cost);
+        assert_eq!(said.as_ref().and_then(|said| said.split_inclusive('.').next()), note);
+    }
+}
+
+#[test]
+fn the_clients_have_the_names_of_the_stage_and_the_positions_of_the_logs() {
+    for protocol in chart::protocols().filter(|protocol| protocol.problem == setup::opening().protocol.problem) {
+        let mut player = player(protocol);
+        send(&mut player, "x = 7");
+        play(&mut player);
+        follow(&mut player, "Race");
+        play(&mut player);
+        let world = player.session().world();
+        let clients = Clients::of_run(player.session(), world.now(), 60, &mut Default::default());
+        assert_eq!(clients.rows, ["A", "B", "C", "you", "you (2)"], "{}", protocol.id);
+        for operation in clients.operations.iter().filter(|operation| operation.to.is_some()) {
+            let Request::Add(name, Some(position)) = &operation.request else { panic!("{operation:?}") };
+            let mut entries = world.up().iter().filter_map(|node| world.cluster().log_entry(node, *position));
+            assert!(entries.any(|entry| colour::name(entry.command, world.values()) == *name), "{operation:?}");
+        }
+    }
 }
 
 #[test]

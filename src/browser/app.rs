@@ -86,7 +86,7 @@ pub fn App(properties: &AppProps) -> Html {
     headline::use_notice(&actions, &state.notice);
     keys::use_keys(&actions, embed);
     focus::use_focus_recovery(&page);
-    let runs = state.has_run() && !matches!(layout.pane, Pane::Compare(_));
+    let runs = state.has_run() && !layout.pane.compares();
     lookahead::use_lookahead(&actions, runs && state.lookahead.is_some(), (view.clock.event, view.hash.clone()));
     use_effect_with((layout.details, layout.perspective, state.visit), {
         let playback = actions.playback.clone();
@@ -178,6 +178,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
     let main = match pane {
         _ if activity.is_some_and(Activity::sums_up) => html! {},
         Pane::Compare(kind) => return compare::screen(actions, kind, state.layout.fault),
+        Pane::Costs => return compare::costs(actions),
         Pane::History => html! {
             <spacetime::History explained={state.layout.explained} clocks={state.layout.clocks} cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
                 notice={state.notice.clone()} broken={view.broken.clone()}

@@ -130,7 +130,7 @@ impl Place {
             }
             Destination::Workbench(_) => Some(Place::Build),
             Destination::Deck(..) => Some(Place::Teach),
-            _ if matches!(state.layout.pane, Pane::Compare(_)) => Some(Place::Explore),
+            _ if state.layout.pane.compares() => Some(Place::Explore),
             _ => Some(Place::Play),
         }
     }
@@ -155,7 +155,7 @@ pub fn is_offered(state: &State, route: &Route) -> bool {
 /// Returns the feature whose own screen the page shows.
 pub fn feature_of(state: &State) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
-        (Screen::Run, _) if matches!(state.layout.pane, Pane::Compare(_)) => {
+        (Screen::Run, _) if state.layout.pane.compares() => {
             features().into_iter().find(|feature| matches!(feature.route.layout.pane, Pane::Compare(_)))
         }
         (_, Destination::Page(page)) => {
@@ -203,6 +203,7 @@ pub fn features() -> Vec<Feature> {
         tab(Explore, "Scenarios", Page::Scenarios(Filter::default()).into(), "Runs that open shortly before the moment that matters.", "examples outages bugs"),
         tab(Explore, "Map", Page::MAP.into(), "Every protocol in every network, side by side.", "overview table"),
         tab(Explore, "Compare", pane(Pane::Compare(Kind::Protocols)), "The same faults under other protocols or networks.", "comparison"),
+        other(Explore, "Cost of a command", pane(Pane::Costs), "Message delays, messages and disk writes in each protocol.", "costs cheapest cheap expensive fastest latency complexity"),
         tab(Explore, "Check", dialog(Dialog::Check), "Search all runs of a small cluster for a violated guarantee.", "model checker checking verify"),
         tab(Explore, "Histories", Page::Histories.into(), "Check the history of a real system for linearizability.", "Jepsen"),
         tab(Explore, "Logs", Page::Logs.into(), message_log::words::ABOUT, "debug lab audit my own Raft bug Go Java test fails"),

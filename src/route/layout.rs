@@ -35,6 +35,15 @@ pub enum Pane {
     Clients,
     /// Several runs with the same faults.
     Compare(Kind),
+    /// The cost of one command in each protocol.
+    Costs,
+}
+
+impl Pane {
+    /// Returns whether it compares runs, and so takes the place of the visitor's run.
+    pub fn compares(self) -> bool {
+        matches!(self, Pane::Compare(_) | Pane::Costs)
+    }
 }
 
 /// A dialog that an address can open.
@@ -73,6 +82,7 @@ impl Layout {
             Some(("screen", "history")) => self.pane = Pane::History,
             Some(("screen", "clients")) => self.pane = Pane::Clients,
             Some(("screen", _)) => {}
+            Some(("compare", "costs")) => self.pane = Pane::Costs,
             Some(("compare", id)) => {
                 self.pane = KINDS.into_iter().find(|kind| kind.id() == id).map_or(self.pane, Pane::Compare);
             }
@@ -93,6 +103,7 @@ impl Layout {
             Pane::History => Some("screen=history".to_owned()),
             Pane::Clients => Some("screen=clients".to_owned()),
             Pane::Compare(kind) => Some(format!("compare={}", kind.id())),
+            Pane::Costs => Some("compare=costs".to_owned()),
         };
         let parts = [
             self.perspective.map(|node| format!("as={node}")),

@@ -64,6 +64,7 @@ fn every_route_is_read_as_it_was_printed() {
     let details = [Details::Node(node), Details::Message(7), Details::Messages, Details::Properties, Details::Events];
     let details = details.into_iter().chain([None, Some(node)].map(Details::Algorithm));
     let mut layouts = vec![plain, Layout { dialog: Some(Dialog::Check), pane: Pane::Clients, ..plain }];
+    layouts.push(Layout { pane: Pane::Costs, ..plain });
     layouts.push(Layout {
         perspective: Some(node),
         pane: Pane::Compare(Kind::Rule),

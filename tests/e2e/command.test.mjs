@@ -19,14 +19,14 @@ test("a typed command becomes the state of every node, and has a cost", async ()
   await button(page, "Play").click();
   await headline(page, /^Every running node has applied your command/);
   assert.deepEqual(await page.locator(".node-state p").allInnerTexts(), Array(5).fill("y: 7"));
-  await says(page.locator(".command-cost"), /2 message delays in the cluster/);
+  await says(page.locator(".command-cost"), /2 message delays until the reply/);
   await assertAccessible(page);
   await node(page, 4).click();
   await button(page, "Send to n4").click();
   await headline(page, /^You have sent your command to n4/);
   await button(page, "Compare the cost").click();
   await says(page.locator(".cost-chart tr[aria-current]"), /Raft\s*2\s*8\s*5/);
-  await page.locator(".compare .runs").waitFor();
+  await page.waitForURL(/compare=costs/);
   const { y } = await page.locator("#cost-chart").boundingBox();
   assert.ok(y > 0 && y < 400, `the chart begins at ${y}`);
   assertQuiet(page);

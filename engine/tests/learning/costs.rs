@@ -35,7 +35,7 @@ fn each_way_to_total_order_costs_the_messages_that_the_lesson_states() {
         assert_eq!((scenario.protocol.id, scenario.nodes), (protocol, 4));
         let (four, seven) = (cost(scenario, 4), cost(scenario, 7));
         let (text, summary) = (&lesson.steps[number].text, &lesson.remember[number].statement);
-        assert!(text.contains(&format!("red has cost {four} messages")), "{four}: {text}");
+        assert!(text.contains(&format!("red needed {four} messages")), "{four}: {text}");
         let stated = format!("{four} messages among four nodes, and {seven} among seven");
         assert!(summary.contains(&format!(" {stated}")), "{stated}: {summary}");
     }

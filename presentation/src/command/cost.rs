@@ -5,8 +5,8 @@
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
-use consensus_engine::protocol::{Command, Effect, MAX_NODES, NodeId, Purpose};
-use consensus_engine::simulation::{EventKind, MessageStatus};
+use consensus_engine::protocol::{Command, Effect, MAX_NODES, NodeId, Purpose, TimerPurpose};
+use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind};
 use std::collections::BTreeMap;
 
 /// The cost of a command.
@@ -19,6 +19,8 @@ pub struct Cost {
     pub messages: u32,
     /// The writes to the disks of all nodes.
     pub writes: u32,
+    /// Whether nodes have tried to replace their leader before the reply. The figures leave that out.
+    pub has_election: bool,
 }
 
 /// Adds up the cost of a command, event by event.
@@ -79,6 +81,9 @@ impl Meter {
             self.writing.extend(writes.then_some((node, event.number)));
         }
         self.timeouts.extend(event.times_out().then_some(event.number));
+        let elects = event.timer == Some(TimerPurpose::Election)
+            || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }));
+        self.cost.has_election |= elects && !self.is_answered;
         let mut senders = Vec::new();
         // The network's own copies cost the protocol nothing.
         for message in event.sent.iter().filter(|message| message.original == message.id) {

@@ -16,11 +16,13 @@ pub const SEND: &str = "Send";
 pub const STATE: &str = "state";
 pub const EMPTY: &str = "empty";
 pub const COST: &str = "The cost of your command";
+/// The tab of the chart.
+pub const CHART: &str = "cost of a command";
 pub const COMPARE: &str = "Compare the cost";
 pub(super) const REPLAY_WITH_CRASH: &str = "Replay with a crash";
 
 /// The heads of the chart's columns.
-pub const COLUMNS: [&str; 4] = ["protocol", "message delays in the cluster", "messages between nodes", "disk writes"];
+pub const COLUMNS: [&str; 4] = ["protocol", "message delays until the reply", "messages between nodes", "disk writes"];
 pub const CHART_NOTE: &str = "Measured without faults and with equal delays. The command goes straight to the leader or sequencer, \
     if there is one. Unlike some textbook versions, these protocols acknowledge messages and write to disk, to survive losses \
     and restarts. Delays count from the request’s arrival to the reply. \
@@ -69,15 +71,24 @@ pub fn cost(client: &Client, cost: Cost) -> (String, [(String, String); 3]) {
     };
     let until = if client.reply.is_some() { " until the reply" } else { "" };
     let first = match client.timeouts {
-        0 => figure(cost.delays as usize, "message delay", " in the cluster"),
+        0 => figure(cost.delays as usize, "message delay", until),
         timeouts => figure(timeouts, "timeout", until),
     };
-    let verb = if client.reply.is_some() { "has cost" } else { "has cost so far" };
+    let so_far = if client.reply.is_some() { "" } else { " so far" };
     let (messages, writes) = (cost.messages as usize, cost.writes as usize);
     (
-        format!("“{}” {verb}", client.name),
+        format!("Cost of “{}”{so_far}:", client.name),
         [first, figure(messages, "message", " between nodes"), figure(writes, "disk write", "")],
     )
+}
+
+/// Returns what the figures of a cost leave out, if a reader would miss it.
+pub fn cost_note(client: &Client, cost: Cost) -> Option<String> {
+    if cost.has_election {
+        return Some("The messages and writes for choosing a new leader are not counted.".to_owned());
+    }
+    let is_early = client.reply.is_some() && client.timeouts == 0 && cost.delays == 0 && cost.messages > 0;
+    is_early.then(|| format!("{} replied without waiting. The other nodes get the command later.", client.node))
 }
 
 /// Names a few nodes, and counts more.

@@ -1,10 +1,9 @@
-//! The field in which the visitor types a command, and the line that says what the command has cost.
+//! The field in which the visitor types a command, and the line that says what the command costs.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::compare::{FaultChoice, Kind};
 use consensus_presentation::internal::command::{CommandView, input, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -58,8 +57,7 @@ pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
     let Some((client, cost)) = &commands.cost else { return html! {} };
     let (subject, figures) = words::cost(client, *cost);
     let compare = actions.on(|actions| {
-        actions.show(Pane::Compare(Kind::Protocols));
-        actions.update(|state| state.layout.fault = Some(FaultChoice::None));
+        actions.show(Pane::Costs);
         dom::point_at("#cost-chart".to_owned());
     });
     html! {
@@ -67,6 +65,9 @@ pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
             <span class="soft">{ subject }</span>
             for (number, unit) in figures {
                 <span><b>{ number }</b>{ " " }{ unit }</span>
+            }
+            if let Some(note) = words::cost_note(client, *cost) {
+                <span class="soft">{ note }</span>
             }
             if !embed {
                 <button type="button" class="link" onclick={compare}>{ words::COMPARE }</button>

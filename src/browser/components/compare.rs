@@ -1,10 +1,13 @@
 //! Several runs with the same faults, one below the other on one clock, and how far one seed differs from the next.
 
+use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
+use consensus_presentation::compare::internal::headline;
 use consensus_presentation::compare::words;
 use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, Kind, Mark};
+use consensus_presentation::internal::command;
 use yew::prelude::*;
 
 /// The time for the engine in each frame, ms, and the number of events between two looks at the clock.
@@ -26,22 +29,40 @@ const STEP_US: u64 = 200_000;
 pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html {
     let offered = FaultChoice::offered(&actions.playback.read(|session, _| session.recording()), kind);
     let fault = fault.filter(|fault| offered.contains(fault)).unwrap_or(offered[0]);
-    let tab = |name: &'static str, chosen: bool, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
-    };
-    let kind_tab = |own: Kind| tab(words::kind(own), own == kind, actions.on_with(Pane::Compare(own), Actions::show));
     let fault_tab = |own: FaultChoice| {
         let choose = actions.on_with(own, |actions, own| actions.update(|state| state.layout.fault = Some(own)));
         tab(words::choice(own), own == fault, choose)
     };
     html! {
         <section class="compare" aria-labelledby="compare-title">
-            <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for Kind::of(&actions.playback.scenario()).into_iter().map(kind_tab) }</p>
+            { kinds(actions, Pane::Compare(kind)) }
             <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
             // Its key makes the runs start again.
             <>{ for [html! { <Runs key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
         </section>
     }
+}
+
+/// Returns the screen with the cost of a command.
+pub fn costs(actions: &Actions) -> Html {
+    html! { <section class="compare">{ kinds(actions, Pane::Costs) }<CostChart />{ back(actions) }</section> }
+}
+
+/// Returns the tabs of all that can be compared.
+fn kinds(actions: &Actions, shown: Pane) -> Html {
+    let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
+    let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
+    let tabs = tabs.map(|(name, pane)| tab(name, pane == shown, actions.on_with(pane, Actions::show)));
+    html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
+}
+
+fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
+}
+
+fn back(actions: &Actions) -> Html {
+    let onclick = actions.on_with(Pane::Stage, Actions::show);
+    html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -80,7 +101,6 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
             }
         },
     );
-    let back = actions.on(|actions| actions.show(Pane::Stage));
     let row = |comparison: &Comparison, (place, bar): (usize, &Bar)| {
         let stalls =
             comparing.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(place), comparison.span));
@@ -107,14 +127,12 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     let left_out = comparing.borrow().as_ref().map_or(Vec::new(), |runs| runs.left_out().to_vec());
     let error = comparing.borrow().as_ref().err().cloned();
     let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
-    // Without a fault, the cost is all that differs, so it comes first.
-    let cost = |here: bool| html! { if here && kind == Kind::Protocols { <super::cost_chart::CostChart /> } };
+    let headline = comparing.borrow().as_ref().ok().filter(|_| ready.is_some()).map(|runs| headline(runs, kind));
     html! {
         <div ref={section}>
-            { cost(fault == FaultChoice::None) }
-            if let Some(comparison) = ready {
-                <h1 id="compare-title">{ words::headline(comparison, kind).0 }</h1>
-                <p class="lead">{ words::headline(comparison, kind).1 }</p>
+            if let Some((comparison, (title, lead))) = ready.zip(headline) {
+                <h1 id="compare-title">{ title }</h1>
+                <p class="lead">{ lead }</p>
                 <div class="legend soft">
                     <span>{ words::WATCH }</span>
                     <span><b>{ words::SOLID.0 }</b>{ " " }{ words::SOLID.1 }{ " " }<b class="alarm">{ words::DOTTED.0 }</b>{ " " }{ words::DOTTED.1 }</span>
@@ -132,8 +150,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
             } else {
                 <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>{ error.unwrap_or_else(|| words::WAIT.to_owned()) }</h1>
             }
-            { cost(fault != FaultChoice::None) }
-            <p class="foot"><button type="button" class="link" onclick={back}>{ words::BACK }</button></p>
+            { back(&actions) }
         </div>
     }
 }

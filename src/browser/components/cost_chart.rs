@@ -19,6 +19,8 @@ pub fn CostChart() -> Html {
     let (actions, render) = (use_actions(), use_force_update());
     let (own, nodes) = actions.playback.read(|session, _| (session.scenario().protocol, session.scenario().nodes));
     let nodes = nodes.clamp(chart::NODES.0, chart::NODES.1);
+    let playback = actions.playback.clone();
+    use_effect_with((), move |()| playback.pause());
     let rows = use_mut_ref(Vec::<Row>::new);
     let measure_next = {
         let rows = rows.clone();
@@ -61,7 +63,7 @@ pub fn CostChart() -> Html {
     };
     html! {
         <section class="cost-chart" aria-labelledby="cost-chart">
-            <h2 id="cost-chart" tabindex="-1">{ words::chart_title(nodes) }</h2>
+            <h1 id="cost-chart" tabindex="-1">{ words::chart_title(nodes) }</h1>
             <table>
                 <thead><tr>{ for words::COLUMNS.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                 { for Family::all().filter_map(group) }

@@ -1,7 +1,6 @@
 //! A deck: the line with its title and the number of the slide, and the button that opens it.
 
 use crate::actions::Actions;
-use crate::route::Pane;
 use crate::state::{Bench, Screen, State};
 use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
@@ -46,7 +45,7 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
     };
     // A comparison and the workbench keep their own headlines.
     let state = actions.state();
-    let is_displaced = matches!(state.layout.pane, Pane::Compare(_)) || state.bench != Bench::Closed;
+    let is_displaced = state.layout.pane.compares() || state.bench != Bench::Closed;
     let caption = place.shown().caption().filter(|_| is_displaced);
     html! {
         <nav class="deck" aria-label={words::LABEL}>
