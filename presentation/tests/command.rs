@@ -180,14 +180,14 @@ fn the_chart_has_the_costs_of_the_lesson_and_the_delays_of_the_papers() {
 
 #[test]
 fn a_reply_that_waits_for_no_other_node_has_a_note() {
-    for (id, note) in [("sequencer", Some("n0 replied without waiting.")), ("raft", None)] {
+    for (id, note) in [("sequencer", Some("n0 replied without waiting for the other nodes.")), ("raft", None)] {
         let mut player = player(registry::find(id).unwrap());
         send(&mut player, "x = 7");
         play(&mut player);
         let (client, cost) = player.commands().cost.clone().unwrap();
         assert_eq!(words::cost(&client, cost).1[0].1, "message delays until the reply");
         let said = words::cost_note(&client, cost);
-        assert_eq!(said.as_ref().and_then(|said| said.split_inclusive('.').next()), note);
+        assert_eq!(said.as_deref(), note);
     }
 }
 

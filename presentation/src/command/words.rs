@@ -88,7 +88,7 @@ pub fn cost_note(client: &Client, cost: Cost) -> Option<String> {
         return Some("The messages and writes for choosing a new leader are not counted.".to_owned());
     }
     let is_early = client.reply.is_some() && client.timeouts == 0 && cost.delays == 0 && cost.messages > 0;
-    is_early.then(|| format!("{} replied without waiting. The other nodes get the command later.", client.node))
+    is_early.then(|| format!("{} replied without waiting for the other nodes.", client.node))
 }
 
 /// Names a few nodes, and counts more.
