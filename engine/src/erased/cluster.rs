@@ -99,6 +99,18 @@ pub trait Cluster {
     }
     /// Returns the entries after `position` that a crashed node has on its disk. It will know them when it restarts.
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry>;
+    /// Returns the epoch in which a crashed node would restart, and its [vote](Inspect::voted_for) in that epoch.
+    fn epoch_on_disk(&self, _node: NodeId) -> Option<(u64, Option<NodeId>)> {
+        None
+    }
+    /// See [`Inspect::voted_for`]. `None` if the node is down.
+    fn voted_for(&self, _node: NodeId) -> Option<NodeId> {
+        None
+    }
+    /// See [`Inspect::lease_until`]. `None` if the node is down.
+    fn lease_until(&self, _node: NodeId) -> Option<u64> {
+        None
+    }
     /// Returns whether a crashed node would be [recovering](Inspect::recovering) after a restart.
     fn would_recover(&self, _node: NodeId) -> bool {
         false
@@ -330,6 +342,19 @@ impl<P: Inspect> Cluster for Nodes<P> {
         let state = self.restarted(node);
         let last = state.summary(&self.config).last;
         (position + 1..=last).map_while(|position| state.log_entry(position)).collect()
+    }
+
+    fn epoch_on_disk(&self, node: NodeId) -> Option<(u64, Option<NodeId>)> {
+        let state = self.restarted(node);
+        Some((state.summary(&self.config).epoch, state.voted_for()))
+    }
+
+    fn voted_for(&self, node: NodeId) -> Option<NodeId> {
+        self.state(node)?.voted_for()
+    }
+
+    fn lease_until(&self, node: NodeId) -> Option<u64> {
+        self.state(node)?.lease_until()
     }
 
     fn would_recover(&self, node: NodeId) -> bool {

@@ -45,6 +45,14 @@ pub trait Inspect: Protocol {
     fn data(&self) -> Vec<(&'static str, Datum)> {
         Vec::new()
     }
+    /// Returns the candidate that has the node's one vote in its present epoch.
+    fn voted_for(&self) -> Option<NodeId> {
+        None
+    }
+    /// Returns the end of the node's last lease by its own clock, µs, if it leads and has had one.
+    fn lease_until(&self) -> Option<u64> {
+        None
+    }
     /// Returns the names of the durable variables that a broken variant loses in a crash.
     fn not_persisted(&self, _config: &Self::Config) -> &'static [&'static str] {
         &[]

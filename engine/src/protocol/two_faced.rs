@@ -240,6 +240,14 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
         self.first.data()
     }
 
+    fn voted_for(&self) -> Option<NodeId> {
+        self.first.voted_for()
+    }
+
+    fn lease_until(&self) -> Option<u64> {
+        self.first.lease_until()
+    }
+
     fn not_persisted(&self, config: &Self::Config) -> &'static [&'static str] {
         self.first.not_persisted(&config.inner)
     }

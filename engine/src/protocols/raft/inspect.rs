@@ -62,6 +62,15 @@ impl Inspect for Raft {
         data
     }
 
+    fn voted_for(&self) -> Option<NodeId> {
+        self.voted_for
+    }
+
+    fn lease_until(&self) -> Option<u64> {
+        let Role::Leader(leadership) = &self.role else { return None };
+        (leadership.lease_until > 0).then_some(leadership.lease_until)
+    }
+
     fn not_persisted(&self, config: &Config) -> &'static [&'static str] {
         if config.broken == Some(Broken::VolatileTermAndVote) { &["currentTerm", "votedFor"] } else { &[] }
     }
