@@ -27,6 +27,7 @@ mod claims;
 mod command;
 mod course;
 mod durations;
+mod evidence;
 mod example;
 mod figures;
 mod finding;

@@ -190,6 +190,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
         Pane::Stage => html! {
             <stage::Stage work={actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective))}
                 faces={actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs))}
+                evidence={stage::evidence(actions, state)}
                 commands={commands.clone()} cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()} {problem}
                 tool={if wanted == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool }} details={state.layout.details}
                 bets={state.lesson().map(LessonProgress::bets).unwrap_or_default()} asks_for_command={wanted == Some(Wanted::Command)}

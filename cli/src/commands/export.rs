@@ -59,7 +59,7 @@ pub struct Arguments {
     /// Leave out all that reveals the outcome, as for an exam
     #[arg(long)]
     bare: bool,
-    /// The width of a row, in log entries [default: 12]
+    /// The width of a row, in log entries [default: up to 12, as far as print stays legible]
     #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
     columns: Option<u64>,
     /// The title in place of the scenario's; '' for none

@@ -245,7 +245,10 @@ impl<'a> Figure<'a> {
                     Box::new(self.options.widths_mm().map(|width| (board.draw(width), Vec::new())))
                 }
                 Kind::Rows => {
-                    let usual = rows::draw(session, self.shown, columns.unwrap_or(COLUMNS.2), *perspective);
+                    let usual = match columns {
+                        Some(columns) => rows::draw(session, self.shown, *columns, *perspective),
+                        None => rows::draw_legibly(session, self.shown, *perspective),
+                    };
                     let lower = once_with(|| rows::steady::drafts(session, self.shown, *columns, *perspective));
                     Box::new(once(usual).chain(lower.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
                 }

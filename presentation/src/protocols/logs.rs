@@ -336,6 +336,19 @@ struct Known<'a> {
     executed: u64,
     /// While it is down: what is on its disk behind those commands.
     on_disk: Vec<LogEntry>,
+    /// While it is down: a position, and the entries on its disk after it. They tell the epochs of those commands.
+    recent_on_disk: (u64, Vec<LogEntry>),
+}
+
+/// Returns the entries on the disk of a crashed node, from shortly before the position `executed`, and the position before them.
+fn recent_on_disk(world: &World, id: NodeId, executed: u64) -> (u64, Vec<LogEntry>) {
+    let after = |position: u64| (position, world.cluster().on_disk(id, position));
+    let earliest = executed.saturating_sub(RECENT);
+    Some(after(earliest)).filter(|(_, entries)| !entries.is_empty()).unwrap_or_else(|| {
+        // A snapshot has replaced the first ones.
+        let replaced = Vec::from_iter(earliest..executed).partition_point(|position| after(*position).1.is_empty());
+        after(earliest + replaced as u64)
+    })
 }
 
 impl<'a> Known<'a> {
@@ -348,7 +361,9 @@ impl<'a> Known<'a> {
         }
         let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
         let on_disk = if down { world.cluster().on_disk(id, executed) } else { Vec::new() };
-        Some(Known { id, world, summary, executed, on_disk })
+        let has_epochs = down && executed > 0 && world.scenario().protocol.epoch_word.is_some();
+        let recent_on_disk = if has_epochs { recent_on_disk(world, id, executed) } else { Default::default() };
+        Some(Known { id, world, summary, executed, on_disk, recent_on_disk })
     }
 
     /// Returns the last position in the node's log.
@@ -416,8 +431,10 @@ impl<'a> Known<'a> {
     /// Returns the entry at a position of its log, or of its disk while it is down.
     fn entry(&self, position: u64) -> Option<LogEntry> {
         let on_disk = || {
-            let behind = position.checked_sub(self.executed + 1)?;
-            self.on_disk.get(behind as usize).copied()
+            let (before, recent) = &self.recent_on_disk;
+            let (before, entries) =
+                if position > self.executed { (self.executed, &self.on_disk) } else { (*before, recent) };
+            entries.get(position.checked_sub(before + 1)? as usize).copied()
         };
         self.world.cluster().log_entry(self.id, position).or_else(on_disk)
     }
@@ -481,6 +498,7 @@ mod tests {
             let lists = logs(&session, 12).lists;
             assert!(lists[0].cells.iter().any(Option::is_some));
             assert_eq!(lists[1].cells.iter().any(Option::is_some), keeps, "{scenario}");
+            assert!(lists[1].cells.iter().flatten().all(|cell| cell.epoch > 0), "{:?}", lists[1]);
         }
     }
 

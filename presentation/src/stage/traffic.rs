@@ -9,8 +9,7 @@ use crate::beats::{Beat, Fate};
 use crate::colour::{self, Names};
 use crate::english::short_seconds;
 use crate::network;
-use crate::state::elections::elections;
-use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matters};
+use crate::state::flights::{Flight, News, command_towards, flights, is_answer, is_delivered, matters};
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet, liars};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
@@ -117,8 +116,6 @@ pub struct Traffic {
     pub(crate) requests: Vec<Request>,
     /// The links that are drawn even while they carry nothing: from, to, and whether the link is cut.
     pub(crate) links: Vec<(NodeId, NodeId, bool)>,
-    /// The nodes that are about to time out, and the time until they do, µs.
-    pub(crate) timeouts: Vec<(NodeId, u64)>,
     /// The nodes that the beat is about.
     pub(crate) highlighted: NodeSet,
     /// The message whose details are open.
@@ -145,7 +142,6 @@ impl Traffic {
                 traffic.caption(scene, &moving, telling.pointed);
                 traffic.add_stopped(scene);
                 traffic.add_requests(scene);
-                traffic.add_timeouts(scene);
                 traffic.links = links(world);
             }
         }
@@ -224,7 +220,9 @@ impl Traffic {
             let sign = Sign::of(&message.contents, names);
             let sign = if told.len() > LABELLED { Sign { glyph: Glyph::Plain, ..sign } } else { sign };
             let moving = Moving::new(message.from, message.to, sign, progress.clamp(0.0, 1.0));
-            let (id, lost) = ((message.fate == Fate::InFlight).then_some(message.id), message.fate == Fate::Lost);
+            let id = (message.fate == Fate::InFlight).then_some(message.id);
+            // The run drops a message at a cut only when it is due.
+            let lost = message.fate == Fate::Lost || id.is_some() && world.network().blocked(message.from, message.to);
             self.moving.push(Moving { id, lost, answer: run::message_kind(world, message.kind).reply, ..moving });
         }
         let mut captions = Caption::shared(told.iter().map(|message| message.label.as_str()).enumerate());
@@ -265,15 +263,17 @@ impl Traffic {
         for (message, part) in moving {
             let (flight, idle) =
                 (message.flight, !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message));
-            let mut sign = Sign::of(&message.contents, names);
-            if message.news == News::Confirms {
-                let entry = world.cluster().log_entry(flight.from, message.contents.confirmed);
-                let colour = entry.map_or(sign.colour, |entry| colour::colour(entry.command, world.values()));
-                sign = Sign { colour, ..Sign::bare(Glyph::Commit) };
-            }
-            if message.news == News::No {
-                sign = Sign::bare(Glyph::Plain);
-            } else if idle || moving.len() > DETAILED {
+            let carried = || Sign::of(&message.contents, names);
+            let mut sign = match message.news {
+                News::Yes => carried(),
+                News::No => Sign::bare(Glyph::Plain),
+                News::Confirms => {
+                    let committed = command_towards(world, flight.from, flight.to, message.contents.confirmed);
+                    let colour = committed.map_or_else(|| carried().colour, |own| colour::colour(own, world.values()));
+                    Sign { colour, ..Sign::bare(Glyph::Commit) }
+                }
+            };
+            if idle || moving.len() > DETAILED {
                 sign.glyph = Glyph::Plain;
             }
             let elects = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
@@ -349,13 +349,6 @@ impl Traffic {
             self.requests.extend((part > 0.0).then_some(Request { to: request.node, face, sign, part, caption }));
         }
     }
-
-    /// Adds the timeouts of the nodes without a leader, until an election begins.
-    fn add_timeouts(&mut self, scene: &Scene<'_>) {
-        if !self.moving.iter().any(|message| matches!(message.sign.glyph, Glyph::Ask | Glyph::Yes)) {
-            self.timeouts = elections(scene.session.world(), scene.shown);
-        }
-    }
 }
 
 /// Returns how far a message has come, from 0 to 1. A late one reaches its inbox at the moment at which it is overdue.
@@ -390,8 +383,7 @@ fn quote(world: &World, message: &Flight<'_>) -> String {
     if world.scenario().protocol.source().is_some() {
         return run::message_kind(world, message.flight.kind).name.to_owned();
     }
-    let committed =
-        || world.cluster().log_entry(message.flight.from, message.contents.confirmed).map(|entry| entry.command);
+    let committed = || command_towards(world, message.flight.from, message.flight.to, message.contents.confirmed);
     let command = message.contents.commands.first().map(|(_, command)| *command).or_else(committed);
     let name = command.filter(|command| !command.is_noop()).map(|command| colour::name(command, world.values()));
     words::says(message, name.as_deref())

@@ -184,6 +184,11 @@ pub(crate) fn term_on_entry(epoch_word: &str) -> String {
     format!("small number: the entry’s {epoch_word}")
 }
 
+/// Says where an entry stands and when it was written, for screen readers.
+pub fn entry_place(position: u64, epoch_word: &str, written_in: u64) -> String {
+    format!("{INDEX} {position}, {}", epoch(epoch_word, written_in))
+}
+
 /// Names the senders of the messages on a card. `short`: there is room for one name only.
 pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
     match (senders.iter().next(), senders.len()) {

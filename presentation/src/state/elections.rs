@@ -6,6 +6,11 @@ use consensus_engine::simulation::World;
 
 /// Returns the nodes without a leader that will start an election, and the time until they do, µs.
 pub fn elections(world: &World, shown: u64) -> Vec<(NodeId, u64)> {
+    timeouts(world, shown, |role| role == NodeRole::Follower)
+}
+
+/// Does the same as [`elections`], for all nodes with a role that `counts`.
+pub(crate) fn timeouts(world: &World, shown: u64, counts: fn(NodeRole) -> bool) -> Vec<(NodeId, u64)> {
     let scenario = world.scenario();
     if scenario.network.model == Model::Asynchronous || scenario.protocol.problem != Problem::Replication {
         return Vec::new();
@@ -16,7 +21,7 @@ pub fn elections(world: &World, shown: u64) -> Vec<(NodeId, u64)> {
             let leads = matches!(role(leader), Some(NodeRole::Leader | NodeRole::ProspectiveLeader));
             leads && !world.network().blocked(leader, *node)
         };
-        role(*node) == Some(NodeRole::Follower) && !world.up().iter().any(reaches)
+        role(*node).is_some_and(counts) && !world.up().iter().any(reaches)
     };
     let left = |node: NodeId| {
         let elects = |timer: u8| world.cluster().timer_purpose(node, timer) == TimerPurpose::Election;

@@ -1,7 +1,7 @@
 //! The messages on their way, with what they carry.
 
 use crate::state::run;
-use consensus_engine::protocol::{Contents, NodeRole, Problem, Purpose};
+use consensus_engine::protocol::{Command, Contents, NodeId, NodeRole, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{InFlight, World};
 
@@ -32,16 +32,18 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
     let travels = |flight: &InFlight| flight.from != flight.to && !world.network().blocked(flight.from, flight.to);
     // The last position that was sent over each link, and the last that was confirmed.
     let nodes = usize::from(world.scenario().nodes);
-    let mut links = vec![vec![(0u64, 0u64); nodes]; nodes];
+    let mut links = vec![(0u64, 0u64); nodes * nodes];
+    let committed = |node| world.cluster().summary(node).map_or(u64::MAX, |summary| summary.committed);
+    let committed: Vec<u64> = run::nodes(world).map(committed).collect();
     let flight = move |(slot, flight): (u32, &'a InFlight)| {
         let contents = world.message_contents(slot);
         let last = contents.commands.iter().map(|(position, _)| *position).max().unwrap_or(0);
-        let (sent, confirmed) = &mut links[flight.from.index()][flight.to.index()];
-        let has = |node| world.cluster().log_entry(node, last).map(|entry| entry.command);
+        let (sent, confirmed) = &mut links[flight.from.index() * nodes + flight.to.index()];
+        let has = |node, peer| command_towards(world, node, peer, last);
+        let is_held = || has(flight.to, flight.from).is_some_and(|own| Some(own) == has(flight.from, flight.to));
         // Commands are sent again until they are acknowledged.
-        let known = last > 0 && (last <= *sent || has(flight.to).is_some() && has(flight.to) == has(flight.from));
-        let committed = world.cluster().summary(flight.to).map_or(u64::MAX, |summary| summary.committed);
-        let confirms = contents.confirmed > committed.max(*confirmed);
+        let known = last > 0 && (last <= *sent || is_held());
+        let confirms = contents.confirmed > committed[flight.to.index()].max(*confirmed);
         let news = match contents.purpose {
             Purpose::Alive if !confirms => News::No,
             Purpose::Store if known && !confirms => News::No,
@@ -53,6 +55,14 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
         Flight { flight, contents, news }
     };
     world.oldest_first(travels).map(flight)
+}
+
+/// Returns the command at a position of the log that `node` shows to `peer`. A liar shows each audience the log of one face.
+pub(crate) fn command_towards(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
+    let is_second = world.lying().contains(node) && world.liars().audiences[1].contains(peer);
+    let nodes = world.cluster();
+    let entry = if is_second { nodes.second_log_entry(node, position) } else { nodes.log_entry(node, position) };
+    entry.map(|entry| entry.command)
 }
 
 /// Returns whether something is on its way that a visitor wants to follow. Otherwise time may pass quickly.

@@ -93,7 +93,7 @@ fn the_rows_have_the_entries_of_the_stage() {
         let mut session = shipped(name, 4500);
         let options = ViewOptions { columns: 13, details: None, top: 0, perspective: None };
         let view = View::of(&mut session, PlaybackStatus::paused(0), options, &mut ViewCache::default());
-        let drawn = texts(&svg(&session, &Request::default()), "text");
+        let drawn = texts(&svg(&session, &Request { columns: Some(12), ..Request::default() }), "text");
         let mut drawn = drawn.iter();
         for node in view.cluster.rows() {
             assert!(drawn.any(|text| *text == node.to_string()), "{name}: {node}");
@@ -135,7 +135,7 @@ fn a_message_to_a_crashed_node_has_a_line() {
     while to_crashed(session.world()) < 3 {
         assert!(session.step());
     }
-    let svg = svg(&session, &Request::default());
+    let svg = svg(&session, &Request { columns: Some(12), ..Request::default() });
     assert!(words(&svg).contains("such as one to a crashed node"));
     let document = Document::parse(&svg).unwrap();
     let paths = document.descendants().filter(|node| node.has_tag_name("path"));

@@ -3,11 +3,11 @@
 use crate::layout::moments::Moment;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::InFlight;
-use consensus_presentation::beats::Fate;
+use consensus_presentation::beats::{BeatMessage, Fate};
 use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Row, Sample, text_width};
+use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
 use consensus_presentation::stage::logs::Look;
 use consensus_presentation::stage::signs::Glyph;
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 type Checked = Result<(), String>;
 type Check = fn(&Moment<'_>) -> Checked;
 
-pub const ALL: [(&str, Check); 13] = [
+pub const ALL: [(&str, Check); 14] = [
     ("something is covered", apart),
     ("something is clipped", inside),
     ("a text exceeds its box", texts_fit),
@@ -25,6 +25,7 @@ pub const ALL: [(&str, Check); 13] = [
     ("an all-to-all round is a heap", rounds_are_no_heap),
     ("a face has the wrong audience", faces),
     ("a way runs through words", ways_are_clear),
+    ("a message flies through a partition", walls_stop_messages),
     ("a late message seems to arrive first", late_is_behind),
     ("the room is not used", room_is_used),
     ("the columns exceed their room", columns_fit),
@@ -204,8 +205,12 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
         let shown = messages
             .clone()
             .filter(|message| receiver.is_none_or(|node| node == message.to || !is_all_to_all(moment, message.kind)));
+        let is_stopped = |message: &BeatMessage| match message.fate {
+            Fate::InFlight => moment.world.network().blocked(message.from, message.to),
+            fate => fate == Fate::Lost,
+        };
         let mut ways: Vec<_> =
-            shown.map(|message| (Some(message.from), Some(message.to), message.fate == Fate::Lost)).collect();
+            shown.map(|message| (Some(message.from), Some(message.to), is_stopped(message))).collect();
         ways.sort();
         ways
     };
@@ -293,6 +298,21 @@ fn ways_are_clear(moment: &Moment<'_>) -> Checked {
         let inside = |at: Point| area.grown(-1.0).contains(Rect::around(at, 0.0, 0.0));
         let way = flow.ways.iter().find(|way| way.arc.points(0.0, 1.0).any(inside));
         ensure(way.is_none(), || format!("{way:?} runs through {area:?}"))?;
+    }
+    Ok(())
+}
+
+/// No message passes a wall. The visitor may look back at a beat whose messages had arrived before the wall was there.
+fn walls_stop_messages(moment: &Moment<'_>) -> Checked {
+    let Layout { board, flow, .. } = &moment.layout;
+    if moment.telling.beat.iter().flat_map(|beat| &beat.messages).any(|message| message.fate == Fate::Arrived) {
+        return Ok(());
+    }
+    for way in flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))) {
+        // A cross stands on the wall.
+        let end = if let End::Stop(part) = way.end { part - 0.03 } else { 1.0 };
+        let passes = |wall: &Rect| (way.arc.at(0.0).y < wall.middle().y) != (way.arc.at(end).y < wall.middle().y);
+        ensure(!board.walls.iter().any(passes), || format!("{way:?}"))?;
     }
     Ok(())
 }

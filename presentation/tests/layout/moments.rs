@@ -15,6 +15,7 @@ use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::setup;
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::layout::{Board, Content, Layout, Room, layout};
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::traffic::{Telling, Traffic};
@@ -214,7 +215,7 @@ fn look_at(
     let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
     let only = broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
-    let work = OpenWork::of(world, None);
+    let (work, evidence) = (OpenWork::of(world, None), Evidence::of(world, &cluster, shown));
     // The layout tells the view how many columns it has room for.
     let (mut columns, mut earlier_name) = (12, 0.0);
     loop {
@@ -224,6 +225,7 @@ fn look_at(
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
         (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
         (content.earlier_name, content.work, content.faces) = (earlier_name, work.as_ref(), faces.as_ref());
+        content.evidence = Some(&evidence);
         let fitting = Board::of(&content, room).sizes.columns;
         if fitting == columns {
             let layout = layout(&content, &traffic, room);

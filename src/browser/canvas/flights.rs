@@ -138,10 +138,6 @@ impl Flights {
         ctx.set_line_width(width);
         if let End::Stop(part) = *end {
             self.stroke(arc.points(0.0, part));
-            ctx.set_stroke_style_str(&palette.way);
-            self.surface.dash(DASH);
-            self.stroke(arc.points(part, 1.0));
-            self.surface.dash(&[]);
             ctx.set_line_width(1.7 * width);
             return signs::cross(&self.surface, arc.at(part), 3.6 * width, &palette.no);
         }

@@ -15,8 +15,8 @@ pub struct ListProps {
     pub list: Rc<Model>,
     /// The position of each column.
     pub columns: Rc<[u64]>,
-    /// Whether each entry shows its term.
-    pub terms: bool,
+    /// The paper's word for "epoch", if each entry shows its epoch.
+    pub terms: Option<&'static str>,
     /// For a leader: how many nodes have its first command that is not confirmed.
     pub holders: Option<Holders>,
     /// Whether the run is playing: then new commands slide from the node to their places.
@@ -80,8 +80,8 @@ struct CellProps {
     holders: Option<Holders>,
     /// The node of the list, if the command can be the answer to a question.
     asked: Option<NodeId>,
-    /// Whether it shows its term.
-    term: bool,
+    /// The paper's word for "epoch", if it shows its epoch.
+    term: Option<&'static str>,
     /// Whether positions are skipped before it.
     skips: bool,
 }
@@ -105,13 +105,14 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps)
     let look = look(cell);
     let meaning = words::look(look);
     let own = colour_class(cell.colour);
+    let term = term.filter(|_| cell.epoch > 0);
     let longer = (cell.text.chars().count() > 4).then_some("longer");
     html! {
         <li class={classes!("cell", look, own, longer, cell.differs.then_some("differs"),
             cell.again.then_some("again"), skips.then_some("skips"))} ref={node}
             data-index={cell.position.to_string()}
             data-position={(cell.look >= Look::Unheard).then(|| cell.position.to_string())} title={meaning}>
-            if *term && cell.epoch > 0 {
+            if term.is_some() {
                 <small class="epoch" aria-hidden="true">{ cell.epoch }</small>
             }
             if let Some(node) = *asked {
@@ -123,6 +124,9 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps)
                 <i class="no-op"></i><span class="hidden">{ words::NO_COMMAND }</span>
             } else {
                 <span class="name">{ cell.text.to_string() }</span>
+            }
+            if let Some(word) = term {
+                <span class="hidden">{ ", " }{ words::entry_place(position, word, cell.epoch) }</span>
             }
             if cell.again {
                 <span class="hidden">{ ", " }{ words::AGAIN }</span>

@@ -2,6 +2,7 @@
 //! moves. All positions come from [`consensus_presentation::stage::layout`].
 
 mod commands;
+mod evidence;
 mod inbox;
 mod legend;
 mod notes;
@@ -11,6 +12,8 @@ mod pointer;
 mod row;
 mod rows;
 mod work;
+
+pub use evidence::evidence;
 
 use super::columns::use_name_width;
 use super::picture::{self, beside, headings};
@@ -25,6 +28,7 @@ use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::inboxes::Inboxes;
 use consensus_presentation::stage::layout::{Board, Content, Room, Sizes};
 use consensus_presentation::stage::logs::Logs;
@@ -46,6 +50,9 @@ pub struct StageProps {
     pub details: Option<Details>,
     /// The broken guarantee that is shown with the lists.
     pub broken: Option<Rc<BrokenGuarantee>>,
+    /// The facts about the nodes. The rows beside the history have none.
+    #[prop_or_default]
+    pub evidence: Option<Rc<Evidence>>,
     /// What the nodes have not delivered yet, if the protocol shows that.
     #[prop_or_default]
     pub work: Option<OpenWork>,
@@ -79,7 +86,7 @@ impl StageProps {
         (content.work, content.faces) = (self.work.as_ref(), self.faces.as_ref());
         content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
         content.unrolled = self.past.is_some();
-        content.commands = Some(&self.commands);
+        (content.commands, content.evidence) = (Some(&*self.commands), self.evidence.as_deref());
         content
     }
 
@@ -139,6 +146,12 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
+    // On a phone, the words of a result push the last rows behind the player.
+    use_effect_with(board.sizes.compact && (props.solved || !props.right.is_empty()), |has_result| {
+        if *has_result {
+            dom::reveal(".board".to_owned(), false);
+        }
+    });
 
     let pictures = (!props.shows_lists())
         .then(|| NodeId::all(cluster.nodes.len()).map(|node| beside(picture, node, &actions)).collect::<Vec<_>>());
@@ -156,7 +169,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     <canvas ref={canvas} aria-hidden="true"></canvas>
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} faces={faces.clone()}
-                    inboxes={inboxes.clone()} {pictures} {marked} tool={*tool} {terms} {playing}
+                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {marked} tool={*tool} {terms} {playing}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
                 { notes::all(&board) }
                 { commands::all(&board, commands) }
@@ -168,6 +181,8 @@ pub fn Stage(props: &StageProps) -> Html {
                     <place::Placed class="aside" {area}>{ guarantee.clone() }</place::Placed>
                 }
             </div>
+            // The name of each node tells a screen reader the same.
+            <p class="footnotes" aria-hidden="true">{ board.footnotes.join(" ") }</p>
             { picture::notes(picture) }
             if let Some(open) = open_work && !board.work.is_empty() {
                 <p class="work-key">{ open.stage_key }{ " " }{ words::ONE_RECEIVER }</p>

@@ -34,7 +34,7 @@ export interface FigureOptions {
   widthMm?: number;
   /** Whether to leave out all that reveals the outcome, as for an exam. */
   bare?: boolean;
-  /** The width of a row, in log entries: 4 to 60, by default 12. */
+  /** The width of a row, in log entries: 4 to 60. By default up to 12, as far as print stays legible. */
   columns?: number;
   /** The title in place of the scenario's; "" for none. */
   title?: string;

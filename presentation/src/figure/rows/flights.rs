@@ -53,7 +53,7 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
     sheet.notes.push(format!("{}: {}.{more}", upper(words::IN_FLIGHT), list.join("; ")));
 }
 
-/// Draws the messages that move and those that wait.
+/// Draws the messages that move and those that wait, and the timers.
 pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
     let protocol = world.scenario().protocol;
     let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
@@ -62,6 +62,15 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
         draw_arc(&mut sheet.drawing, &arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
     }
     flow.ways.iter().for_each(|way| draw_way(&mut sheet.drawing, way));
+    for countdown in &flow.countdowns {
+        let words = Rect { height: LINE * font, ..countdown.area };
+        draw_box(&mut sheet.drawing, words, Style::filled(Ink::Paper));
+        let at = nearest(Point { x: words.x, y: words.middle().y });
+        pixels::text(&mut sheet.drawing, at, &countdown.words, Font(font as i32, false), Ink::Text);
+        let [corner, size] = [(words.x, countdown.bar.y), (countdown.bar.width, countdown.bar.height)];
+        let [corner, size] = [corner, size].map(|(x, y)| nearest(Point { x, y }));
+        pixels::rect(&mut sheet.drawing, corner, size, 3, Style::filled(Ink::Vote));
+    }
     for mark in &flow.marks {
         let (middle, Point { x, y }) = (mark.area.middle(), mark.direction);
         if mark.sign.glyph == Glyph::Plain {

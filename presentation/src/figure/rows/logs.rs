@@ -18,8 +18,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
     let newest = cells().map(|cell| cell.epoch).max().unwrap_or(0);
     // A reader of paper cannot ask for the epoch of an entry.
-    let numbered =
-        !cluster.epoch_word.is_empty() && cells().any(|cell| cell.numbered || (1..newest).contains(&cell.epoch));
+    let numbered = !cluster.epoch_word.is_empty();
     let symbol = |cell: &Option<logs::Cell>| {
         let Some(cell) = cell else { return Symbol::Empty };
         let epoch = if numbered && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
@@ -56,7 +55,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
 }
 
-/// Returns the words at the commit line of a side. They stand above what is not committed, so they begin with an arrow.
+/// Returns the words at the commit line of a side.
 pub fn line_label(logs: &Logs, side: usize) -> String {
-    format!("← {} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs.earlier))
+    format!("{} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs.earlier))
 }

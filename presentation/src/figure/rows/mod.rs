@@ -1,11 +1,13 @@
 //! The rows of the stage at one moment. All facts come from the views that the page shows, and the positions of rows, nodes,
 //! bands and messages from the stage's layout. Only the columns differ: the stage shortens or hides names to fit a given width,
-//! whereas a figure grows until every name is whole.
+//! whereas a figure grows until every name is whole, and [`fit`] says what gives way if it grows too wide for print.
 
 mod bands;
+mod fit;
 mod flights;
 mod logs;
 mod pictures;
+mod role;
 pub mod steady;
 mod table;
 
@@ -16,11 +18,12 @@ use super::words;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use crate::perspective::{KnownWorlds, Perspective};
 use crate::protocols::faces::Faces;
-use crate::protocols::logs::Logs;
+use crate::protocols::logs::{Logs, Look};
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
 use crate::protocols::{ben_or, paxos};
+use crate::stage::evidence::Evidence;
 use crate::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
 use crate::stage::scene::Scene;
 use crate::stage::traffic::{Telling, Traffic};
@@ -28,14 +31,19 @@ use crate::stage::words as stage;
 use crate::state::cluster::{Cluster, Node, Status};
 use crate::state::sides::SideNote;
 use crate::state::violation::BrokenGuarantee;
-use crate::text::{BOLD, SMALL};
+use crate::text::BOLD;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use fit::{Fit, Gutter, LEGIBLE_WIDTH};
+use role::Role;
 use table::{GAP, Link, Table};
 
 /// The least and the greatest width of the stage that is laid out, and the space for messages that it should have.
 const STAGE: (f64, f64) = (780.0, 1100.0);
 const GUTTER: f64 = 225.0;
+/// The same for a narrow gutter, which still holds a timer. The least width is a multiple of the font's size.
+const NARROW_STAGE: f64 = 41.0;
+const NARROW_GUTTER: f64 = 150.0;
 /// The greatest radius of a node.
 const NODE: i32 = 18;
 /// The size of the stage's font. The low rows of many nodes grow with it, and need a larger one to hold cells with names.
@@ -45,6 +53,63 @@ const FONT_OF_MANY: f64 = 16.0;
 const ROW: f64 = 42.0;
 const LINKED_ROW: f64 = 58.0;
 
+/// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
+pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+    with_run(session, shown, viewer, |run| draw_with(run, Fit::loose(columns)))
+}
+
+/// Does the same as [`draw`], with as much as is legible in print. If nothing is, it returns the narrowest figure.
+pub fn draw_legibly(session: &Session, shown: u64, viewer: Option<NodeId>) -> Sheet {
+    with_run(session, shown, viewer, |run| {
+        let mut narrowest: Option<Sheet> = None;
+        for fit in Fit::all(|columns| run.are_enough(columns)) {
+            let sheet = draw_with(run, fit);
+            if sheet.width <= LEGIBLE_WIDTH {
+                return sheet;
+            }
+            narrowest = narrowest.filter(|other| other.width <= sheet.width).or(Some(sheet));
+        }
+        narrowest.unwrap_or_default()
+    })
+}
+
+/// A run at the moment of a figure, as far as a viewer knows it.
+struct Run<'a> {
+    session: &'a Session,
+    shown: u64,
+    perspective: Perspective<'a>,
+    cluster: Cluster,
+    past: Past,
+}
+
+impl Run<'_> {
+    fn logs(&self, columns: u64, only: Option<u64>) -> Logs {
+        // The stage keeps one column free for the next command.
+        Logs::of(&self.perspective, &self.cluster, columns + 1, only)
+    }
+
+    fn picture(&self, columns: u64) -> Picture {
+        Picture::of(&self.perspective, &self.cluster, &self.past, columns)
+    }
+
+    /// Returns whether this number of columns hides only committed entries, of those that a figure has by default.
+    fn are_enough(&self, columns: u64) -> bool {
+        let (all, kept) = (self.logs(fit::COLUMNS[0], None), self.logs(columns, None).columns);
+        let mut cells = all.lists.iter().flat_map(|list| list.cells.iter().flatten());
+        self.picture(columns) == Picture::Lists
+            && cells.all(|cell| kept.contains(&cell.position) || cell.look >= Look::Unheard && !cell.differs)
+    }
+}
+
+fn with_run<T>(session: &Session, shown: u64, viewer: Option<NodeId>, draw: impl FnOnce(&Run<'_>) -> T) -> T {
+    let viewer = viewer.filter(|viewer| viewer.0 < session.scenario().nodes);
+    let (mut known, mut past) = (KnownWorlds::default(), Past::default());
+    past.follow(session);
+    let perspective = Perspective::of(session, viewer, &mut known);
+    let cluster = Cluster::of(&perspective, shown);
+    draw(&Run { session, shown, perspective, cluster, past })
+}
+
 /// What the rows show, before it is laid out.
 struct Rows {
     cluster: Cluster,
@@ -53,6 +118,7 @@ struct Rows {
     faces: Option<Faces>,
     table: Table,
     work: Option<OpenWork>,
+    evidence: Evidence,
 }
 
 impl Rows {
@@ -72,22 +138,18 @@ impl Rows {
         if self.picture == Picture::Lists { self.cluster.epoch_word } else { "" }
     }
 
-    /// Returns the [`role`] of each node.
-    fn roles(&self, many: bool) -> Vec<[String; 2]> {
-        let role = |(index, node)| role(&self.cluster, node, self.part(index), self.epoch_word(), many);
+    /// Returns the role of each node.
+    fn roles(&self, many: bool) -> Vec<Role> {
+        let role = |(index, node)| Role::of(&self.cluster, node, self.part(index), self.epoch_word(), many);
         self.nodes().into_iter().enumerate().map(role).collect()
     }
 }
 
-/// Reads the rows at the cursor. The sheet has their key and their notes, but no drawing yet.
-fn read(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> (Sheet, Rows) {
-    let world = session.world();
+/// Reads the rows. The sheet has their key and their notes, but no drawing yet.
+fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
+    let (session, shown, cluster) = (run.session, run.shown, &run.cluster);
+    let (world, viewer) = (session.world(), cluster.perspective);
     let protocol = world.scenario().protocol;
-    let viewer = viewer.filter(|viewer| viewer.0 < world.scenario().nodes);
-    let (mut known, mut past) = (KnownWorlds::default(), Past::default());
-    past.follow(session);
-    let perspective = Perspective::of(session, viewer, &mut known);
-    let cluster = Cluster::of(&perspective, shown);
     let mut sheet = Sheet {
         when: words::moment(world, shown) + &viewer.map(words::known_to).unwrap_or_default(),
         broken: if viewer.is_none() { BrokenGuarantee::of(world) } else { None },
@@ -96,25 +158,25 @@ fn read(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> 
     if viewer.is_none() {
         sheet.name_liars(world);
     }
-    // The stage keeps one column free for the next command.
-    let mut logs = Logs::of(&perspective, &cluster, columns + 1, None);
+    let mut logs = run.logs(columns, None);
     let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
     if disputed.is_some_and(|position| !logs.columns.contains(&position)) {
-        logs = Logs::of(&perspective, &cluster, columns + 1, disputed);
+        logs = run.logs(columns, disputed);
     }
-    let picture = Picture::of(&perspective, &cluster, &past, columns);
-    let faces = Faces::of(world, &cluster, &logs);
+    let picture = run.picture(columns);
+    let faces = Faces::of(world, cluster, &logs);
     let second = faces.as_ref().map_or(&[][..], |faces| &faces.second);
     // In the table, the second faces follow the nodes.
     let mut table = Table::new(cluster.nodes.len() + second.len());
+    table.is_tight = is_tight;
     let lists = logs.lists.iter().chain(second.iter().map(|face| &face.list)).cloned().collect();
     let all_logs = Logs { lists, ..logs.clone() };
     match &picture {
-        Picture::Lists => logs::fill(&mut table, &mut sheet, &all_logs, &cluster, protocol),
+        Picture::Lists => logs::fill(&mut table, &mut sheet, &all_logs, cluster, protocol),
         Picture::Attempts(attempts) => pictures::attempts(&mut table, &mut sheet, attempts),
         Picture::Knowledge(knowledge) => pictures::knowledge(&mut table, &mut sheet, knowledge),
         Picture::Votes(votes) => pictures::votes(&mut table, &mut sheet, votes),
-        Picture::Orders(orders) => pictures::orders(&mut table, &mut sheet, orders, &cluster),
+        Picture::Orders(orders) => pictures::orders(&mut table, &mut sheet, orders, cluster),
     }
     // Beside a picture of rounds, the stage shows open work only as seats. A figure has no seats.
     let work = OpenWork::of(world, viewer).filter(|_| matches!(picture, Picture::Lists | Picture::Orders(_)));
@@ -126,30 +188,36 @@ fn read(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> 
         work.nodes.extend(of_faces.into_iter().map(Option::unwrap_or_default));
         pictures::work(&mut table, &mut sheet, &work);
     }
-    (sheet, Rows { cluster, logs, picture, faces, table, work })
+    let evidence = Evidence::of(world, cluster, shown.max(world.now()));
+    (sheet, Rows { cluster: cluster.clone(), logs, picture, faces, table, work, evidence })
 }
 
-/// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
-pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
+    let (session, shown, viewer) = (run.session, run.shown, run.cluster.perspective);
     let (world, protocol) = (session.world(), session.scenario().protocol);
-    let (mut sheet, mut rows) = read(session, shown, columns, viewer);
-    let Rows { cluster, logs, picture, faces, table, .. } = &rows;
-    let flights = if cluster.perspective.is_none() { flights::of(world) } else { Vec::new() };
+    let (mut sheet, mut rows) = read(run, columns, is_tight);
+    let Rows { cluster, logs, picture, faces, table, evidence, .. } = &rows;
+    let flights = if viewer.is_none() { flights::of(world) } else { Vec::new() };
     let scene = Scene::paused(session, shown.max(world.now()));
-    let traffic = if flights.is_empty() { Traffic::default() } else { Traffic::of(&scene, Telling::default()) };
+    let draws_flights = !flights.is_empty() && gutter != Gutter::None;
+    let traffic = if draws_flights { Traffic::of(&scene, Telling::default()) } else { Traffic::default() };
     let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
-    content.faces = faces.as_ref();
-    let Layout { board, flow, .. } = lay_out(&content, &traffic, if table.links.is_empty() { ROW } else { LINKED_ROW });
-    // Without messages, their space is cut off.
-    let cut = if flights.is_empty() { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 } else { 0 };
-    let roles = rows.roles(board.sizes.many);
+    (content.faces, content.evidence) = (faces.as_ref(), Some(evidence).filter(|_| gutter != Gutter::None));
+    let row = if table.links.is_empty() { ROW } else { LINKED_ROW };
+    let Layout { board, flow, .. } = lay_out(&content, &traffic, row, gutter);
+    // Without messages and timers, their space is cut off.
+    let has_gutter = draws_flights || !flow.countdowns.is_empty();
+    let cut = if has_gutter { 0 } else { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 };
+    let mut roles = rows.roles(board.sizes.many);
+    let footnotes = board.rows.iter().filter_map(|row| roles[row.node.index()].add_facts(evidence, row, cluster));
+    let footnotes = Vec::from_iter(footnotes).join(" ");
     let role_x = board.rows[0].role_area.x as i32 - cut;
-    let role_width = roles.iter().map(|[role, more]| BOLD.width(role).max(SMALL.width(more))).fold(0, i32::max);
-    sheet.width = rows.table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board)) + 16) + 6;
+    let role_width = roles.iter().map(Role::width).fold(0, i32::max);
+    sheet.width = rows.table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board, cut)) + 16) + 6;
     let Rows { cluster, logs, table, work, .. } = &rows;
     table.headings(&mut sheet.drawing, board.rows[0].area.y as i32);
     let rise = bands::rise(&board, table);
-    bands::draw(&mut sheet, &board, table, logs, rise);
+    bands::draw(&mut sheet, &board, table, logs, rise, cut);
     for side in &cluster.sides {
         if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(SideNote::words) {
             let (nodes, colon) = (crate::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
@@ -161,8 +229,9 @@ pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>)
         draw_link(&mut sheet.drawing, link, table, &board, half_cell);
     }
     draw_nodes(&mut sheet, &rows, &roles, &board, cut, role_x, half_cell);
+    sheet.notes.extend((!footnotes.is_empty()).then_some(footnotes));
+    flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
     if !flights.is_empty() {
-        flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
         flights::list(&mut sheet, &flights);
     }
     let drawn = std::mem::take(&mut sheet.drawing);
@@ -176,16 +245,8 @@ fn radius(board: &Board) -> i32 {
 }
 
 /// Draws and describes each node with its role and its symbols. The nodes stand further left by `cut`.
-fn draw_nodes(
-    sheet: &mut Sheet,
-    all: &Rows,
-    roles: &[[String; 2]],
-    board: &Board,
-    cut: i32,
-    role_x: i32,
-    half_cell: i32,
-) {
-    let (cluster, table, nodes, epoch_word) = (&all.cluster, &all.table, all.nodes(), all.epoch_word());
+fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut: i32, role_x: i32, half_cell: i32) {
+    let (Rows { cluster, table, evidence, .. }, nodes, epoch_word) = (all, all.nodes(), all.epoch_word());
     let second = all.faces.as_ref().map_or(&[][..], |faces| &faces.second);
     let (radius, lists) = (radius(board), all.picture == Picture::Lists);
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
@@ -193,7 +254,7 @@ fn draw_nodes(
     for row in rows {
         let own = second.iter().position(|face| row.face > 0 && face.node.id == row.node);
         let index = own.map_or(row.node.index(), |own| cluster.nodes.len() + own);
-        let (node, [role, more]) = (nodes[index], &roles[index]);
+        let node = nodes[index];
         let (x, y) = (row.disc.middle().x as i32 - cut, row.disc.middle().y as i32);
         if row.face > 0 {
             pixels::line(
@@ -204,20 +265,13 @@ fn draw_nodes(
             );
         }
         draw_node(&mut sheet.drawing, node, (x, y), radius, !board.sizes.many);
-        let apart = if role.is_empty() || more.is_empty() { 0 } else { half_cell / 2 + 1 };
-        pixels::text(
-            &mut sheet.drawing,
-            (role_x, y - apart),
-            role,
-            BOLD,
-            if node.status == Status::Crashed { Ink::Alarm } else { Ink::Text },
-        );
-        pixels::text(&mut sheet.drawing, (role_x, y + apart), more, SMALL, Ink::Soft);
+        roles[index].draw(&mut sheet.drawing, (role_x, y), node.status);
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists)), all.part(index));
-        let name = stage::node(node, epoch_word) + &part.map(|part| format!(", {part}")).unwrap_or_default();
+        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists, epoch_word)), all.part(index));
+        let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
+        let name = name + &part.map(|part| format!(", {part}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
         if let (0, Some(reached)) = (row.face, node.reaches) {
@@ -227,10 +281,12 @@ fn draw_nodes(
 }
 
 /// Lays out a stage whose rows are `row` high, as far as they can be.
-fn lay_out(content: &Content<'_>, traffic: &Traffic, row: f64) -> Layout {
+fn lay_out(content: &Content<'_>, traffic: &Traffic, row: f64, wanted: Gutter) -> Layout {
     let Sizes { many, gutter, .. } = Board::of(content, Room::new(STAGE.0, 0.0, FONT)).sizes;
-    let width = (STAGE.0 * GUTTER / gutter).clamp(STAGE.0, STAGE.1);
-    let room = |height: f64| Room::new(width, height, if many { FONT_OF_MANY } else { FONT });
+    let font = if many { FONT_OF_MANY } else { FONT };
+    let (least, wanted) = if wanted == Gutter::Wide { (STAGE.0, GUTTER) } else { (NARROW_STAGE * font, NARROW_GUTTER) };
+    let width = (STAGE.0 * wanted / gutter).clamp(least, STAGE.1);
+    let room = |height: f64| Room::new(width, height, font);
     let lowest = Board::of(content, room(0.0));
     let rows = (lowest.rows.len() + lowest.second_faces.len()) as f64;
     layout::layout(content, traffic, room(lowest.height + (row - lowest.sizes.row) * rows))
@@ -239,16 +295,6 @@ fn lay_out(content: &Content<'_>, traffic: &Traffic, row: f64) -> Layout {
 /// Returns which face of a liar a row shows, or which face its node hears.
 fn part(faces: &Faces, node: NodeId, face: usize) -> String {
     faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
-}
-
-/// Returns the two lines beside a node. The first says what it does, after its name if the nodes are `many`. The second gives
-/// its `part` among liars, its epoch and its delay.
-fn role(cluster: &Cluster, node: &Node, part: Option<String>, epoch_word: &str, many: bool) -> [String; 2] {
-    let mut more = Vec::from_iter(part);
-    more.extend((!epoch_word.is_empty() && node.epoch > 0).then(|| stage::epoch(epoch_word, node.epoch)));
-    more.extend((node.slow_ms > 0).then(|| stage::slow(node.slow_ms)));
-    let status = if cluster.is_outdated(node) { stage::OLD_LEADER.to_owned() } else { stage::status(node) };
-    [if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status }, more.join(", ")]
 }
 
 pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
@@ -296,9 +342,14 @@ fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, h
     pixels::head(drawing, (x1, y1 - turn), (x1, y1), Ink::Text);
 }
 
-/// Returns a symbol in words. `entry`: a cell is an entry of a log.
-fn spoken(symbol: &Symbol, entry: bool) -> String {
+/// Returns a symbol in words. `entry`: a cell is an entry of a log, which may have its epoch in its corner.
+fn spoken(symbol: &Symbol, entry: bool, epoch_word: &str) -> String {
     match symbol {
+        Symbol::Cell(cell)
+            if entry && !epoch_word.is_empty() && cell.corner.starts_with(|own: char| own.is_ascii_digit()) =>
+        {
+            format!("{} ({epoch_word} {}, {})", cell.text, cell.corner.trim_end_matches('*'), stage::meaning(cell.look))
+        }
         Symbol::Cell(cell) if entry => format!("{} ({})", cell.text, stage::meaning(cell.look)),
         Symbol::Cell(cell) => cell.text.clone(),
         Symbol::Words(words) | Symbol::Yes(words) => words.clone(),

@@ -3,7 +3,7 @@
 use super::table::{Link, Table};
 use crate::colour::Label;
 use crate::drawing::Ink;
-use crate::english::thousands;
+use crate::english::{joined, thousands};
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
@@ -20,6 +20,7 @@ use crate::stage::words as stage;
 use crate::state::cluster::Cluster;
 use crate::text::shortened;
 use consensus_engine::protocol::NodeId;
+use indexmap::IndexMap;
 
 fn value(label: Option<&Label>) -> Symbol {
     label.map_or(Symbol::Empty, |label| Symbol::Cell(Cell::value(label, Look::Confirmed)))
@@ -179,7 +180,7 @@ pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &C
 /// The greatest number of chips of one node.
 const CHIPS: usize = 5;
 
-/// Adds the open work of the nodes after their lists.
+/// Adds the open work of the nodes after their lists. A tight table leaves what they wait for to the notes below it.
 pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     let of = |node: NodeId| &work.nodes[node.index()];
     let cell = |chip: &Chip| {
@@ -193,10 +194,29 @@ pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     for index in 0..most.min(CHIPS) {
         table.column("", &|node| of(node).chips.get(index).map_or(Symbol::Empty, cell));
     }
+    let is_tight = table.is_tight;
     table.column("", &|node| {
         let more = of(node).chips.len().checked_sub(CHIPS).filter(|more| *more > 0).map(|more| format!("+{more}"));
-        let words: Vec<String> = more.into_iter().chain(of(node).notes.first().cloned()).collect();
+        let note = of(node).notes.first().filter(|_| !is_tight);
+        let words: Vec<String> = more.into_iter().chain(note.cloned()).collect();
         if words.is_empty() { Symbol::Empty } else { Symbol::Words(words.join("; ")) }
     });
+    if is_tight {
+        sheet.notes.extend(waits(work));
+    }
     sheet.notes.push(work.key.to_owned());
+}
+
+/// Returns what the nodes wait for, with one sentence for all that wait for the same thing.
+fn waits(work: &OpenWork) -> Option<String> {
+    let mut waiting: IndexMap<&str, Vec<String>> = IndexMap::new();
+    let first = (0..).map(NodeId).zip(&work.nodes).take(work.nodes.len() - work.second_faces.len());
+    let second = work.second_faces.iter().map(|(liar, work)| (format!("{liar} ({})", stage::face(1)), work));
+    for (name, work) in first.map(|(node, work)| (node.to_string(), work)).chain(second) {
+        if let Some(note) = work.notes.first() {
+            waiting.entry(note).or_default().push(name);
+        }
+    }
+    let sentences = Vec::from_iter(waiting.iter().map(|(note, names)| format!("{}: {note}.", joined(names))));
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }

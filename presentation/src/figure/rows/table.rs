@@ -9,6 +9,8 @@ use consensus_engine::protocol::NodeId;
 /// The distance of two columns, and the additional one of two groups.
 pub const GAP: i32 = 10;
 const GROUP_GAP: i32 = 16;
+/// The distance of two columns in a tight table.
+const TIGHT_GAP: i32 = 6;
 /// The height of a line of headings.
 const HEADING: i32 = 18;
 
@@ -22,6 +24,18 @@ pub struct Column {
     /// Its left edge and its width, after [`Table::arrange`].
     pub x: i32,
     pub width: i32,
+}
+
+impl Column {
+    /// Returns a line of its headings; see [`Table::heading_lines`].
+    fn heading(&self, line: usize) -> &str {
+        match (line, &self.group) {
+            (0, Some([title, _])) => title,
+            (1 | 2, Some([_, subtitle])) => subtitle.lines().nth(line - 1).unwrap_or_default(),
+            (3, _) => &self.label,
+            _ => "",
+        }
+    }
 }
 
 /// A line between two cells, each given by its node and its column.
@@ -42,6 +56,8 @@ pub struct Table {
     pub has_commit_lines: bool,
     /// The lines of the headings that keep their space while they are empty.
     pub reserved_lines: Vec<usize>,
+    /// Whether its columns stand closer together than usual.
+    pub is_tight: bool,
     next_group: Option<[String; 2]>,
 }
 
@@ -50,9 +66,9 @@ impl Table {
         Table { nodes, ..Table::default() }
     }
 
-    /// Begins a group with the next column.
+    /// Begins a group with the next column. In a tight table, its subtitle breaks after the first comma.
     pub fn group(&mut self, title: &str, subtitle: &str) {
-        self.next_group = Some([title.to_owned(), subtitle.to_owned()]);
+        self.next_group = Some([title.to_owned(), subtitle.replacen(", ", ",\n", self.is_tight.into())]);
     }
 
     /// Adds a column.
@@ -61,31 +77,30 @@ impl Table {
         self.columns.push(Column { group: self.next_group.take(), label: label.to_owned(), symbols, x: 0, width: 0 });
     }
 
+    /// Returns the distance of two columns.
+    pub fn gap(&self) -> i32 {
+        if self.is_tight { TIGHT_GAP } else { GAP }
+    }
+
     /// Places the columns to the right of `left`, and returns their right edge.
     pub fn arrange(&mut self, left: i32) -> i32 {
         // The right edge of the last group's heading.
-        let (mut x, mut heading) = (left, left);
+        let (mut x, mut heading, gap) = (left, left, self.gap());
         for column in &mut self.columns {
             if let Some([title, subtitle]) = &column.group {
                 x = x.max(heading) + if x > left { GROUP_GAP } else { 0 };
-                heading = x + BOLD.width(title).max(BODY.width(subtitle)) + GAP;
+                heading = x + subtitle.lines().map(|line| BODY.width(line)).fold(BOLD.width(title), i32::max) + GAP;
             }
             let width = column.symbols.iter().map(Symbol::width).fold(SMALL.width(&column.label), i32::max);
             (column.x, column.width) = (x, width);
-            x += width + GAP;
+            x += width + gap;
         }
-        x.max(heading) - GAP
+        x.max(heading) - gap
     }
 
-    /// Returns which lines the headings have: the titles of the groups, their subtitles, and the labels of the columns.
+    /// Returns which lines the headings have: the titles of the groups, two lines of subtitles, and the columns' labels.
     pub fn heading_lines(&self) -> impl Iterator<Item = usize> {
-        let has = |line: usize, column: &Column| match line {
-            2 => !column.label.is_empty(),
-            _ => column.group.as_ref().is_some_and(|group| !group[line].is_empty()),
-        };
-        (0..3).filter(move |line| {
-            self.reserved_lines.contains(line) || self.columns.iter().any(|column| has(*line, column))
-        })
+        (0..4).filter(|line| self.reserved_lines.contains(line) || self.columns.iter().any(|column| !column.heading(*line).is_empty()))
     }
 
     pub fn heading_height(&self) -> i32 {
@@ -106,13 +121,11 @@ impl Table {
         for (index, line) in (0..).zip(self.heading_lines()) {
             let y = bottom - self.heading_height() + HEADING * index + HEADING / 2;
             for column in &self.columns {
-                match (line, &column.group) {
-                    (0, Some([title, _])) => pixels::text(drawing, (column.x, y), title, BOLD, Ink::Text),
-                    (1, Some([_, subtitle])) => pixels::text(drawing, (column.x, y), subtitle, BODY, Ink::Text),
-                    (2, _) => {
-                        pixels::centred(drawing, (column.x + column.width / 2, y), &column.label, SMALL, Ink::Soft)
-                    }
-                    _ => {}
+                let words = column.heading(line);
+                match line {
+                    0 => pixels::text(drawing, (column.x, y), words, BOLD, Ink::Text),
+                    1 | 2 => pixels::text(drawing, (column.x, y), words, BODY, Ink::Text),
+                    _ => pixels::centred(drawing, (column.x + column.width / 2, y), words, SMALL, Ink::Soft),
                 }
             }
         }

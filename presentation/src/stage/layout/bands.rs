@@ -8,6 +8,7 @@ use super::sizes::{Room, Sizes, WorkPlace};
 use crate::geometry::{Point, Rect};
 use crate::protocols::logs::{Holders, Line, Look};
 use crate::protocols::picture::Picture;
+use crate::stage::evidence::Fact;
 use crate::stage::words;
 use crate::state::sides::SideNote;
 use crate::text::{self, LINE};
@@ -125,7 +126,8 @@ impl<'a> Bands<'a> {
             self.side_note(side, 0.0).is_some_and(|note| !labelled || note.area.right() + 3.0 * BESIDE > leftmost);
         let named =
             content.cluster.nodes.len() > NAMED && matches!(content.picture, Picture::Lists | Picture::Orders(_));
-        let headed = side == 0 && !content.unrolled && (named || content.shows_terms() || self.work_title().is_some());
+        let headed =
+            side == 0 && !content.unrolled && (named || content.shows_indexes() || self.work_title().is_some());
         [side > 0, own_line, labelled, headed].map(|shown| if shown { line } else { 0.0 })
     }
 
@@ -150,7 +152,7 @@ impl<'a> Bands<'a> {
     }
 
     /// Places the band that begins at the height `top`, above these rows.
-    pub fn place(&mut self, side: usize, top: f64, rows: &[Row], sizes: &Sizes) {
+    pub fn place(&mut self, side: usize, top: f64, rows: &mut [Row], sizes: &Sizes) {
         let ([wall, note, label, _], font) = (self.parts(side), self.room.font);
         if side > 0 {
             self.walls.push(Rect::new(0.0, top, self.room.width, wall));
@@ -183,10 +185,12 @@ impl<'a> Bands<'a> {
             let x = self.room.width - sizes.work + BESIDE;
             self.add(x, y + label, (title.to_owned(), String::new()), NoteKind::Index);
         }
-        if side == 0 && self.content.shows_terms() {
+        if side == 0 && self.content.shows_indexes() {
             self.number_columns(y + label, sizes);
         }
-        rows.iter().filter(|row| row.face == 0 && !self.content.unrolled).for_each(|row| self.note_reach(row, sizes));
+        for row in rows.iter_mut().filter(|row| row.face == 0 && !self.content.unrolled) {
+            self.note_reach(row, sizes);
+        }
     }
 
     /// Returns the left edge of a column.
@@ -244,17 +248,19 @@ impl<'a> Bands<'a> {
         }
     }
 
-    /// Places the note on the nodes that a node reaches, at the left edge, if its inbox leaves room.
-    fn note_reach(&mut self, row: &Row, sizes: &Sizes) {
+    /// Places the note on the nodes that a node reaches, at the left edge, if its inbox and its timer leave room.
+    fn note_reach(&mut self, row: &mut Row, sizes: &Sizes) {
         let (content, font) = (self.content, self.room.font);
         let Some(reached) = content.cluster.nodes[row.node.index()].reaches else { return };
-        let room = (row.inbox.area().map_or(sizes.gutter, |area| area.x) - BESIDE).min(11.0 * font);
+        let taken = row.inbox.area().into_iter().chain(row.countdown.as_ref().map(|countdown| countdown.area));
+        let room = (taken.map(|area| area.x).fold(sizes.gutter, f64::min) - BESIDE).min(11.0 * font);
         let Some(lines) = text::wrap(&words::reaches(reached), font, false, room) else { return };
         let (width, height) = (text::widest(&lines, font, false), lines.len() as f64 * LINE * font);
         if height <= row.area.height {
             let area = Rect::new(0.0, row.area.middle().y - height / 2.0, width, height);
             let lines = lines.into_iter().map(|line| (String::new(), line)).collect();
             self.notes.push(Note { area, lines, kind: NoteKind::Reaches });
+            row.unplaced.retain(|fact| !matches!(fact, Fact::Reaches(_)));
         }
     }
 

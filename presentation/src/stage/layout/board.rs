@@ -46,6 +46,8 @@ pub struct Board {
     pub unequal: Option<Rect>,
     /// The place of the broken guarantee; `None` puts it below the rows.
     pub aside: Option<Rect>,
+    /// The facts that have no room beside their nodes, as sentences below the rows.
+    pub footnotes: Vec<String>,
     pub legend: Legend,
     pub gutter: Gutter,
 }
@@ -82,7 +84,7 @@ impl Board {
                     y += tray_height;
                 }
             }
-            bands.place(side, top, &rows[first..], &sizes);
+            bands.place(side, top, &mut rows[first..], &sizes);
         }
         let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
         let audiences = faces::frames(content, &rows, &sizes, room);
@@ -99,12 +101,15 @@ impl Board {
             gutter.clear = gutter.clear.min(sizes.gutter - (100.0 * room.unit()).min(0.35 * sizes.gutter));
         }
         gutter.taken.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
+        gutter.countdowns = rows.iter().filter_map(|row| row.countdown.clone()).collect();
+        gutter.taken.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
         let client = ClientBox::of(content, &rows, &bands.notes, &sizes, room);
         gutter.taken.extend(client.iter().flat_map(ClientBox::taken));
         let (states, title) = commands::states(content, &rows, &sizes, whole);
         bands.notes.extend(title);
         gutter.walls = bands.walls.iter().map(|wall| wall.middle().y).collect();
         let legend = Legend::of(content, &rows, whole);
+        let footnotes = rows.iter().filter_map(|row| content.evidence?.footnote(row.node, &row.unplaced)).collect();
         Board {
             sizes,
             height: y,
@@ -121,6 +126,7 @@ impl Board {
             tray,
             unequal,
             aside,
+            footnotes,
             legend,
             gutter,
         }

@@ -58,7 +58,8 @@ impl ClientBox {
         let area = Rect::new(0.0, middle - line, width, 2.0 * line);
         let inbox = row.inbox.area();
         let end = inbox.map_or(row.disc.x, |inbox| inbox.x) - 3.0;
-        let is_free = |area: Rect| area.right() + ARROW <= end && !notes.iter().any(|note| note.area.meets(area));
+        let taken = || notes.iter().map(|note| note.area).chain(row.countdown.as_ref().map(|own| own.area));
+        let is_free = |area: Rect| area.right() + ARROW <= end && !taken().any(|other| other.meets(area));
         let beside = Rect::new(width + 6.0, middle - line - 2.0, WORDS * room.unit(), 2.0 * line + 4.0);
         let lines = || words::exchange(client).map(|line| text::truncated(&line, room.font, true, beside.width));
         is_free(area).then(|| ClientBox {

@@ -6,6 +6,7 @@ use crate::protocols::faces::Faces;
 use crate::protocols::logs::{Cell, Logs};
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
+use crate::stage::evidence::{Evidence, Fact};
 use crate::stage::inboxes::Inboxes;
 use crate::state::cluster::Cluster;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
@@ -27,6 +28,8 @@ pub struct Content<'a> {
     pub picture: &'a Picture,
     pub problem: Problem,
     pub inboxes: &'a Inboxes,
+    /// The facts that stand beside the nodes.
+    pub evidence: Option<&'a Evidence>,
     /// The broken guarantee that is shown with the lists.
     pub broken: Option<&'a BrokenGuarantee>,
     /// What the nodes have not delivered yet, if the protocol shows that.
@@ -63,6 +66,7 @@ impl<'a> Content<'a> {
             picture,
             problem,
             inboxes,
+            evidence: None,
             broken: None,
             work: None,
             faces: None,
@@ -112,11 +116,35 @@ impl<'a> Content<'a> {
         if self.unrolled || self.disagreement().is_some() { None } else { self.work }
     }
 
-    /// Returns whether each entry shows the term in which it was written, and each column its index.
+    /// Returns whether each entry shows the term in which it was written.
     pub fn shows_terms(&self) -> bool {
+        self.shows_indexes() || self.has_room_for_terms() && self.evidence.is_some_and(|own| own.shows_entry_epochs)
+    }
+
+    /// Returns whether each column shows its index. Each entry then shows its term, in a row that is high enough for both.
+    pub(super) fn shows_indexes(&self) -> bool {
+        self.has_room_for_terms() && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
+    }
+
+    fn has_room_for_terms(&self) -> bool {
         let has_terms = *self.picture == Picture::Lists && !self.cluster.epoch_word.is_empty();
-        let has_room = self.cluster.nodes.len() <= NAMED && self.disagreement().is_none() && !self.unrolled;
-        has_terms && has_room && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
+        has_terms && self.cluster.nodes.len() <= NAMED && self.disagreement().is_none() && !self.unrolled
+    }
+
+    /// Returns the facts about a node that the stage owes in words. A wall shows a partition, and the ways of a beat take the
+    /// place of the timers. The rows of many nodes have no room for facts.
+    pub fn facts(&self, node: NodeId) -> Vec<Fact> {
+        let Some(evidence) = self.evidence.filter(|_| self.cluster.nodes.len() <= NAMED && !self.unrolled) else {
+            return Vec::new();
+        };
+        let is_owed = |fact: &Fact| match fact {
+            Fact::Epoch(_) => evidence.shows_node_epochs || self.cluster.shows_epoch(&self.cluster.nodes[node.index()]),
+            Fact::Vote(_) => evidence.shows_node_epochs,
+            Fact::Timeout { .. } => !self.inboxes.told || self.inboxes.glyphs.is_empty(),
+            Fact::CutOff(_) => false,
+            _ => true,
+        };
+        evidence.facts(node).iter().copied().filter(is_owed).collect()
     }
 
     /// Returns the names in the columns.

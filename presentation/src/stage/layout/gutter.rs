@@ -1,6 +1,7 @@
 //! The room in which messages move.
 
 use super::cards::Inbox;
+use super::countdown::Countdown;
 use crate::geometry::{Point, Rect};
 use consensus_engine::protocol::{NodeId, NodeSet};
 
@@ -27,6 +28,8 @@ pub struct Gutter {
     pub(crate) stepped_back: f64,
     /// The cards and notes that signs and labels keep off.
     pub(crate) taken: Vec<Rect>,
+    /// The timers of the nodes that are about to time out.
+    pub(crate) countdowns: Vec<Countdown>,
     /// The heights of the walls between the sides of the network.
     pub(crate) walls: Vec<f64>,
 }

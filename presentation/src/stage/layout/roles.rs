@@ -6,6 +6,7 @@ use crate::geometry::Rect;
 use crate::protocols::logs::List;
 use crate::protocols::paxos;
 use crate::protocols::picture::Picture;
+use crate::stage::evidence::Fact;
 use crate::stage::words;
 use crate::state::cluster::Status;
 use crate::text;
@@ -33,11 +34,12 @@ pub struct RoleLine {
     pub kind: RoleKind,
 }
 
-/// Returns the words that fit into `area`: one below the other, or side by side in a low area.
+/// Returns the words that fit into `area`: one below the other, or side by side in a low area. It takes the facts that
+/// they tell out of `unplaced`.
 pub(super) fn lines(
     content: &Content<'_>,
-    id: NodeId,
-    face: usize,
+    (id, face): (NodeId, usize),
+    unplaced: &mut Vec<Fact>,
     area: Rect,
     font: f64,
     sizes: &Sizes,
@@ -71,12 +73,16 @@ pub(super) fn lines(
         && content.cells().next().is_some()
         && content.disagreement().is_none()
         && content.logs.lists.get(id.index()).is_some_and(|list| is_empty(list));
+    // A second face has no facts, and neither has a row beside the history.
+    let lacks_epoch = !unplaced.iter().any(|fact| matches!(fact, Fact::Epoch(_)));
+    let shows_all = face > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
+    let mut last = Vec::new();
     match content.picture {
         // The other pictures number the epochs themselves.
-        Picture::Lists if cluster.shows_epoch(node) && !sizes.many => {
+        Picture::Lists if lacks_epoch && (shows_all || cluster.shows_epoch(node)) && !sizes.many => {
             facts.push((words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact));
         }
-        Picture::Lists if has_no_log => facts.push((words::NO_LOG_ON_DISK.to_owned(), RoleKind::Fact)),
+        Picture::Lists if has_no_log => last.push(words::NO_LOG_ON_DISK.to_owned()),
         Picture::Attempts(attempts) if !attempts.detailed => {
             let wants = attempts.wants[id.index()].iter();
             facts.extend(wants.map(|value| (format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact)));
@@ -84,28 +90,52 @@ pub(super) fn lines(
         _ => {}
     }
     facts.extend((node.slow_ms > 0).then(|| (words::slow(node.slow_ms), RoleKind::Fact)));
-    facts.retain(|(text, _)| !text.is_empty() && area.height > 0.0);
 
-    let (mut lines, mut left) = (Vec::new(), area.width);
-    let most = (area.height / (1.15 * font)).floor().max(1.0) as usize;
-    for (fact, kind) in facts {
-        let bold = kind != RoleKind::Fact;
-        if sizes.compact || sizes.many {
-            let fits = text::width(&fact, font, bold) <= left;
-            if fits || kind == RoleKind::Status && lines.iter().all(|line: &RoleLine| line.kind != kind) {
-                let text = text::truncated(&fact, font, bold, left);
-                left -= text::width(&text, font, bold) + GAP;
-                lines.push(RoleLine { text, kind });
-            }
-            continue;
-        }
-        // A word that is too long breaks after its hyphen.
-        let wrap = |words: &str| text::wrap(words, font, bold, area.width);
-        let wrapped = wrap(&fact).or_else(|| wrap(&fact.replace('-', "- ")));
-        let wrapped = wrapped.filter(|wrapped| lines.len() + wrapped.len() <= most);
-        let wrapped = wrapped.unwrap_or_else(|| vec![text::truncated(&fact, font, bold, area.width)]);
-        let free = most - lines.len();
-        lines.extend(wrapped.into_iter().take(free).map(|text| RoleLine { text, kind }));
+    let mut column = Column { area, font, is_one_line: sizes.compact || sizes.many, lines: Vec::new() };
+    for (words, kind) in facts {
+        column.add(&words, kind, true);
     }
-    lines
+    // The nodes that it reaches have a note of their own.
+    let brief = |fact: Fact| content.evidence.filter(|_| !matches!(fact, Fact::Reaches(_))).map(|own| own.brief(fact));
+    unplaced.retain(|fact| !brief(*fact).is_some_and(|words| column.add(&words, RoleKind::Fact, false)));
+    for words in last {
+        column.add(&words, RoleKind::Fact, true);
+    }
+    column.lines
+}
+
+/// The room beside a node, and the lines that fill it so far.
+struct Column {
+    area: Rect,
+    font: f64,
+    /// Whether the words stand side by side.
+    is_one_line: bool,
+    lines: Vec<RoleLine>,
+}
+
+impl Column {
+    /// Adds words if there is room for them, and returns whether there is. `may_cut`: their beginning is better than nothing.
+    fn add(&mut self, words: &str, kind: RoleKind, may_cut: bool) -> bool {
+        let (area, font, bold) = (self.area, self.font, kind != RoleKind::Fact);
+        if words.is_empty() || area.height <= 0.0 {
+            return false;
+        }
+        let added = if self.is_one_line {
+            let taken = |line: &RoleLine| text::width(&line.text, font, line.kind != RoleKind::Fact) + GAP;
+            let left = area.width - self.lines.iter().map(taken).sum::<f64>();
+            let is_first_status = kind == RoleKind::Status && self.lines.iter().all(|line| line.kind != kind);
+            let fits = is_first_status || text::width(words, font, bold) <= left;
+            Vec::from_iter(fits.then(|| text::truncated(words, font, bold, left)))
+        } else {
+            let free = (area.height / (1.15 * font)).floor().max(1.0) as usize - self.lines.len();
+            // A word that is too long breaks after its hyphen.
+            let wrap = |words: &str| text::wrap(words, font, bold, area.width);
+            let wrapped = wrap(words).or_else(|| wrap(&words.replace('-', "- "))).filter(|lines| lines.len() <= free);
+            let cut = || Vec::from_iter((may_cut && free > 0).then(|| text::truncated(words, font, bold, area.width)));
+            wrapped.unwrap_or_else(cut)
+        };
+        let is_added = !added.is_empty();
+        self.lines.extend(added.into_iter().map(|text| RoleLine { text, kind }));
+        is_added
+    }
 }

@@ -2,10 +2,12 @@
 
 use super::cards::Inbox;
 use super::content::Content;
+use super::countdown::Countdown;
 use super::gutter::BEAT_MARGIN;
 use super::roles::{self, RoleLine};
 use super::sizes::{LEAST_GUTTER, Room, Sizes};
 use crate::geometry::{Point, Rect};
+use crate::stage::evidence::Fact;
 use consensus_engine::protocol::NodeId;
 
 /// The row of a node, or of one face of a liar.
@@ -22,6 +24,9 @@ pub struct Row {
     pub role: Vec<RoleLine>,
     pub role_area: Rect,
     pub inbox: Inbox,
+    pub(crate) countdown: Option<Countdown>,
+    /// The facts about the node that have no room in the row.
+    pub(crate) unplaced: Vec<Fact>,
 }
 
 impl Row {
@@ -59,7 +64,13 @@ impl Row {
             ),
             _ => Inbox::default(),
         };
-        let role = roles::lines(content, node, face, role_area, room.font, sizes);
-        Row { node, face, area, disc, role, role_area, inbox }
+        let mut unplaced = if face == 0 { content.facts(node) } else { Vec::new() };
+        let countdown = unplaced.iter().find_map(|fact| match fact {
+            Fact::Timeout { left, .. } if !sizes.compact => Countdown::new(disc, inbox.area(), room.font, *left),
+            _ => None,
+        });
+        unplaced.retain(|fact| countdown.is_none() || !matches!(fact, Fact::Timeout { .. }));
+        let role = roles::lines(content, (node, face), &mut unplaced, role_area, room.font, sizes);
+        Row { node, face, area, disc, role, role_area, inbox, countdown, unplaced }
     }
 }

@@ -20,6 +20,9 @@ pub(super) const LEAST_GUTTER: f64 = 52.0;
 const LEAST_INBOXES: f64 = 74.0;
 /// The width of a role's column.
 const ROLE: f64 = 118.0;
+/// The width below which ballots take room from the messages and the roles, and the width of a role's column then.
+const FEW_BALLOTS: f64 = 740.0;
+const ROLE_BESIDE_BALLOTS: f64 = 102.0;
 /// The least height of a row, and the one that looks good.
 const LEAST_ROW: f64 = 38.0;
 const USUAL_ROW: f64 = 56.0;
@@ -150,7 +153,7 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
         return [LOW_ROWS[0], LOW_ROWS[1], 2.0 * room.font];
     }
     let least = if head(content, room) > 0.0 {
-        room.unit() * if content.shows_terms() { 58.0 } else { 48.0 }
+        room.unit() * if content.shows_indexes() { 58.0 } else { 48.0 }
     } else if room.is_compact() || content.inboxes.by_hand {
         FINGER + ROW_GAP
     } else {
@@ -187,6 +190,11 @@ fn head(content: &Content<'_>, room: Room) -> f64 {
     if shown { (1.3 * room.font).ceil() } else { 0.0 }
 }
 
+/// Returns whether the ballots of Paxos would be cramped beside a gutter and roles of the usual widths.
+fn are_ballots_cramped(content: &Content<'_>, room: Room) -> bool {
+    matches!(content.picture, Picture::Attempts(_)) && room.width < FEW_BALLOTS * room.unit()
+}
+
 /// Returns the width of the room for messages.
 fn gutter(content: &Content<'_>, room: Room) -> f64 {
     let (width, unit, inboxes) = (room.width, room.unit(), content.inboxes);
@@ -205,6 +213,7 @@ fn gutter(content: &Content<'_>, room: Room) -> f64 {
         (Picture::Knowledge(_), true) => [0.14, 0.14, 0.21],
         (Picture::Lists, false) => [0.29, 0.29, 0.42],
         (Picture::Orders(_), false) => [0.29, 0.29, 0.38],
+        (Picture::Attempts(_), false) if are_ballots_cramped(content, room) => [0.19, 0.22, 0.29],
         (Picture::Attempts(_), false) => [0.29, 0.29, 0.29],
         (Picture::Votes(_), false) => [0.21, 0.21, 0.29],
         (Picture::Knowledge(_), false) => [0.17, 0.17, 0.24],
@@ -235,7 +244,8 @@ impl Sizes {
         let full = full_cell(content, room);
         let (head, gutter) = (head(content, room), gutter(content, room).floor());
         let slot = if many { SMALL_NODE } else { (full * if compact { 1.12 } else { 1.17 }).round() };
-        let role = if compact { 10.0 } else { (ROLE * unit).round() + if unit > 1.0 { SKIP } else { 0.0 } };
+        let role = if are_ballots_cramped(content, room) { ROLE_BESIDE_BALLOTS } else { ROLE };
+        let role = if compact { 10.0 } else { (role * unit).round() + if unit > 1.0 { SKIP } else { 0.0 } };
         let cell = match content.picture {
             _ if many => row - ROW_GAP,
             // The lines between the rows need a part of their height.
@@ -278,7 +288,8 @@ impl Sizes {
     /// Makes the columns as wide as the names in them, and counts how many fit. `full` and `font` are the sizes of a
     /// cell and of its name in rows that are high enough.
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full: f64, font: f64) {
-        let term = if self.term_beside { text::width("00", room.font, false) + 2.0 } else { 0.0 };
+        let newest = || content.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).to_string();
+        let term = if self.term_beside { text::width(&newest(), room.font, false) + 4.0 } else { 0.0 };
         let wanted = match content.picture {
             _ if self.many => STRIPE,
             Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.unit(),

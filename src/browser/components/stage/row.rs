@@ -18,8 +18,8 @@ pub struct RowProps {
     pub area: Rect,
     pub role: Vec<RoleLine>,
     pub inbox: Html,
-    /// The paper's word for "epoch".
-    pub epoch_word: &'static str,
+    /// The node in words, for screen readers.
+    pub name: String,
     pub tool: Option<Tool>,
     pub focusable: bool,
     pub on_focusable: UseStateSetter<NodeId>,
@@ -85,7 +85,7 @@ pub fn focus_node(node: NodeId) {
 #[component]
 pub fn Row(properties: &RowProps) -> Html {
     let (actions, place) = (use_actions(), use_place(properties.area));
-    let RowProps { node, epoch_word, tool, nodes, .. } = properties;
+    let RowProps { node, name, tool, nodes, .. } = properties;
     let (id, tool, nodes) = (node.id, *tool, *nodes);
     let onclick = {
         let (on_focusable, open) = (properties.on_focusable.clone(), properties.open);
@@ -110,11 +110,7 @@ pub fn Row(properties: &RowProps) -> Html {
             focus_node(NodeId(next as u8));
         }
     };
-    let label = [Some(words::node(node, epoch_word)), properties.hears.clone()]
-        .into_iter()
-        .flatten()
-        .collect::<Vec<_>>()
-        .join(", ");
+    let label = [Some(name.clone()), properties.hears.clone()].into_iter().flatten().collect::<Vec<_>>().join(", ");
     let reaches = node.reaches.map(words::reaches);
     html! {
         <li class={classes!("lane", look(node.status), properties.bet.then_some("bet"), properties.right.then_some("right-node"), properties.disagrees.then_some("disagrees"))} ref={place}>

@@ -7,6 +7,7 @@ use crate::state::Tool;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::stage::cluster::{Cluster, Status};
+use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::inboxes::Inboxes;
 use consensus_presentation::stage::layout::{self, Board};
 use consensus_presentation::stage::logs::Logs;
@@ -20,6 +21,7 @@ pub struct RowsProps {
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
     pub faces: Option<Faces>,
+    pub evidence: Option<Rc<Evidence>>,
     pub inboxes: Inboxes,
     /// Each node's part of the protocol's picture, by its number; `None` if the rows show lists.
     pub pictures: Option<Vec<Html>>,
@@ -54,12 +56,18 @@ pub fn Rows(props: &RowsProps) -> Html {
     let focusable = use_state_eq(|| NodeId(0));
     // The pictures number the epochs themselves.
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
+    let terms = terms.then_some(epoch_word);
     let columns: Rc<[u64]> = logs.columns.as_slice().into();
     let first_face = |row: &layout::Row| {
         let (id, node) = (row.node, &cluster.nodes[row.node.index()]);
+        // A screen reader would read the name of the focused node again with each millisecond.
+        let name = match &props.evidence {
+            Some(evidence) => evidence.describe(node, |fact| !(*playing && fact.counts_down())),
+            None => words::node(node, epoch_word),
+        };
         html! {
             <Row key={id.0} node={node.clone()} area={row.area} role={row.role.clone()} inbox={inbox(props, row)}
-                {epoch_word} tool={*tool} nodes={cluster.nodes.len()}
+                {name} tool={*tool} nodes={cluster.nodes.len()}
                 focusable={*focusable == id} on_focusable={focusable.setter()}
                 hears={faces.as_ref().map(|faces| words::hears(faces.heard_by(id), false))}
                 open={marked.inspected == Some(id)} disagrees={marked.disagreeing.contains(&id)}
@@ -67,7 +75,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
-                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} terms={*terms} moving={*playing}
+                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} moving={*playing}
                         holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={*asks_for_command && node.status != Status::Crashed} />
                 }
@@ -79,7 +87,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         let face = faces.as_ref()?.second_of(id)?;
         Some(html! {
             <SecondFace key={format!("second-{id}")} node={face.node.clone()} area={row.area} role={row.role.clone()}>
-                <List list={face.list.clone()} columns={columns.clone()} terms={*terms} moving={*playing}
+                <List list={face.list.clone()} columns={columns.clone()} {terms} moving={*playing}
                     holders={None} second_face=true />
             </SecondFace>
         })

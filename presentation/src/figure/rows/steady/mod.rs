@@ -5,8 +5,9 @@ mod columns;
 mod order;
 
 use super::bands::{COMMIT_LINE, WALL};
+use super::role::Role;
 use super::table::{GAP, Table};
-use super::{Rows, draw_link, draw_nodes, flights, read};
+use super::{Rows, draw_link, draw_nodes, flights, read, with_run};
 use crate::beats::{Beat, BeatMessage, Fate};
 use crate::drawing::{Ink, Style};
 use crate::figure::sheet::Sheet;
@@ -18,7 +19,7 @@ use crate::stage::scene::Scene;
 use crate::stage::traffic::{Telling, Traffic};
 use crate::stage::words as stage;
 use crate::state::sides::SideNote;
-use crate::text::{BODY, BOLD, SMALL};
+use crate::text::BODY;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -51,7 +52,7 @@ pub struct Still {
 impl Still {
     /// Reads the rows at the cursor, with the messages of `beat`, or else with those in flight.
     pub fn of(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>, beat: Option<&Beat>) -> Still {
-        let (world, (mut sheet, mut rows)) = (session.world(), read(session, shown, columns, viewer));
+        let (world, (mut sheet, mut rows)) = (session.world(), with_run(session, shown, viewer, |run| read(run, columns, false)));
         columns::narrow(&mut rows.table);
         let scene = Scene::paused(session, shown.max(world.now()));
         let (mut traffic, mut remark) = (Traffic::default(), String::new());
@@ -77,13 +78,13 @@ impl Still {
     }
 
     /// Returns the words beside each node. They name its side if no wall can show that.
-    fn roles(&self, order: &[(NodeId, usize)]) -> Vec<[String; 2]> {
+    fn roles(&self, order: &[(NodeId, usize)]) -> Vec<Role> {
         let is_many = self.rows.cluster.nodes.len() > NAMED;
         let (mut roles, sides) = (self.rows.roles(is_many), &self.rows.cluster.sides);
         if !order::keeps_together(order, sides) {
-            for ([_, more], node) in roles.iter_mut().zip(self.rows.nodes()) {
+            for (role, node) in roles.iter_mut().zip(self.rows.nodes()) {
                 let side = words::side(sides.iter().position(|side| side.nodes.contains(node.id)).unwrap_or(0));
-                *more = if more.is_empty() { side } else { format!("{side}, {more}") };
+                role.begin_with(side);
             }
         }
         roles
@@ -136,7 +137,7 @@ impl Series {
         let order = order::of(stills.iter().map(|still| &still.rows));
         let (least, most) = if stills.iter().any(|still| !still.traffic.moving.is_empty()) { GUTTER } else { (0, 0) };
         let roles = stills.iter().flat_map(|still| still.roles(&order));
-        let role_width = roles.map(|[role, more]| BOLD.width(&role).max(SMALL.width(&more))).fold(0, i32::max);
+        let role_width = roles.map(|role| role.width()).fold(0, i32::max);
         let tables: Vec<&Table> = stills.iter().map(|still| &still.rows.table).collect();
         let (mut common, scrolls) =
             columns::Common::fitting(&tables, least + BEFORE_ROLE + role_width + 14, room(&order));

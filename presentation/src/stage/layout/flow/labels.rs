@@ -42,7 +42,7 @@ impl<'a> Labeller<'a> {
         Labeller { gutter, flow, taken, ways: None }
     }
 
-    pub fn is_free(&self, area: Rect) -> bool {
+    fn is_free(&self, area: Rect) -> bool {
         self.gutter.area.contains(area) && !self.taken.iter().any(|other| other.meets(area.grown(1.0)))
     }
 

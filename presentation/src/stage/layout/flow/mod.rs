@@ -5,14 +5,14 @@ mod labels;
 pub use labels::Label;
 
 use super::arc::Arc;
+use super::countdown::Countdown;
 use super::gutter::{BEAT_MARGIN, Gutter};
 use crate::geometry::{Point, Rect};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{DETAILED, Moving, Traffic};
-use crate::stage::words;
 use crate::text;
-use consensus_engine::protocol::NodeId;
 use labels::Labeller;
+use std::collections::BTreeMap;
 
 /// The size of an arrowhead that stands for a message, px.
 const SMALL: f64 = 9.0;
@@ -20,8 +20,6 @@ const SMALL: f64 = 9.0;
 const LEGIBLE: f64 = 11.0;
 /// The distance between the places that a sign tries on its way, px.
 const STEP: f64 = 6.0;
-/// The time for which a countdown has its full length, µs.
-const COUNTDOWN_US: f64 = 300_000.0;
 
 /// Why a way is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,15 +80,6 @@ pub struct Mark {
     pub(crate) untraced: Option<Arc>,
 }
 
-/// The time that a node still waits before it times out.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Countdown {
-    pub bar: Rect,
-    pub words: String,
-    pub area: Rect,
-}
-
 /// The places of all that moves, in the order of painting.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -106,12 +95,11 @@ pub struct Flow {
 impl Flow {
     /// Places the moving messages in the gutter. Where the two do not have the same nodes, nothing is placed.
     pub fn of(gutter: &Gutter, traffic: &Traffic) -> Flow {
-        let mut flow = Flow::default();
+        let mut flow = Flow { countdowns: gutter.countdowns.clone(), ..Flow::default() };
         let nodes =
             traffic.moving.iter().flat_map(|message| [message.from, message.to]).chain(traffic.highlighted.iter());
         let nodes = nodes.chain(traffic.links.iter().flat_map(|(from, to, _)| [*from, *to]));
         let nodes = nodes.chain(traffic.requests.iter().map(|request| request.to));
-        let nodes = nodes.chain(traffic.timeouts.iter().map(|(node, _)| *node));
         if nodes.max().is_none_or(|node| node.index() >= gutter.discs.len()) {
             return flow;
         }
@@ -143,10 +131,7 @@ impl Flow {
         }
         let mut labeller = Labeller::new(gutter, &flow, taken);
         let labels = captions.iter().filter_map(|caption| labeller.place(caption)).collect();
-        let countdown = |(node, left): &(NodeId, u64)| Countdown::new(gutter, *node, *left);
-        let countdowns =
-            traffic.timeouts.iter().filter_map(countdown).filter(|shown| labeller.is_free(shown.area)).collect();
-        Flow { labels, countdowns, ..flow }
+        Flow { labels, ..flow }
     }
 
     /// Adds a mark for each moving message, in their order. The places that they take are added to `taken`.
@@ -155,7 +140,11 @@ impl Flow {
         let has_selected =
             traffic.selected.is_some() && traffic.moving.iter().any(|message| message.id == traffic.selected);
         let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
-        let arc = |message: &Moving| Arc::between(gutter, message.from, message.to, message.answer && !told, margin);
+        // Many messages share a few ways.
+        let mut known = BTreeMap::new();
+        let arc = |&Moving { from, to, answer, .. }: &Moving| {
+            *known.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, answer && !told, margin))
+        };
         let arcs: Vec<Arc> = traffic.moving.iter().map(arc).collect();
         let stops: Vec<Option<f64>> =
             arcs.iter().zip(&traffic.moving).map(|(arc, message)| stop(gutter, arc, message)).collect();
@@ -279,18 +268,5 @@ impl Mark {
             let area = self.area_at(gutter, arc, *part).grown(3.0);
             !taken.iter().any(|other| other.meets(area))
         })
-    }
-}
-
-impl Countdown {
-    /// Returns the countdown beside a node, if its row has room for the words.
-    fn new(gutter: &Gutter, node: NodeId, left_us: u64) -> Option<Countdown> {
-        let (disc, right) = (gutter.discs[node.index()], gutter.tails[node.index()] - 12.0);
-        let (words, full) = (words::asks_in(left_us / 1000), text::width(&words::asks_in(300), gutter.font, false));
-        let (width, height) = (full.max(text::width(&words, gutter.font, false)), text::LINE * gutter.font + 8.0);
-        let area = Rect::new(right - width, disc.middle().y - height / 2.0, width, height);
-        let length = (left_us as f64 / COUNTDOWN_US * full).clamp(3.0, full);
-        let bar = Rect::new(right - length, area.bottom() - 6.0, length, 6.0);
-        (height <= disc.height).then_some(Countdown { bar, words, area })
     }
 }

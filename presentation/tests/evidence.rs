@@ -1,0 +1,264 @@
+//! What the words of a step or a slide rest on is among the facts of its moment, and each fact is shown on a laptop, on a phone,
+//! in print and to a screen reader.
+
+use crate::learning::lessons;
+use crate::plans::all_slides;
+use consensus_engine::learning::deck::Run;
+use consensus_engine::learning::lesson::Exercise;
+use consensus_engine::protocol::{NodeId, Problem, SettingValue};
+use consensus_engine::scenario::{Model, Scenario, library, link};
+use consensus_engine::session::Session;
+use consensus_presentation::figure::{Figure, Kind, Request};
+use consensus_presentation::player::Player;
+use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::picture::Picture;
+use consensus_presentation::protocols::work::OpenWork;
+use consensus_presentation::stage::evidence::{Evidence, Fact};
+use consensus_presentation::stage::layout::{Content, Layout, Room, layout};
+use consensus_presentation::stage::signs::Glyph;
+use consensus_presentation::stage::traffic::Traffic;
+use consensus_presentation::view::{View, ViewOptions};
+use consensus_presentation::{colour, setup};
+use roxmltree::Document;
+use std::collections::BTreeSet;
+
+type Checked = Result<(), String>;
+
+/// The room of the rows in windows of 1440 px and 390 px, below a long text.
+const ROOMS: [(f64, f64); 2] = [(1328.0, 400.0), (378.0, 250.0)];
+/// The width of a figure whose smallest font, of 11 px, has 7 pt at 160 mm.
+const LEGIBLE_WIDTH: f64 = 11.0 / 7.0 * 72.0 * 160.0 / 25.4;
+
+fn player(session: Session) -> Player {
+    Player::new(session, ViewOptions { columns: 6, details: None, top: 0, perspective: None }, || 0.0)
+}
+
+fn evidence(player: &Player, view: &View, text: &str) -> Evidence {
+    let mut evidence = Evidence::of(player.session().world(), &view.cluster, player.shown());
+    evidence.support(text);
+    evidence
+}
+
+/// Returns what `look` finds on the stage, which is laid out as the page does it.
+fn on_stage<T>(player: &mut Player, text: &str, room: (f64, f64), look: impl Fn(&Content<'_>, &Layout) -> T) -> T {
+    let view = player.view();
+    let evidence = evidence(player, &view, text);
+    let (scene, telling) = player.told_scene();
+    let (world, traffic) = (scene.session.world(), Traffic::of(&scene, telling));
+    let (faces, work) = (Faces::of(world, &view.cluster, &view.logs), OpenWork::of(world, None));
+    let problem = world.scenario().protocol.problem;
+    let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
+    (content.evidence, content.broken) = (Some(&evidence), view.broken.as_deref());
+    (content.faces, content.work) = (faces.as_ref(), work.as_ref());
+    look(&content, &layout(&content, &traffic, Room::new(room.0, room.1, 13.5)))
+}
+
+/// Returns all words in the row of a node, and its footnote.
+fn words_at(node: NodeId, Layout { board, flow, .. }: &Layout) -> String {
+    let row = board.rows.iter().find(|row| row.node == node).unwrap();
+    let timers = flow.countdowns.iter().filter(|timer| row.area.contains(timer.area)).map(|timer| &timer.words);
+    let notes = board.notes.iter().filter(|note| row.area.contains(note.area)).flat_map(|note| &note.lines);
+    let footnotes = board.footnotes.iter().filter(|note| note.starts_with(&format!("{node}:")));
+    let words = row.role.iter().map(|line| &line.text).chain(timers).chain(notes.map(|line| &line.1)).chain(footnotes);
+    words.cloned().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the width, the visible words and the description of the figure of the rows.
+fn printed(session: &Session, shown: u64) -> (f64, String, String) {
+    let request = Request { kind: Some(Kind::Rows), ..Request::default() };
+    let svg = Figure::of(session, shown, &request).unwrap().svg();
+    let document = Document::parse(&svg).unwrap();
+    let texts = |name: &str| {
+        let elements = document.descendants().filter(|element| element.has_tag_name(name));
+        elements.filter_map(|element| element.text()).collect::<Vec<_>>().join(" ")
+    };
+    (document.root_element().attribute("width").unwrap().parse().unwrap(), texts("text"), texts("desc"))
+}
+
+/// Checks that the facts bear out what a text says of single nodes. `seen` collects the phrases that were checked.
+fn mentions(text: &str, scenario: &Scenario, evidence: &Evidence, seen: &mut BTreeSet<&str>) -> Checked {
+    let has_clocks = scenario.network.model != Model::Asynchronous;
+    let has_leases = scenario.settings.contains(&("lease_reads", SettingValue::Flag(true)));
+    let phrases: [(&str, bool, fn(&Fact) -> bool); 7] = [
+        ("{} will time out", has_clocks, |fact| matches!(fact, Fact::Timeout { is_first: true, .. })),
+        ("{} lacks the last entries, and will time out", has_clocks, |fact| {
+            matches!(fact, Fact::Timeout { is_first: true, .. })
+        }),
+        ("{} is cut off", true, |fact| matches!(fact, Fact::CutOff(_))),
+        ("{} are cut off", true, |fact| matches!(fact, Fact::CutOff(_))),
+        ("{}’s clock", !evidence.epoch_word.is_empty(), |fact| {
+            matches!(fact, Fact::ClockRate(_) | Fact::ClockOffset(_))
+        }),
+        // A broken variant may have lost the vote.
+        ("{} has voted for", scenario.variant == "correct", |fact| matches!(fact, Fact::Vote(_))),
+        ("leader {} answers reads alone", has_leases, |fact| matches!(fact, Fact::Lease(1..))),
+    ];
+    let nodes = || NodeId::all(scenario.nodes.into());
+    for (phrase, _, is_fact) in phrases.into_iter().filter(|(_, applies, _)| *applies) {
+        for node in nodes().filter(|node| text.contains(&phrase.replace("{}", &node.to_string()))) {
+            ensure!(evidence.facts(node).iter().any(is_fact), "{phrase}, {node}: {:?}", evidence.facts(node));
+            seen.insert(phrase);
+        }
+    }
+    let has_lease = nodes().flat_map(|node| evidence.facts(node)).any(|fact| matches!(fact, Fact::Lease(_)));
+    ensure!(has_lease || !has_leases || !text.contains(" lease"), "no lease");
+    Ok(())
+}
+
+/// Checks that each fact is on the stage at both widths.
+fn is_on_stage(player: &mut Player, text: &str) -> Checked {
+    let check = |content: &Content<'_>, layout: &Layout| {
+        let (evidence, word) = (content.evidence.unwrap(), content.cluster.epoch_word);
+        let is_forked = content.broken.is_some_and(|broken| broken.disagreement.is_some());
+        let speaks_of_epochs = content.problem == Problem::Replication && text.contains(&format!(" {word} "));
+        ensure!(!speaks_of_epochs || is_forked || content.shows_terms(), "the entries have no {word}");
+        for node in &content.cluster.nodes {
+            let words = words_at(node.id, layout);
+            for &fact in evidence.facts(node.id) {
+                let is_shown = match fact {
+                    Fact::CutOff(_) => is_forked || !layout.board.walls.is_empty(),
+                    Fact::Epoch(_) | Fact::Vote(_) if !speaks_of_epochs && !evidence.shows_node_epochs => true,
+                    Fact::Timeout { .. } if content.inboxes.told && !layout.flow.marks.is_empty() => true,
+                    _ => words.contains(&evidence.brief(fact)),
+                };
+                ensure!(
+                    is_shown,
+                    "{fact:?} is not beside {} in {} px: {words}",
+                    node.id,
+                    layout.board.rows[0].area.width
+                );
+            }
+        }
+        Ok(())
+    };
+    ROOMS.into_iter().try_for_each(|room| on_stage(player, text, room, check))
+}
+
+/// Checks that each fact is in the figure, in its description and in the name of its node.
+fn is_printed_and_spoken(player: &Player, view: &View, evidence: &Evidence) -> Checked {
+    let (width, words, description) = printed(player.session(), player.shown());
+    ensure!(width <= LEGIBLE_WIDTH, "the figure is {width} px wide");
+    for node in &view.cluster.nodes {
+        let name = evidence.describe(node, |_| true);
+        ensure!(description.contains(&name), "“{name}” is not in “{description}”");
+        for &fact in evidence.facts(node.id) {
+            let brief = evidence.brief(fact);
+            ensure!(name.replace("out first, in", "out in").contains(&brief), "{fact:?} is not in “{name}”");
+            let drawn = if matches!(fact, Fact::CutOff(_)) { "no message passes" } else { &brief };
+            ensure!(words.contains(drawn), "{fact:?} of {} is not in “{words}”", node.id);
+        }
+    }
+    let cells = view.logs.lists.iter().filter_map(|list| list.cells.iter().flatten().next_back());
+    for cell in cells.filter(|cell| cell.epoch > 0 && *view.picture == Picture::Lists && view.broken.is_none()) {
+        let said = format!("({} {}, ", view.cluster.epoch_word, cell.epoch);
+        ensure!(view.cluster.epoch_word.is_empty() || description.contains(&said), "{cell:?} in “{description}”");
+    }
+    Ok(())
+}
+
+/// Checks the present moment, which the words `now` describe. They are a part of `all` the words of their step or slide.
+fn check(player: &mut Player, now: &str, all: &str, seen: &mut BTreeSet<&str>) -> Checked {
+    let view = player.view();
+    let evidence = evidence(player, &view, all);
+    mentions(now, player.session().scenario(), &evidence, seen)?;
+    is_on_stage(player, all)?;
+    is_printed_and_spoken(player, &view, &evidence)
+}
+
+#[test]
+fn every_step_and_every_slide_shows_what_its_words_rest_on() {
+    let (mut faults, mut seen) = (Vec::new(), BTreeSet::new());
+    for lesson in lessons() {
+        for (number, step) in lesson.steps.iter().enumerate() {
+            let Some(session) = lesson.open(number).unwrap() else { continue };
+            let ask = if let Exercise::Question(question) = &step.exercise { &question.ask } else { "" };
+            let (mut player, text) = (player(session), format!("{} {ask}", step.text));
+            player.run_to(step.opens_at_us.unwrap_or(0).max(player.shown()));
+            player.ask();
+            let fault = check(&mut player, &text, &text, &mut seen).err();
+            faults.extend(fault.map(|fault| format!("{}, step {}: {fault}", lesson.id, number + 1)));
+        }
+    }
+    for slide in all_slides() {
+        let (Run::Link(address), Some(narration)) = (&slide.run, &slide.narration) else { continue };
+        let mut player = player(Session::new(setup::opening()).unwrap());
+        player.open(link::decode(address).unwrap().0).unwrap();
+        player.narrate_slide(&slide);
+        player.begin_slide();
+        let texts = Vec::from_iter([&narration.text].into_iter().chain(narration.stops.iter().map(|stop| &stop.text)));
+        let all = texts.iter().fold(narration.caption.clone(), |all, text| format!("{all} {text}"));
+        for text in texts {
+            let fault = check(&mut player, text, &all, &mut seen).err();
+            faults.extend(fault.map(|fault| format!("“{}”, at “{text}”: {fault}", narration.caption)));
+            player.next_stop();
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(seen.len() >= 5, "too few phrases occur: {seen:?}");
+}
+
+#[test]
+fn every_shipped_scenario_shows_its_facts_and_is_legible_in_print() {
+    let mut faults = Vec::new();
+    for shipped in library::all() {
+        for event in [60, 900] {
+            let mut session = Session::new(shipped.scenario().unwrap()).unwrap();
+            session.seek(event);
+            let fault = check(&mut player(session), "", "", &mut BTreeSet::new()).err();
+            faults.extend(fault.map(|fault| format!("{}, event {event}: {fault}", shipped.stem)));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn the_opening_run_gets_no_words() {
+    let mut player = player(Session::new(setup::opening()).unwrap());
+    for later in (0..1_000_000).step_by(50_000) {
+        player.run_to(setup::OPENING_US + later);
+        on_stage(&mut player, "", ROOMS[0], |content, layout| {
+            let words: String = content.cluster.rows().map(|node| words_at(node, layout)).collect();
+            assert_eq!((&*words, content.shows_terms()), ("leader", false));
+        });
+    }
+}
+
+#[test]
+fn an_entry_that_waits_for_a_newer_one_shows_its_term() {
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "settings": {"preset": "figure-2"},
+        "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 3000}, "script": [
+        {"do": "propose", "node": "leader", "value": "tea", "at_ms": 1500, "retry": false},
+        {"do": "crash", "node": "leader", "at_ms": 1501}]}"#;
+    let mut player = player(Session::new(Scenario::from_json(json).unwrap()).unwrap());
+    player.run_to(2_900_000);
+    on_stage(&mut player, "", ROOMS[1], |content, layout| {
+        let mut words = Vec::from_iter(content.cluster.rows().map(|node| words_at(node, layout)));
+        words.sort();
+        assert!(content.shows_terms());
+        assert!(
+            words[0] == "crashed term 1" && words[1] == "leader term 2" && words[2].starts_with("term 2"),
+            "{words:?}"
+        );
+    });
+}
+
+#[test]
+fn the_news_of_a_commit_has_the_colour_of_the_face_that_sends_it() {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == "a-log-with-a-liar").unwrap();
+    let mut player = player(lesson.open(0).unwrap().unwrap());
+    let mut colours = BTreeSet::new();
+    for ms in 505..650 {
+        player.run_to(ms * 1000);
+        let marks = on_stage(&mut player, "", ROOMS[0], |_, layout| layout.flow.marks.clone());
+        let world = player.session().world();
+        for mark in marks.iter().filter(|mark| mark.sign.glyph == Glyph::Commit) {
+            let (slot, flight) = world.in_flight().find(|(_, flight)| Some(flight.id) == mark.id).unwrap();
+            let Some(entry) = world.cluster().log_entry(flight.to, world.message_contents(slot).confirmed) else {
+                continue;
+            };
+            assert_eq!(mark.sign.colour, colour::colour(entry.command, world.values()), "{flight:?}");
+            colours.insert(mark.sign.colour);
+        }
+    }
+    assert_eq!(colours.len(), 2);
+}
