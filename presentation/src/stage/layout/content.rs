@@ -164,7 +164,7 @@ impl<'a> Content<'a> {
     /// Returns the width of the widest name, as a multiple of its font's size. A name of several words has two lines, unless
     /// a term takes one of them.
     pub fn name_width(&self) -> f64 {
-        let one_line = self.shows_terms();
+        let one_line = self.shows_indexes();
         let width = |line: &str| text::width(line, 100.0, true) / 100.0;
         let needed = |name: &str| {
             let broken = name.match_indices(' ').map(|(at, _)| width(&name[..at]).max(width(&name[at + 1..])));

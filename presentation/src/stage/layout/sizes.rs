@@ -142,7 +142,7 @@ pub struct Sizes {
     pub name: f64,
     /// The size of the font on the cards of the inboxes.
     pub card: f64,
-    /// Whether a cell is too low for its term above its name, so that the two stand side by side.
+    /// Whether the term of a cell stands beside its name. It stands above it only in high cells below an index.
     pub term_beside: bool,
 }
 
@@ -250,7 +250,7 @@ impl Sizes {
             _ if many => row - ROW_GAP,
             // The lines between the rows need a part of their height.
             Picture::Orders(_) => full.min(0.66 * (row - head)).max(1.4 * room.font),
-            _ if head > 0.0 => (row - head - 2.0).min(full + 6.0 * f64::from(content.shows_terms())),
+            _ if head > 0.0 => (row - head - 2.0).min(full + 6.0 * f64::from(content.shows_indexes())),
             _ => full.min(row - (0.14 * row).max(ROW_GAP)),
         };
         let full_name = if compact || many { room.font } else { (full * NAME_SHARE).max(room.font) };
@@ -268,7 +268,7 @@ impl Sizes {
             cell: cell.floor(),
             name: full_name.min(cell * 0.5).max(room.font),
             card: if unit == 1.0 && row >= 84.0 && room.width > WIDE { 16.0 } else { room.font },
-            term_beside: content.shows_terms() && cell < 2.6 * room.font,
+            term_beside: content.shows_terms() && (!content.shows_indexes() || cell < 2.6 * room.font),
             work_font: room.font,
             below: work_below(content, room),
             ..Sizes::default()
