@@ -70,6 +70,11 @@ pub mod internal {
         pub use crate::drawing::*;
     }
 
+    /// Returns the names of the episodes among which a figure can choose. The first one has the number 1.
+    pub fn episodes(figure: &crate::figure::Figure<'_>) -> Vec<String> {
+        crate::figure::episode_names(figure)
+    }
+
     pub mod message_log {
         pub use crate::message_log::*;
     }

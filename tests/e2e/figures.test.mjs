@@ -41,6 +41,8 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   assert.equal(png.toString("latin1", 1, 4), "PNG");
   assert.equal(png.readUInt32BE(16), 3 * Number(svg.match(/width="(\d+)"/)[1]));
   await page.getByLabel("Show").selectOption({ label: "A space–time diagram" });
+  await page.getByLabel("Episode").selectOption({ index: 2 });
+  assert.equal(String(await saved(page, "Save SVG")), headless("export", address, "--episode=2"));
   await page.getByLabel("From", { exact: true }).fill("5000");
   await page.keyboard.press("Tab");
   await refused(page, /must begin before its end/);
@@ -68,7 +70,7 @@ test("the history offers and prints its visible stretch", async () => {
   await headline(page, /clients in the minority/);
   assert.match(await printed(page, "stage"), /Split brain: clients in the minority.*at 3\.400 s.*no message passes/);
   await button(page, "Diagram").click();
-  assert.match(await printed(page, "history"), /request.*AppendEntries/);
+  assert.match(await printed(page, "history"), /becomes leader of term 2.*RequestVote/);
   await button(page, "Time").click();
   // It has zoomed in on the election, from the 2.920 s at which it opens.
   await eventually(async () => assert.match(await printed(page, "history"), /from 3\.\d+ s to 3\.400 s.*becomes leader of term 2/));

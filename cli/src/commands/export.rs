@@ -32,7 +32,10 @@ pub struct Arguments {
     /// Make a slide for each beat, up to 100: the pages of one PDF, or numbered files such as FILE-01.svg
     #[arg(long)]
     each_beat: bool,
-    /// Begin the interval at this time [default: a scenario's point, or the last eight beats]
+    /// Draw this episode, such as an election or a command; standard error lists others [default: a scenario's point, or what a fault has caused, or the last one]
+    #[arg(long, value_name = "N", value_parser = number(1, u32::MAX), conflicts_with_all = ["from_ms", "from_event"])]
+    episode: Option<u32>,
+    /// Begin the interval at this time, in place of an episode
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
     /// End the interval, or show the rows, at this time [default: the moment of the link, or the end of the run]
@@ -134,6 +137,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     (options.messages, options.heartbeats) = (arguments.messages, arguments.heartbeats);
     (options.width_mm, options.bare) = (arguments.width_mm, arguments.bare);
     (options.rounds, options.slide) = (arguments.axis == Some(Axis::Rounds), arguments.slide);
+    options.episode = arguments.episode.map(|number| number as usize);
     let recording = arguments.source.recording()?;
     let left_at = recording.left_at_us;
     let mut session = crate::input::session(recording)?;

@@ -13,9 +13,9 @@ use crate::spacetime::words::violated;
 use crate::stage::words as stage;
 use crate::state::cluster::{Cluster, Status};
 use crate::state::violation::BrokenGuarantee;
-use consensus_engine::protocol::{NodeId, Purpose};
+use consensus_engine::protocol::{NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 
 /// The most messages that are drawn.
@@ -49,6 +49,13 @@ impl Filter<'_> {
     }
 }
 
+/// A numbered sentence about what is left out, or about a stall.
+pub struct Remark {
+    pub event: u32,
+    pub node: NodeId,
+    pub sentence: String,
+}
+
 /// A part of a run that ends at or before its cursor.
 #[derive(Default)]
 pub struct Excerpt {
@@ -57,7 +64,8 @@ pub struct Excerpt {
     pub times: (u64, u64),
     /// What the numbers of the headings stand for.
     pub sentences: Vec<String>,
-    /// Whether these are names, which are short.
+    pub remarks: Vec<Remark>,
+    /// Whether the sentences are names, which are short.
     pub brief: bool,
     /// The state at the beginning, and what is left out, for the reader.
     pub notes: Vec<String>,
@@ -101,9 +109,7 @@ impl Excerpt {
         // Within an event, a node delivers before a guarantee breaks.
         excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
-        for message in excerpt.content.messages.iter_mut().filter(|message| message.record.ended >= events.end) {
-            (message.record.ended, message.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
-        }
+        excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
         let told = !bare && !excerpt.crowded && beats.len() <= SENTENCES;
         excerpt.number(world, if told { beats } else { &[] });
         excerpt
@@ -118,34 +124,38 @@ impl Excerpt {
         messages
             .iter_mut()
             .for_each(|message| message.heartbeat &= message.kind.heartbeat || !told.contains(&message.id));
-        let heartbeats = |messages: &[Message]| messages.iter().any(|message| message.heartbeat);
-        let had_heartbeats = heartbeats(messages);
+        let candidates = messages.clone();
         messages.retain(|message| filter.wants(message));
         let wanted = messages.len();
         if wanted > DRAWN {
             messages.retain(|message| !message.heartbeat);
         }
-        let (news, without_heartbeats) = (messages.len(), had_heartbeats && !heartbeats(messages));
+        let news = messages.len();
         if !beats.is_empty() && (!all || news > DRAWN) {
             story::reduce(&mut self.content, world, beats);
         }
-        self.crowded |= self.content.messages.len() > DRAWN;
-        if self.crowded {
-            self.content.messages.clear();
-            self.notes.push(words::NO_MESSAGES.to_owned());
-        }
+        self.limit_messages();
         let drawn = self.content.messages.len();
         if !self.crowded {
             self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
             let is_uncounted = crate::spacetime::tosses_coins(world) && drawn < news;
-            let left_out = words::not_drawn(protocol.problem, without_heartbeats, drawn < news);
+            let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
+            let is_missed = |own: &&Message| !ids.contains(&own.id) && (own.heartbeat || filter.wants(own));
+            let missed = Vec::from_iter(candidates.iter().filter(is_missed));
+            let left_out = not_drawn(world, &missed, &self.content.messages, words::ROUTINE);
             self.notes.extend(if is_uncounted { Some(words::UNCOUNTED.to_owned()) } else { left_out });
         }
-        self.advice.extend(match drawn {
-            _ if self.crowded => Some(words::too_many(DRAWN)),
-            _ if all && drawn < wanted => Some(words::drawn_of(drawn, wanted)),
-            _ => None,
-        });
+        self.advice.extend((!self.crowded && all && drawn < wanted).then(|| words::drawn_of(drawn, wanted)));
+    }
+
+    /// Leaves out all messages if they are too many.
+    pub fn limit_messages(&mut self) {
+        self.crowded |= self.content.messages.len() > DRAWN;
+        if self.crowded {
+            self.content.messages.clear();
+            self.notes.push(words::NO_MESSAGES.to_owned());
+            self.advice.push(words::too_many(DRAWN));
+        }
     }
 
     /// Leaves out who leads, what is delivered, and what is violated.
@@ -156,7 +166,7 @@ impl Excerpt {
     }
 
     /// Marks the violation that the stage shows. Only the first violation of a run is a milestone.
-    fn mark_broken_guarantee(&mut self, world: &World) {
+    pub fn mark_broken_guarantee(&mut self, world: &World) {
         self.broken = BrokenGuarantee::of(world).filter(|broken| self.content.events.contains(&broken.event));
         let Some(BrokenGuarantee { name, event, .. }) = self.broken else { return };
         let (node, marks) = (world.trace().events[event as usize].node, &mut self.content.marks);
@@ -164,7 +174,7 @@ impl Excerpt {
         marks.push(Mark::new(event, node, MarkKind::Violation, violated(name)));
     }
 
-    /// Gives a number and a sentence to each beat, and to the faults of which no beat tells.
+    /// Gives a number and a sentence to each beat, to each remark, and to the faults of which no beat tells.
     pub fn number(&mut self, world: &World, beats: &[Beat]) {
         (self.sentences, self.content.headings) = Default::default();
         let trace = world.trace();
@@ -193,6 +203,9 @@ impl Excerpt {
                 all.push((heading, format!("{}.", upper(&texts.join("; ")))));
             }
         }
+        for Remark { event, node, sentence } in &self.remarks {
+            all.push((Heading { event: *event, node: *node, title: Title::Number(0) }, sentence.clone()));
+        }
         all.sort_by_key(|(heading, _)| heading.event);
         for together in all.chunk_by(|a, b| a.0.event == b.0.event) {
             self.sentences.push(together.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
@@ -207,6 +220,16 @@ impl Excerpt {
         }
         self.notes.extend((unlisted > 0).then(|| words::unlisted(unlisted)));
     }
+}
+
+/// Returns the sentence about the messages that are `left_out`. `others` is the name of those that are no heartbeats.
+pub fn not_drawn(world: &World, left_out: &[&Message], drawn: &[Message], others: [&str; 2]) -> Option<String> {
+    let heartbeats = || left_out.iter().filter(|message| message.heartbeat);
+    let of_links = world.scenario().protocol.problem == Problem::Broadcast && heartbeats().all(|own| own.kind.reply);
+    let looks_alike =
+        |own: &Message| if of_links { own.kind.reply } else { own.heartbeat || own.purpose == Purpose::Alive };
+    let heartbeats = heartbeats().next().map(|_| words::heartbeats(of_links, drawn.iter().any(looks_alike)));
+    words::not_drawn(heartbeats, left_out.iter().any(|message| !message.heartbeat).then_some(others))
 }
 
 /// Returns the sentence about the leader and the faults in `world`, if there are any.
@@ -227,6 +250,8 @@ pub fn at_start(world: &World) -> Option<String> {
         let of = epoch.map(|word| format!(" of {}", stage::epoch(word, node.epoch))).unwrap_or_default();
         states.push(words::is(node.id, &(stage::status(node) + &of)));
     }
+    let is_slow = |node: &NodeId| world.network().slowness(*node, *node) > 0;
+    states.extend(cluster.nodes.iter().map(|node| node.id).filter(is_slow).map(|node| words::is(node, "slow")));
     states.extend(world.lying().iter().map(|liar| words::is(liar, "Byzantine")));
     (!states.is_empty()).then(|| words::at_start(&states.join("; ")))
 }

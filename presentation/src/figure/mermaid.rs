@@ -48,6 +48,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
             for message in ending().filter(|message| (message.record.status == MessageStatus::Arrived) == arrived) {
                 let (arrow, fate) = match message.record.status {
                     MessageStatus::Arrived => (if message.kind.reply { "-->>" } else { "->>" }, String::new()),
+                    MessageStatus::InFlight if message.barrier.is_some() => ("-)", format!(", {}", words::BLOCKED)),
                     MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
                     MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
                 };
@@ -61,6 +62,9 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
                     _ => add(&format!("Note over {}:", mark.node), &mark.sentence()),
                 }
             }
+        }
+        for remark in excerpt.remarks.iter().filter(|remark| remark.event == event) {
+            add(&format!("{over_all}wrap:"), &remark.sentence);
         }
     }
     if excerpt.crowded || diagram.len() > MOST_BYTES {

@@ -3,14 +3,15 @@
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → document → SVG
-//!                   └─ extent → excerpt ─┬─ rounds, or the history's layout, strip by strip → sheet → document → SVG
-//!                                        └─ mermaid
+//!                   └─ episode or extent → excerpt ─┬─ rounds, or the history's layout → sheet → document → SVG
+//!                                                   └─ mermaid
 //! ```
 //!
 //! A figure stays a display list until `svg` writes it. With [`Options::slide`], `slide` makes the document of a sheet.
 //! [`Slides`] has such a document for each beat.
 //!
-//! The interval of a diagram is closed under causes. It gets the whole round of each message, the request of each
+//! Without a beginning, a diagram shows a scenario's point, or one episode; see `episode.rs`. Any other interval is
+//! closed under causes. It gets the whole round of each message, the request of each
 //! reply, the quorum behind each result, and the rival behind each refusal, from up to 600 events earlier. Unless the
 //! request gives its end, its last rounds may take up to 400 further events, but none after a fault or a violation. On
 //! an axis of time or steps, an interval stays open if the request gives its beginning, or if a scenario's causes would
@@ -35,11 +36,13 @@ mod best;
 mod closing;
 mod document;
 mod each_beat;
+mod episode;
 mod excerpt;
 mod extent;
 #[doc(hidden)]
 pub mod internal;
 mod mermaid;
+mod one_episode;
 mod options;
 mod palette;
 mod pixels;
@@ -54,6 +57,7 @@ mod symbol;
 pub mod words;
 
 pub use each_beat::{MOST_SLIDES, Slides};
+pub(crate) use one_episode::episode_names;
 pub use options::{Options, WIDTH_MM};
 
 use crate::beats;
@@ -63,6 +67,7 @@ use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use document::Document;
+use episode::Episodes;
 use excerpt::{Excerpt, Filter};
 use extent::{Beginning, Extent};
 use sheet::Sheet;
@@ -105,7 +110,7 @@ pub enum Moment {
 pub struct Request {
     /// By default the rows, unless `from` or `steps` is given.
     pub kind: Option<Kind>,
-    /// The beginning of the range. By default, the range is a scenario's point, or the last few beats.
+    /// The beginning of the range. By default, the range is a scenario's point, or one [episode](Options::episode).
     pub from: Option<Moment>,
     /// The end of the range, and the moment of the rows. By default the cursor, or the end of a manual script if the
     /// run has ended with nothing but retries of clients.
@@ -151,6 +156,7 @@ pub struct Figure<'a> {
     kinds: Option<Vec<u8>>,
     range: OnceCell<DiagramRange>,
     storyboard: Option<Storyboard>,
+    episodes: OnceCell<Episodes>,
     /// The finished figure and the advice, once they are made.
     drawn: OnceCell<(Document, Vec<String>)>,
 }
@@ -180,6 +186,9 @@ impl<'a> Figure<'a> {
         if request.kind() == Kind::Rows && options.ask_for_spacetime() {
             return Err(words::ROWS_HAVE_NO_OPTIONS.to_owned());
         }
+        if options.episode.is_some() && request.from.is_some() {
+            return Err(words::EPISODE_HAS_NO_BEGINNING.to_owned());
+        }
         if options.rounds && request.steps.is_some() {
             return Err(words::TWO_AXES.to_owned());
         }
@@ -199,7 +208,7 @@ impl<'a> Figure<'a> {
         let world = session.world();
         let untraced = world.trace().events.len() < world.events() as usize;
         let (Request { from, to, .. }, options) = (request.clone(), options.clone());
-        let (range, drawn) = Default::default();
+        let (range, episodes, drawn) = Default::default();
         let mut figure = Figure {
             given: session,
             replayed: None,
@@ -211,11 +220,15 @@ impl<'a> Figure<'a> {
             kinds,
             range,
             storyboard: None,
+            episodes,
             drawn,
         };
         if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
             (figure.replayed, figure.shown) = (Some(replayed), shown);
+        }
+        if figure.options.episode.is_some_and(|number| !(1..=figure.episodes().all.len()).contains(&number)) {
+            return Err(words::no_such_episode(figure.episodes().all.len()));
         }
         let world = figure.session().world();
         let shown = figure.shown.max(world.now());
@@ -262,7 +275,7 @@ impl<'a> Figure<'a> {
             });
             let title = match self.opening_elsewhere() {
                 Some(_) => words::moment_of(session.world(), self.shown, self.title()),
-                None => self.title().to_owned(),
+                None => self.title_of_episode().unwrap_or_else(|| self.title().to_owned()),
             };
             self.finish(drafts, &title).expect("every figure has a draft")
         })
@@ -300,6 +313,9 @@ impl<'a> Figure<'a> {
     /// Returns the space–time diagram for a `width` in mm, and the advice.
     fn spacetime(&self, width: u64) -> (Sheet, Vec<String>) {
         let steps = self.request.steps;
+        if let Some(index) = self.episode() {
+            return self.draw_episode(index, width);
+        }
         if let Some(drawn) = self.in_rounds(width) {
             return (drawn.sheet, drawn.advice);
         }
@@ -388,6 +404,9 @@ impl<'a> Figure<'a> {
 
     /// Returns what `write` makes of the range. `heartbeats`: whether it has them unless the options say otherwise.
     fn with_excerpt<T>(&self, heartbeats: bool, write: impl FnOnce(&World, &Excerpt) -> T) -> T {
+        if let Some(index) = self.episode() {
+            return write(self.episodes().world(), &self.excerpt_of(index).0);
+        }
         let DiagramRange { extent, at_point, .. } = self.range();
         let (session, shown) =
             at_point.as_ref().map_or((self.session(), self.shown), |point| (point, point.world().now()));

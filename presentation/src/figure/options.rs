@@ -32,12 +32,16 @@ pub struct Options {
     /// Whether the figure fills a slide of 16:9, with type of at least 1/40 of its height. The advice says what was shortened
     /// for that, or that the type is smaller. Any figure can be a slide.
     pub slide: bool,
+    /// The number of the episode that is shown, from 1. By default it is the one that a violation or a fault has caused, or
+    /// else the last one. The [advice](super::Figure::advice) lists others.
+    pub episode: Option<usize>,
 }
 
 impl Options {
     /// Returns whether they make a choice that only a space–time diagram has.
     pub(super) fn ask_for_spacetime(&self) -> bool {
-        self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some() || self.bare || self.rounds
+        let has_value = self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some();
+        has_value || self.episode.is_some() || self.bare || self.rounds
     }
 
     /// Returns the widths for which a figure that adapts to its width is drawn, mm, until one of them fits.

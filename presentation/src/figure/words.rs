@@ -7,11 +7,11 @@ pub use slides::*;
 use crate::details::words::guarantee;
 pub(super) use crate::english::NO_OP;
 use crate::english::{count, joined, seconds, thousands, upper};
-pub(super) use crate::spacetime::words::{IN_FLIGHT, LOST};
+pub(super) use crate::spacetime::words::{BLOCKED, IN_FLIGHT, LOST};
 use crate::stage::words as stage;
 use crate::state::violation::BrokenGuarantee;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 use std::ops::Range;
@@ -33,6 +33,8 @@ pub const AUTOMATIC: &str = "automatic";
 pub const NOW: &str = "now";
 #[doc(hidden)]
 pub const AXES: [&str; 3] = [AUTOMATIC, "time", "steps"];
+#[doc(hidden)]
+pub const EPISODE: &str = "Episode";
 pub const WIDTH: &str = "Width, mm";
 pub const MESSAGES: &str = "Messages";
 pub const HEARTBEATS: &str = "heartbeats, too";
@@ -68,12 +70,23 @@ pub(super) const ROUNDS: &str = "Each line has its events in their true order; t
 pub(super) const ALL_REPLY: &str = "The replies are those of the paper, whose client waits for f + 1 equal ones. The playground’s client takes only one.";
 pub(super) const NO_ROUNDS: &str = "The axis does not show rounds, because the interval has no messages, too many, or a round that is wider than the paper.";
 pub(super) const TWO_AXES: &str = "a diagram has one axis: rounds, time or steps";
+pub(super) const EPISODE_HAS_NO_BEGINNING: &str = "an episode has its own beginning; choose an episode or an interval";
+/// What the messages that are left out are, besides heartbeats.
+pub(super) const ROUTINE: [&str; 2] = ["Routine messages", "other routine messages"];
+pub(super) const OTHERS: [&str; 2] = ["Messages outside this episode", "messages outside this episode"];
 pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
 pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter interval, or fewer kinds of message.";
 pub(super) const MESSAGES_TELL: &str = "The last messages may still reveal the outcome. If they do, end the interval earlier, or choose fewer kinds of message.";
 pub(super) const ENDS_WITH_SCRIPT: &str = "The figure ends with the script, because only retries of clients follow. To see them, choose a later end. To avoid them, add \"retry\": false to the propose steps.";
 pub(super) const ARROW_ORDER: &str = "Each arrow is drawn where its message arrived or was lost.";
+
+/// Returns the choices for the episode of a diagram: the default, and then each name with its number.
+#[doc(hidden)]
+pub fn episodes(names: &[String]) -> Vec<String> {
+    let numbered = names.iter().zip(1..).map(|(name, number)| format!("{number}. {}", upper(name)));
+    [AUTOMATIC.to_owned()].into_iter().chain(numbered).collect()
+}
 
 /// Names a run, as in "Raft, five nodes, seed 1".
 pub(super) fn run(scenario: &Scenario) -> String {
@@ -146,15 +159,42 @@ pub(super) fn is(node: NodeId, state: &str) -> String {
     format!("{node} is {state}")
 }
 
-/// Says that heartbeats, or messages of which no beat tells, are left out.
-pub(super) fn not_drawn(problem: Problem, heartbeats: bool, routine: bool) -> Option<String> {
-    let first = if problem == Problem::Broadcast { "Acknowledgements" } else { "Heartbeats" };
-    match (heartbeats, routine) {
-        (true, true) => Some(format!("{first} and other routine messages are not drawn.")),
-        (true, false) => Some(format!("{first} are not drawn.")),
-        (false, true) => Some("Routine messages are not drawn.".to_owned()),
-        (false, false) => None,
+/// Names the heartbeats that are left out. Those of links are acknowledgements. `more`: whether some are drawn.
+pub(super) fn heartbeats(of_links: bool, more: bool) -> &'static str {
+    match (of_links, more) {
+        (true, true) => "Other acknowledgements",
+        (true, false) => "Acknowledgements",
+        (false, true) => "Other heartbeats",
+        (false, false) => "Heartbeats",
     }
+}
+
+/// Says that heartbeats or `others` are left out. The name of the others is given alone, and as it follows "and".
+pub(super) fn not_drawn(heartbeats: Option<&str>, others: Option<[&str; 2]>) -> Option<String> {
+    match (heartbeats, others) {
+        (Some(first), Some([_, others])) => Some(format!("{first} and {others} are not drawn.")),
+        (Some(all), None) | (None, Some([all, _])) => Some(format!("{all} are not drawn.")),
+        (None, None) => None,
+    }
+}
+
+/// Returns the title of an episode in the scenario with this `title`.
+pub(super) fn episode_of(title: &str, episode: &str) -> String {
+    format!("{} (from “{title}”)", upper(episode))
+}
+
+pub(super) fn no_such_episode(episodes: usize) -> String {
+    match episodes {
+        0 => "the run has no episode up to this moment".to_owned(),
+        _ => format!("the episodes of the run up to this moment have the numbers 1 to {episodes}"),
+    }
+}
+
+/// Says which episode is shown, and lists some `others` with their numbers.
+pub(super) fn other_episodes(shown: usize, all: usize, others: &[(usize, &str)]) -> String {
+    let others = Vec::from_iter(others.iter().map(|(number, name)| format!("{number} ({name})")));
+    let some = if others.len() + 1 < all { "Among the others are" } else { "You can also choose" };
+    format!("This is episode {shown} of {all}. {some} {}.", joined(&others))
 }
 
 pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {

@@ -1,12 +1,13 @@
 //! The contents of a space–time diagram for a range of a run, before the layout gives them coordinates.
 
+use super::barrier::Barrier;
 use super::clocks::Causality;
 use crate::beats::faces::Face;
 use crate::beats::{Beat, BeatClaim};
 use crate::drawing::Ink;
 use crate::protocols::narration::Part;
 use consensus_engine::internal::trace::TraceMessage;
-use consensus_engine::protocol::{MessageKind, NodeId, Purpose};
+use consensus_engine::protocol::{FieldValue, MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, MessageStatus, Trace};
 use std::ops::Range;
 use std::rc::Rc;
@@ -52,6 +53,8 @@ pub(crate) struct Message {
     pub senders_epoch: u64,
     /// Whether it is lost because its receiver is down.
     pub finds_nobody: bool,
+    /// The partition or cut that stops it, or at which it has waited.
+    pub barrier: Option<Barrier>,
     pub weight: Weight,
 }
 
@@ -59,6 +62,22 @@ impl Message {
     /// Returns whether it has arrived by the end of an event.
     pub fn has_arrived(&self, event: u32) -> bool {
         self.record.status == MessageStatus::Arrived && self.record.ended <= event
+    }
+
+    /// Forgets what becomes of it from the event `end` on.
+    pub fn cut_short(&mut self, end: u32) {
+        if self.record.ended >= end {
+            (self.record.ended, self.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
+            self.barrier = self.barrier.filter(|own| own.since < end && own.until.is_none_or(|until| until >= end));
+        }
+    }
+
+    /// Returns its round within its epoch, or 0 if it names none.
+    pub fn round(&self) -> u64 {
+        match self.traced.field("round") {
+            Some(FieldValue::Number(round)) => *round,
+            _ => 0,
+        }
     }
 
     /// Returns what follows its kind in a label, as in "(term 2, A3, face 1)".
@@ -120,6 +139,11 @@ pub(crate) struct Mark {
 }
 
 impl MarkKind {
+    /// Returns whether the mark is a fault or a repair of a node or of the network.
+    pub fn is_fault(self) -> bool {
+        matches!(self, MarkKind::Crash | MarkKind::Restart | MarkKind::NodeFault | MarkKind::Network)
+    }
+
     /// Returns whether the mark is a result: a node is elected, delivers, or takes a new value.
     pub fn is_result(self) -> bool {
         matches!(self, MarkKind::Elected | MarkKind::Delivery | MarkKind::Toss | MarkKind::Adoption)

@@ -260,7 +260,7 @@ impl History {
             // A node knows its causal past only. It cannot see that another one has crashed.
             let known = |event: u32| cone.as_ref().is_some_and(|cone| cone.past(event) || cone.event() == event);
             content.messages.retain(|message| known(message.record.sent) && known(message.record.ended));
-            content.messages.iter_mut().for_each(|message| message.face = None);
+            content.messages.iter_mut().for_each(|message| (message.face, message.barrier) = (None, None));
             content.marks.retain(|mark| known(mark.event));
             return content;
         }

@@ -11,6 +11,8 @@ use std::collections::BTreeSet;
 
 pub(crate) const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
 pub(crate) const FAULT: Stroke = Stroke { ink: Ink::Alarm, width: 1.1, dashes: &[9.0, 3.0, 2.0, 3.0] };
+pub(crate) const CUT: Stroke = Stroke { ink: Ink::Alarm, width: 2.0, dashes: &[12.0, 3.0] };
+pub(crate) const OMITTED: Stroke = Stroke::dotted(Ink::Text, 1.2);
 pub(crate) const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
 pub(crate) const LEADS: Stroke = Stroke::solid(Ink::Soft, 5.0);
 /// The length of an arrow's head.
@@ -54,9 +56,14 @@ pub(crate) enum Marker {
     Down,
     Restart,
     Fault,
+    Partition,
     Violation,
     Folded,
+    /// The box that stands for messages that are left out.
+    Omitted,
     Lost,
+    /// The end of a message at a partition or a cut.
+    Blocked,
     /// The arrival of a message whose sending is too far away to be joined to it.
     Earlier,
     InFlight,
@@ -77,7 +84,7 @@ impl Marker {
     pub fn area(self, at: Point) -> Rect {
         match self {
             Marker::Heartbeat => Rect::around(at, 4.0, 10.0),
-            Marker::Lost => Rect::around(at, 7.0, 7.0),
+            Marker::Lost | Marker::Blocked => Rect::around(at, 7.0, 7.0),
             Marker::Timeout => Rect::around(at, 9.0, 11.0),
             _ => Rect::around(at, 11.0, 11.0),
         }
@@ -87,7 +94,7 @@ impl Marker {
     pub fn dashes(self) -> &'static [f64] {
         match self {
             Marker::Reply => &[4.5, 2.5],
-            Marker::Lost => &[1.4, 2.6],
+            Marker::Lost | Marker::Blocked => &[1.4, 2.6],
             _ => &[],
         }
     }
@@ -103,6 +110,7 @@ impl Marker {
                     drawing.line(by((-arm, -slope)), by((arm, slope)), Stroke::solid(Ink::Alarm, width));
                 }
             }
+            Marker::Blocked => drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::filled(Ink::Alarm)),
             Marker::Event => drawing.add(Form::Circle(at, 2.8), Style::filled(Ink::Text)),
             Marker::SecondFace => {
                 drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::hollow(Ink::Text, 1.1))
@@ -149,10 +157,10 @@ impl Marker {
     fn sample(self, drawing: &mut Drawing, from: Point) -> f64 {
         let [beside, middle, to] = [0.25, 0.5, 1.0].map(|part| point(from.x + part * SAMPLE, from.y));
         match self {
-            Marker::Message | Marker::Reply | Marker::Lost | Marker::Earlier | Marker::InFlight => {
+            Marker::Message | Marker::Reply | Marker::Lost | Marker::Blocked | Marker::Earlier | Marker::InFlight => {
                 drawing.line(from, to, Stroke { ink: Ink::Text, width: 1.1, dashes: self.dashes() });
                 match self {
-                    Marker::Lost => self.draw(drawing, to),
+                    Marker::Lost | Marker::Blocked => self.draw(drawing, to),
                     _ => head(drawing, from, to, Ink::Text, self == Marker::InFlight),
                 }
                 if self == Marker::Earlier {
@@ -199,6 +207,10 @@ impl Marker {
                 rails(drawing, from, to);
             }
             Marker::Down => drawing.line(from, to, DOWN),
+            Marker::Partition => drawing.line(from, to, CUT),
+            Marker::Omitted => {
+                drawing.add(Form::Box(Rect::around(middle, SAMPLE, 13.0), 5.0), Style::outlined(OMITTED))
+            }
             Marker::Fault => drawing.line(from, to, FAULT),
             Marker::Violation => drawing.line(from, to, VIOLATION),
             Marker::Leaderless => {
@@ -243,7 +255,10 @@ impl Marker {
             Marker::Fault => "fault or repair",
             Marker::Violation => "violation",
             Marker::Folded => "repetitions left out",
+            Marker::Partition => "partition",
+            Marker::Omitted => "messages left out",
             Marker::Lost => words::LOST,
+            Marker::Blocked => words::BLOCKED,
             Marker::Earlier => "sent earlier",
             Marker::InFlight => words::IN_FLIGHT,
         }

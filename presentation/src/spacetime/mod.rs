@@ -4,14 +4,18 @@
 //! milestones ─┬─ columns ──────────┬─ drawing    `history` chooses the contents for the page, and `figure` for paper.
 //! transcript ─┴─ content → layout ─┘
 //! ```
+//!
+//! `episodes` divides a run into the parts of which a figure shows one.
 
 pub(crate) mod axis;
+pub(crate) mod barrier;
 mod clock_view;
 pub mod clock_words;
 pub mod clocks;
 pub(crate) mod columns;
 pub mod commits;
 pub(crate) mod content;
+pub(crate) mod episodes;
 pub mod history;
 pub(crate) mod layout;
 pub mod leaderless;

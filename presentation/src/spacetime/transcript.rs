@@ -1,5 +1,6 @@
 //! Turns the annotated trace into the messages and marks of a diagram. What has been read is kept from frame to frame.
 
+use super::barrier::{Barrier, Division};
 use super::content::{Mark, MarkKind, Message, Weight};
 use super::{payload, words};
 use crate::beats::{self, Support, faces::Face};
@@ -44,6 +45,9 @@ pub(crate) enum NodeActionKind {
     },
 }
 
+/// The link, kind, label, last command and round of a request.
+type Request = (NodeId, NodeId, u8, Rc<str>, Option<Command>, u64);
+
 /// A run, read from one event on.
 pub(crate) struct Transcript {
     first: u32,
@@ -54,8 +58,10 @@ pub(crate) struct Transcript {
     /// Deliveries, timeouts, and the values that nodes take into a new round.
     marks: Vec<Mark>,
     actions: Vec<NodeAction>,
-    /// The links, kinds and contents of the requests since the last election was won.
-    requests: IndexSet<(NodeId, NodeId, u8, Rc<str>)>,
+    /// The requests since the last election was won.
+    requests: IndexSet<Request>,
+    /// The sides of the network at the beginning, and after each change.
+    divisions: Vec<Division>,
 }
 
 impl Transcript {
@@ -64,7 +70,8 @@ impl Transcript {
         let (tracer, (messages, marks, actions, requests)) = (Tracer::new(session.at(first)), Default::default());
         let in_flight: Vec<_> = tracer.in_flight().cloned().collect();
         let narration = &protocols::view(session.scenario().protocol).narration;
-        let mut transcript = Transcript { first, tracer, narration, messages, marks, actions, requests };
+        let divisions = vec![Division::of(tracer.world())];
+        let mut transcript = Transcript { first, tracer, narration, messages, marks, actions, requests, divisions };
         in_flight.iter().for_each(|message| transcript.read_message(message));
         transcript
     }
@@ -97,6 +104,7 @@ impl Transcript {
             {
                 lost.finds_nobody = true;
             }
+            self.read_barriers(&event);
             self.read_actions(&event);
         }
     }
@@ -120,6 +128,35 @@ impl Transcript {
         self.actions.iter().filter(move |action| events.contains(&action.event)).cloned()
     }
 
+    /// Returns the sides of the network up to the event `end`.
+    pub fn divisions(&self, end: u32) -> impl Iterator<Item = Division> {
+        self.divisions.iter().filter(move |division| division.since < end).cloned()
+    }
+
+    /// Reads which messages a change of the network stops or releases, and whether a barrier is why one is lost.
+    fn read_barriers(&mut self, event: &TraceEvent) {
+        let world = self.tracer.world();
+        match event.event.kind {
+            EventKind::Lose | EventKind::Drop => {
+                if let Some(lost) = self.messages.get_mut(&event.event.data) {
+                    lost.barrier = Barrier::of(world, lost.record).map(|now| lost.barrier.unwrap_or(now));
+                }
+            }
+            EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join => {
+                self.divisions.push(Division::of(world));
+                for (_, flight) in world.in_flight() {
+                    let Some(message) = self.messages.get_mut(&flight.id) else { continue };
+                    let standing = message.barrier.filter(|barrier| barrier.until.is_none());
+                    message.barrier = match (standing, Barrier::of(world, message.record)) {
+                        (Some(old), None) => Some(old.removed_in(event.number)),
+                        (old, new) => old.or(new).or(message.barrier),
+                    };
+                }
+            }
+            _ => {}
+        }
+    }
+
     fn read_message(&mut self, sent: &Rc<TraceMessage>) {
         let (world, record, purpose) = (self.tracer.world(), sent.record, sent.contents.purpose);
         let Some(kind) = world.scenario().protocol.message_kinds().get(usize::from(record.kind)) else { return };
@@ -140,15 +177,11 @@ impl Transcript {
         let payload: Rc<str> = payload::of(world, kind, sent).join(", ").into();
         // Other messages, such as the news of a commit, can differ in what their labels do not say.
         let is_request = matches!(purpose, Purpose::AskToLead | Purpose::Support | Purpose::Store) && !kind.reply;
-        let repeats = if is_request && !heartbeat {
-            !self.requests.insert((record.from, record.to, record.kind, payload.clone()))
-        } else {
-            kind.reply && after.is_some_and(|request| request.repeats)
-        };
+        let answers_repetition = kind.reply && after.is_some_and(|request| request.repeats);
         let own = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
         let begun =
             own.take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind)).last();
-        let message = Message {
+        let mut message = Message {
             id: sent.id,
             record,
             handler: sent.handler,
@@ -160,14 +193,20 @@ impl Transcript {
             continues: begun.filter(|first| first.record.sent < record.sent && !is_copy).map(|first| first.id),
             heartbeat,
             uncounted: self.narration.coin_rounds.is_some(),
-            repeats,
+            repeats: answers_repetition,
             face: Face::of(sent),
             traced: sent.clone(),
             part: beats::part(world.scenario().protocol, record.kind, purpose),
             senders_epoch: world.cluster().summary(record.from).map_or(0, |summary| summary.epoch),
             finds_nobody: record.status == MessageStatus::LostAtOnce && world.cluster().summary(record.to).is_none(),
+            barrier: Barrier::of(world, record),
             weight: Weight::Plain,
         };
+        if is_request && !heartbeat {
+            let (label, last) = (message.payload.clone(), sent.contents.commands.last().map(|(_, command)| *command));
+            message.repeats =
+                !self.requests.insert((record.from, record.to, record.kind, label, last, message.round()));
+        }
         self.messages.insert(sent.id, message);
     }
 

@@ -4,7 +4,7 @@ use crate::english::{count, nodes, number, short_seconds, upper};
 use crate::events::detail::EventDetail;
 use crate::spacetime::{Confirmation, Summary};
 use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo};
-use consensus_engine::simulation::EventKind;
+use consensus_engine::simulation::{Event, EventKind};
 
 pub const ZOOM_IN: &str = "Show less time";
 pub const ZOOM_OUT: &str = "Show more time";
@@ -19,6 +19,7 @@ pub const GO: &str = "Go there";
 pub const NO_LEADER: &str = "no leader";
 pub(crate) const WITH_NO_OPS: &str = "no-ops included";
 pub(crate) const LOST: &str = "lost";
+pub(crate) const BLOCKED: &str = "stopped by a cut";
 pub(crate) const IN_FLIGHT: &str = "in flight";
 pub(crate) const TOSSES: &str = "tosses";
 pub(crate) const ADOPTS: &str = "adopts";
@@ -27,6 +28,9 @@ pub(crate) const REPLY: &str = "reply";
 pub(crate) const NO_ROUNDS: &str = "No recent messages, except heartbeats.";
 pub(crate) const VIOLATION: &str = "violation";
 pub(crate) const NO_DECISION: &str = "no decision";
+pub(crate) const AGAIN: &str = "again";
+pub(crate) const STALLED: &str = "stalled";
+pub(crate) const WAITS: &str = "waits";
 pub(crate) const CLIENT: &str = "client";
 pub const KEYS: &str = "With the diagram in focus, + and − zoom, Page Up and Page Down move it.";
 pub const FAR: &str = "Zoom out";
@@ -178,6 +182,10 @@ pub(crate) fn wants(value: &str) -> String {
     format!("wants {value}")
 }
 
+pub(crate) fn broadcasts(value: &str) -> String {
+    format!("broadcasts {value}")
+}
+
 pub(crate) fn so_many_of(have: usize, all: usize) -> String {
     format!("{have} of {all}")
 }
@@ -192,19 +200,21 @@ pub(crate) fn to(receivers: impl Iterator<Item = usize>) -> String {
 }
 
 /// Names a fault or a repair in a word or two.
-pub(crate) fn fault(kind: EventKind) -> &'static str {
-    match kind {
+pub(crate) fn fault(Event { kind, node, peer, data, .. }: &Event) -> String {
+    let name = match kind {
+        EventKind::Cut => return format!("cut {node} to {peer}"),
+        EventKind::Slow if node == peer && *data > 0 => return format!("{node} slow"),
         EventKind::Wipe => "loses its disk",
         EventKind::Pause => "paused",
         EventKind::Resume => "resumed",
         EventKind::Skew => "clock changes",
         EventKind::Partition => "partition",
         EventKind::Heal => "heal",
-        EventKind::Cut => "cut",
         EventKind::Join => "join",
         EventKind::Duplicate => "duplicate",
         EventKind::Stabilize | EventKind::StopAdversary => "on time",
         EventKind::StartAdversary => "adversary",
         _ => "delays",
-    }
+    };
+    name.to_owned()
 }

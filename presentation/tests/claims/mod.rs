@@ -7,6 +7,7 @@ mod broadcast;
 mod compare;
 mod decision;
 mod details;
+mod diagrams;
 mod future;
 mod headlines;
 mod known_cases;

@@ -109,6 +109,15 @@ pub fn visit_among(protocols: u64, seed: u64, examine: impl FnMut(&Moment<'_>)) 
     play_visit(seed, random, scenario, examine);
 }
 
+/// Plays a visit with three to seven nodes, of which a figure fits on a slide.
+pub fn visit_small(seed: u64, examine: impl FnMut(&Moment<'_>)) {
+    let (mut random, protocols) = (Random::stream(seed, 1), registry::ALL.len() as u64);
+    let (protocol, model) = (registry::ALL[(seed % protocols) as usize], MODELS[((seed / protocols + 1) % 3) as usize]);
+    let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
+    let scenario = setup::with_model(&setup::resized(&scenario, random.within(3, 7) as u8), model);
+    play_visit(seed, random, scenario, examine);
+}
+
 /// Plays a visit in which the leader of a log soon begins to lie.
 pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);

@@ -1,6 +1,7 @@
 //! Figures are well-formed, say what the run and the page say, and keep a user's text as text.
 
 mod clocks;
+mod episodes;
 mod history;
 mod print;
 mod rounds;

@@ -140,12 +140,12 @@ fn any_stretch_of_any_run_can_be_read() {
 }
 
 #[test]
-fn a_finished_scenario_shows_its_point_and_a_moment_what_led_to_it() {
+fn a_finished_scenario_shows_its_point_and_a_moment_what_its_fault_has_caused() {
     let duel = draw(&finished("paxos-duel"), &spacetime(), &Options::default()).0;
     assert_eq!(duel, draw(&shipped("paxos-duel", 0), &spacetime(), &Options::default()).0);
     assert!(["Prepare", "Promise", "Nack", "not to scale"].iter().all(|word| words(&duel).contains(word)), "{duel}");
     let later = words(&draw(&shipped("raft-split-brain", 9000), &spacetime(), &Options::default()).0);
-    assert!(later.contains("from 7.") && later.contains("commits B40"), "{later}");
+    assert!(later.contains("becomes leader of term 2") && later.contains("Later, the network is healed"), "{later}");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use consensus_engine::scenario::bounds;
 use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
-use consensus_presentation::internal::axis;
+use consensus_presentation::internal::{axis, episodes};
 use yew::prelude::*;
 
 /// Returns the button that opens the dialog on the rows.
@@ -104,6 +104,8 @@ struct Choices {
     /// The two ends as they are typed, and whether they count events.
     ends: [String; 2],
     events: bool,
+    /// The number of the episode; 0 for the default one.
+    episode: usize,
     /// The place of the axis in [`axis::OF_FIGURES`].
     axis: usize,
     /// The width as it is typed.
@@ -127,6 +129,7 @@ impl Choices {
             product: if request.kind() == Kind::Rows { Product::Rows } else { Product::Spacetime },
             ends: [request.from, request.to].map(text),
             events,
+            episode: 0,
             axis: request.steps.map_or(0, |steps| 1 + usize::from(steps)),
             width: String::new(),
             omitted: Vec::new(),
@@ -147,6 +150,7 @@ impl Choices {
             options.messages = (!self.omitted.is_empty()).then(|| drawn.collect());
             (options.heartbeats, options.bare, options.whole_point) = (Some(self.heartbeats), self.bare, true);
             options.rounds = self.axis == 3;
+            options.episode = Some(self.episode).filter(|number| *number > 0 && self.ends[0].trim().is_empty());
         }
         Ok(options)
     }
@@ -245,6 +249,16 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let preview = use_node_ref();
     use_effect_with(actions.playback.clone(), |playback| playback.pause());
     let figure = use_memo((*choices).clone(), |choices| choices.pictures(&actions));
+    // Only the end of the figure decides which episodes there are.
+    let has_episodes = choices.product == Product::Spacetime && choices.ends[0].trim().is_empty();
+    let episodes = use_memo((has_episodes, choices.ends[1].clone(), choices.events), |_| {
+        let names = || {
+            Choices { episode: 0, ..(*choices).clone() }.make(&actions, |session, shown, request, options| {
+                Ok(episodes(&Figure::with(session, shown, request, options)?))
+            })
+        };
+        words::episodes(&has_episodes.then(names).and_then(Result::ok).unwrap_or_default())
+    });
     let change = |change: fn(&mut Choices, &Event)| {
         let (choices, refusal) = (choices.clone(), refusal.setter());
         Callback::from(move |event: Event| {
@@ -271,8 +285,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         };
         html! { <button type="button" class="button second" {disabled} {onclick}>{ format.label() }</button> }
     };
-    let select = |label: &'static str, names: &[&'static str], chosen: usize, onchange: Callback<Event>| {
-        let option = |(place, name): (usize, &&str)| html! { <option selected={place == chosen}>{ *name }</option> };
+    let select = |label: &'static str, names: &[&str], chosen: usize, onchange: Callback<Event>| {
+        let option = |(place, name): (usize, &&str)| html! { <option selected={place == chosen}>{ name.to_string() }</option> };
         html! {
             <label>
                 <span class="soft">{ label }</span>
@@ -301,7 +315,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
     let on_kind = change(|next, event| next.product = Product::MENU[dom::chosen(event)].0);
     let on_slide = change(|next, _| next.slide ^= true);
-    let on_unit = change(|next, event| (next.events, next.ends) = (dom::chosen(event) == 1, Default::default()));
+    let on_unit = change(|next, event| (next.events, next.ends, next.episode) = (dom::chosen(event) == 1, Default::default(), 0));
+    let on_episode = change(|next, event| next.episode = dom::chosen(event));
     let on_axis = change(|next, event| next.axis = dom::chosen(event));
     let on_width = change(|next, event| next.width = dom::value(event));
     let [on_heartbeats, on_bare] = [change(|next, _| next.heartbeats ^= true), change(|next, _| next.bare ^= true)];
@@ -313,12 +328,15 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         check(kind.name, !choices.omitted.iter().any(|name| name == kind.name), on_message.clone())
     };
     let on_from = change(|next, event| next.ends[0] = dom::value(event));
-    let on_to = change(|next, event| next.ends[1] = dom::value(event));
+    let on_to = change(|next, event| (next.ends[1], next.episode) = (dom::value(event), 0));
     let sentence = figure.as_ref().as_ref().err().or(refusal.as_ref());
     html! {
         <Dialog title={words::TITLE}>
             <div class="figure-choices">
                 { select(words::KIND, &Product::MENU.map(|(_, label)| label), place, on_kind) }
+                if episodes.len() > 1 {
+                    { select(words::EPISODE, &Vec::from_iter(episodes.iter().map(String::as_str)), choices.episode, on_episode) }
+                }
                 if has_range {
                     { field(words::FROM, words::AUTOMATIC, &choices.ends[0], on_from) }
                 }

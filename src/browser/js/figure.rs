@@ -14,7 +14,9 @@ export interface FigureOptions {
   figure?: "rows" | "spacetime";
   /** By default "svg". "mermaid" is a sequence diagram of the interval. */
   format?: "svg" | "mermaid";
-  /** The beginning of the interval, ms. By default it is a scenario's point, or the last eight beats. */
+  /** The number of an episode, from 1; `exportAdvice` lists some. By default a scenario's point, or what a fault has caused, or the last one. */
+  episode?: number;
+  /** The beginning of an interval that is shown in place of an episode, ms. */
   from?: number;
   /** The end of the interval and the moment of the rows, ms. By default the cursor. */
   to?: number;
@@ -133,6 +135,7 @@ fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
             ("to" | "toEvent", _) => request.to = moment(request.to)?,
             ("steps", _) => request.steps = Some(flag()?),
             ("rounds", _) => choices.rounds = flag()?,
+            ("episode", _) => choices.episode = Some(whole()? as usize),
             ("columns", _) => request.columns = Some(whole()?),
             ("messages", _) => {
                 let names = value.dyn_ref::<Array>().and_then(|names| names.iter().map(|it| it.as_string()).collect());

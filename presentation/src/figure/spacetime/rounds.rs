@@ -3,17 +3,19 @@
 use super::{PAGE_MM, blank, foot, lane};
 use crate::beats::{Beat, BeatClaim};
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
+use crate::english::upper;
 use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
-use crate::figure::sheet::Sheet;
-use crate::figure::words;
+use crate::figure::sheet::{self, Sheet};
+use crate::figure::{WIDTH_MM, words};
 use crate::geometry::{Rect, point};
 use crate::protocols;
-use crate::spacetime::columns::{Frame, Plan, Strip};
+use crate::spacetime::columns::{Exchange, Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
 use crate::spacetime::words::CLIENT;
 use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
 use indexmap::IndexSet;
@@ -24,12 +26,17 @@ use std::ops::Range;
 const NAMES: f64 = 46.0;
 const OUTSIDE: f64 = 20.0;
 const NUMBERS: f64 = 20.0;
+/// The space for the times below a strip.
+const TIMES: f64 = 14.0;
 
 /// The most strips, and the most messages that miss their rounds, in a diagram that is clearer than one of steps.
 const STRIPS: usize = 3;
 const LATE: usize = 14;
 /// Its greatest height, mm. The title and the notes need the rest of the page.
 const HEIGHT_MM: f64 = 215.0;
+
+/// The most strips on a slide, the most messages in them, and the most of those that miss their rounds.
+const SLIDE: (usize, usize, usize) = (2, 130, 8);
 
 /// A diagram with its advice.
 pub struct Drawn {
@@ -45,10 +52,37 @@ pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: b
     if excerpt.crowded {
         return None;
     }
-    let mut description = excerpt.sentences.iter().map(|sentence| format!("{sentence} ")).collect::<String>();
+    let description = excerpt.sentences.iter().map(|sentence| format!("{sentence} ")).collect::<String>();
     excerpt.number(session.world(), &if filter.options.bare { Vec::new() } else { unseen(&extent.beats) });
     let (world, exchange) = excerpt.close(session, &extent.beats, filter, reads_on);
-    description.insert_str(0, &words::spacetime(exchange.messages.len()));
+    write(&world, excerpt, exchange, &description, false, width_mm)
+}
+
+/// Draws an episode, with the time at which each column begins; `None` if it has no messages, or a round that is wider than
+/// the paper.
+pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_mm: u64) -> Option<Drawn> {
+    let marks = excerpt.content.marks.iter().filter(|_| !excerpt.sentences.is_empty());
+    let description: String = marks.map(|mark| format!("{}. ", upper(&mark.sentence()))).collect();
+    let is_timed = world.scenario().network.scheduler != Scheduler::Manual;
+    write(world, excerpt, exchange, &description, is_timed, width_mm)
+}
+
+/// Returns the number of strips that an exchange takes at the default width; `None` unless it is clear on a slide.
+pub fn strips_on_slide(world: &World, exchange: Exchange) -> Option<usize> {
+    let plan = (exchange.messages.len() <= SLIDE.1).then(|| Plan::of(exchange, SMALL, lane(world) > 40.0))?;
+    let strips = wrapped(&plan, f64::from(sheet::width_of(WIDTH_MM.2)) - NAMES)?.len();
+    (strips <= SLIDE.0 && plan.late() <= SLIDE.2).then_some(strips)
+}
+
+fn write(
+    world: &World,
+    mut excerpt: Excerpt,
+    exchange: Exchange,
+    description: &str,
+    is_timed: bool,
+    width_mm: u64,
+) -> Option<Drawn> {
+    let description = words::spacetime(exchange.messages.len()) + description;
     let protocol = world.scenario().protocol;
     if exchange.has_replies_to_clients() && protocol.tolerates_liars() {
         excerpt.notes.push(words::ALL_REPLY.to_owned());
@@ -58,14 +92,14 @@ pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: b
     let mut sheet = Sheet { description, ..blank(&excerpt, width_mm) };
     sheet.notes.push(excerpt.notes.join(" "));
     if sheet.broken.is_some() {
-        sheet.name_liars(&world);
+        sheet.name_liars(world);
     }
-    let plan = Plan::of(exchange, SMALL, lane(&world) > 40.0);
+    let plan = Plan::of(exchange, SMALL, lane(world) > 40.0);
     let strips = wrapped(&plan, f64::from(sheet.width) - NAMES).filter(|_| !plan.exchange.messages.is_empty())?;
     let Content { spans, headings, .. } = &excerpt.content;
-    let mut page = Page { plan: &plan, world: &world, spans, headings, y: 0.0 };
+    let mut page = Page { plan: &plan, world, spans, headings, is_timed, y: 0.0 };
     let used: BTreeSet<_> = strips.iter().flat_map(|columns| page.strip(&mut sheet, columns.clone()).markers).collect();
-    foot::write(&mut sheet, &world, &excerpt, &used, page.y);
+    foot::write(&mut sheet, world, &excerpt, &used, page.y);
     let mut advice = excerpt.advice;
     advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
     let is_clear = strips.len() <= STRIPS && plan.late() <= LATE && sheet.height_mm() <= HEIGHT_MM && advice.is_empty();
@@ -74,7 +108,7 @@ pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: b
 
 /// Returns the beats that say what no arrow shows: a fault, or the rule behind a step. Only the first beat of each rule
 /// counts, and only the first delivery with a reason.
-fn unseen(beats: &[Beat]) -> Vec<Beat> {
+pub fn unseen(beats: &[Beat]) -> Vec<Beat> {
     let mut rules = IndexSet::new();
     let is_unseen = |beat: &&Beat| match &beat.claim {
         BeatClaim::Delivered { reason, .. } => reason.is_some() && rules.insert(""),
@@ -119,6 +153,8 @@ struct Page<'a> {
     spans: &'a [Span],
     /// The events of the numbered sentences.
     headings: &'a [Heading],
+    /// Whether the columns have their times below them.
+    is_timed: bool,
     y: f64,
 }
 
@@ -128,8 +164,13 @@ impl Page<'_> {
         let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines() as f64 + OUTSIDE;
         let clients = self.plan.exchange.has_clients().then_some(top - 6.0);
         let first = clients.map_or(top, |y| y + 38.0);
-        let rows: Vec<f64> = (0..nodes).map(|node| first + lane * node as f64).chain(clients).collect();
-        let area = Rect::from_edges(NAMES, 0.0, sheet.width.into(), rows[nodes - 1] + OUTSIDE);
+        // The sides of the first partition lie together.
+        let division = self.plan.exchange.divisions.iter().find(|division| division.sides.len() > 1);
+        let mut order = Vec::from_iter(NodeId::all(nodes));
+        order.sort_by_key(|node| division.map(|own| own.sides.iter().position(|side| side.contains(*node))));
+        let row = |node: NodeId| first + lane * order.iter().position(|own| *own == node).unwrap_or(0) as f64;
+        let rows: Vec<f64> = NodeId::all(nodes).map(row).chain(clients).collect();
+        let mut area = Rect::from_edges(NAMES, 0.0, sheet.width.into(), first + lane * (nodes - 1) as f64 + OUTSIDE);
         let is_last = columns.end == self.plan.columns();
         let mut strip = self
             .plan
@@ -138,10 +179,28 @@ impl Page<'_> {
         for (name, y) in names.zip(&rows) {
             strip.drawing.write(Text::new(&name, point(0.0, *y), Align::Left, BOLD), Ink::Text);
         }
+        if self.is_timed {
+            self.times(&mut strip, area.bottom() + TIMES / 2.0 - 1.0, &columns);
+            area.height += TIMES;
+        }
         let has_numbers = self.number(&mut strip, area, &columns);
         sheet.drawing.append_lower(std::mem::take(&mut strip.drawing), self.y);
         self.y += area.bottom() + if has_numbers { NUMBERS } else { 0.0 } + if is_last { 6.0 } else { 18.0 };
         strip
+    }
+
+    /// Writes the time at which each column begins, where there is space.
+    fn times(&self, strip: &mut Strip, y: f64, columns: &Range<usize>) {
+        let (mut free, right) = (0.0, strip.edges[strip.edges.len() - 1]);
+        for (column, left) in columns.clone().zip(strip.edges.clone()) {
+            let Some(event) = self.plan.first_event(column) else { continue };
+            let time = words::time(self.world.trace().events[event as usize].at);
+            let text = Text::new(&time, point(left, y), Align::Left, SMALL);
+            if left >= free && text.area.right() <= right {
+                free = text.area.right() + 4.0;
+                strip.drawing.write(text, Ink::Soft);
+            }
+        }
     }
 
     /// Writes the number of each sentence below the step that it describes. Returns whether the strip has any.

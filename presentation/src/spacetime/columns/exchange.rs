@@ -4,6 +4,7 @@ use super::closure::closed;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::drawing::Ink;
+use crate::spacetime::barrier::{Barrier, Division};
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::{payload, words};
@@ -22,6 +23,8 @@ pub type Lane = usize;
 pub enum End {
     Arrives(u32),
     Lost,
+    /// A partition or a cut stops it. It is lost, or waits there.
+    Blocked,
     InFlight,
 }
 
@@ -38,6 +41,9 @@ pub struct Arrow {
     pub to: Lane,
     pub sent: u32,
     pub end: End,
+    pub barrier: Option<Barrier>,
+    /// The fault that stops it after it has left.
+    pub stopped_by: Option<u32>,
     pub ink: Ink,
     pub is_reply: bool,
     /// Whether its receiver has had a quorum without it, or is down.
@@ -58,6 +64,8 @@ pub enum NoteKind {
     Violation,
     /// A client's request, where the clients have no line.
     Request,
+    /// Messages that begin here are left out.
+    Omitted,
     /// A fault of one node.
     Fault,
     Crash,
@@ -65,6 +73,8 @@ pub enum NoteKind {
     /// A change of the network, and repetitions that are left out. Both cross all lines.
     Network,
     Folded,
+    /// A node waits, because the run cannot make progress.
+    Stall,
 }
 
 #[derive(Clone, Debug)]
@@ -85,6 +95,8 @@ pub(crate) struct Exchange {
     pub(super) arrows: Vec<Arrow>,
     pub(super) notes: Vec<Note>,
     pub(super) clients: Lane,
+    /// The sides of the network at its beginning, and after each change.
+    pub divisions: Vec<Division>,
     /// Whether the diagram shows who leads. It does not for a single decision, whose proposers are not leaders.
     pub(super) has_leaders: bool,
 }
@@ -94,6 +106,21 @@ impl Exchange {
     pub fn of(source: &Source<'_>, chosen: &[u32], events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
         let grouping = Grouping::of(source);
         let indices = closed(source, &grouping, chosen).into_iter().filter(|index| wanted(&source.messages[*index]));
+        Exchange::with(source, &grouping, indices, events)
+    }
+
+    /// Returns what happens in `events` with the `wanted` messages and no others.
+    pub fn exactly(source: &Source<'_>, events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
+        let indices = (0..source.messages.len()).filter(|index| wanted(&source.messages[*index]));
+        Exchange::with(source, &Grouping::of(source), indices, events)
+    }
+
+    fn with(
+        source: &Source<'_>,
+        grouping: &Grouping,
+        indices: impl Iterator<Item = usize>,
+        events: Range<u32>,
+    ) -> Exchange {
         let kept: Vec<(&Message, usize)> =
             indices.map(|index| (&source.messages[index], grouping.round_of[index])).collect();
         let mut exchange = Exchange {
@@ -101,6 +128,7 @@ impl Exchange {
             messages: kept.iter().map(|(message, _)| message.id).collect(),
             arrows: kept.iter().map(|(message, round)| Arrow::of(source, message, *round)).collect(),
             notes: Vec::new(),
+            divisions: Vec::new(),
             clients: source.world.scenario().nodes.into(),
             has_leaders: run::is_log(source.world),
         };
@@ -112,19 +140,22 @@ impl Exchange {
             exchange.fade_last_replies();
         }
         exchange.add_clients(source, &messages, grouping.rounds.len());
-        let arrivals = exchange.arrows.iter().filter_map(Arrow::arrival);
+        let arrivals = exchange.arrows.iter().filter_map(Arrow::landing);
         let sendings = messages.iter().flat_map(|message| [message.handler, message.record.sent]);
         for event in arrivals.chain(sendings).chain(exchange.notes.iter().map(|note| note.event)) {
             exchange.events = exchange.events.start.min(event)..exchange.events.end.max(event + 1);
         }
         exchange.add_faults(source);
+        let first = source.divisions.iter().rposition(|division| division.since < exchange.events.start);
+        let divisions = source.divisions[first.unwrap_or(0)..].iter();
+        exchange.divisions = divisions.filter(|division| division.since < exchange.events.end).cloned().collect();
         exchange
     }
 
     /// Removes everything that reveals the outcome.
     pub fn conceal_outcome(&mut self) {
         self.has_leaders = false;
-        self.notes.retain(|note| note.kind > NoteKind::Violation);
+        self.notes.retain(|note| note.kind > NoteKind::Violation && note.kind != NoteKind::Stall);
         self.notes.iter_mut().filter(|note| note.kind == NoteKind::Folded).for_each(|note| note.words.clear());
         self.arrows.retain(|arrow| arrow.to != self.clients);
         self.arrows.iter_mut().for_each(|arrow| arrow.is_idle = false);
@@ -139,6 +170,10 @@ impl Exchange {
         self.notes.iter().any(|note| (note.event, note.kind) == (event, NoteKind::Result))
     }
 
+    pub fn has_result_at(&self, node: NodeId) -> bool {
+        self.notes.iter().any(|note| (note.lane, note.kind) == (node.index(), NoteKind::Result))
+    }
+
     pub fn has_clients(&self) -> bool {
         self.arrows.iter().any(|arrow| arrow.id.is_none())
     }
@@ -147,7 +182,7 @@ impl Exchange {
         self.arrows.iter().any(|arrow| arrow.to == self.clients)
     }
 
-    fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, words: impl Into<String>) {
+    pub fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, words: impl Into<String>) {
         self.notes.push(Note { event, lane: node.index(), kind, words: words.into() });
     }
 
@@ -171,10 +206,12 @@ impl Exchange {
                 source.marks.iter().any(|mark| (mark.event, mark.kind) == (action.event, MarkKind::Violation));
             let is_own = *is_news || is_told || violates || origin::commits_all_to_all(world.scenario().protocol);
             let is_carried = || {
-                let earlier = &messages[..messages.partition_point(|message| message.record.sent < action.event)];
+                // The sender of a broadcast may deliver it before it sends it.
+                let end = if run::is_log(world) { action.event } else { u32::MAX };
+                let earlier = &messages[..messages.partition_point(|message| message.record.sent < end)];
                 commands.iter().any(|command| carries(earlier, *command))
             };
-            if is_own && (trigger.is_some() || !run::is_log(world) || is_carried()) {
+            if is_own && (trigger.is_some() || run::problem(world) == Problem::Consensus || is_carried()) {
                 let verb = payload::delivers(run::problem(world)).0;
                 let words = format!("{verb} {}", payload::commands(world, commands));
                 self.note(action.event, action.node, NoteKind::Result, words);
@@ -274,6 +311,11 @@ impl Exchange {
                     self.note(event, action.node, NoteKind::Request, words::wants(&name));
                     continue;
                 }
+                // Without its request, the sender's own delivery would have no cause.
+                Problem::Broadcast if is_request && results.iter().any(|own| world.trace().trigger(*own) == event) => {
+                    self.note(event, action.node, NoteKind::Request, words::broadcasts(&name));
+                    continue;
+                }
                 Problem::Replication if is_request => {
                     asked.push(command);
                     (self.clients, node, if is_heard { End::Arrives(event) } else { End::Lost })
@@ -298,6 +340,8 @@ impl Exchange {
                 to,
                 sent: event,
                 end,
+                barrier: None,
+                stopped_by: None,
                 ink: colour::colour(command, world.values()).map_or(Ink::Text, Ink::Command),
                 is_reply: !is_request,
                 is_idle: false,
@@ -310,15 +354,15 @@ impl Exchange {
         let events = self.events.clone();
         let is_undecided = run::problem(source.world) == Problem::Consensus && source.world.frontier() == 0;
         for mark in source.marks.iter().filter(|mark| events.contains(&mark.event)) {
-            let name = || words::fault(source.world.trace().events[mark.event as usize].kind);
+            let name = || words::fault(&source.world.trace().events[mark.event as usize]);
             let (kind, words) = match mark.kind {
-                MarkKind::Violation => (NoteKind::Violation, words::VIOLATION),
-                MarkKind::Crash => (NoteKind::Crash, ""),
-                MarkKind::Restart => (NoteKind::Restart, ""),
+                MarkKind::Violation => (NoteKind::Violation, words::VIOLATION.to_owned()),
+                MarkKind::Crash => (NoteKind::Crash, String::new()),
+                MarkKind::Restart => (NoteKind::Restart, String::new()),
                 MarkKind::NodeFault => (NoteKind::Fault, name()),
                 MarkKind::Network => (NoteKind::Network, name()),
-                MarkKind::Folded if is_undecided => (NoteKind::Folded, words::NO_DECISION),
-                MarkKind::Folded => (NoteKind::Folded, ""),
+                MarkKind::Folded if is_undecided => (NoteKind::Folded, words::NO_DECISION.to_owned()),
+                MarkKind::Folded => (NoteKind::Folded, String::new()),
                 _ => continue,
             };
             self.note(mark.event, mark.node, kind, words);
@@ -335,10 +379,19 @@ impl Arrow {
         let (record, trace) = (message.record, source.world.trace());
         let mut parts = payload::argument(source.world, message.kind, &message.traced);
         parts.extend(message.face.map(|face| stage::words::face(face as usize)));
+        let is_copy = message.traced.original != message.id;
+        parts.extend((message.repeats && !message.kind.reply && !is_copy).then(|| words::AGAIN.to_owned()));
         let end = match record.status {
             MessageStatus::Arrived => End::Arrives(record.ended),
+            _ if message.barrier.is_some() => End::Blocked,
             MessageStatus::InFlight => End::InFlight,
             MessageStatus::Lost | MessageStatus::LostAtOnce => End::Lost,
+        };
+        let crashes = source.marks.iter().filter(|mark| (mark.kind, mark.node) == (MarkKind::Crash, record.to));
+        let stopped_by = match end {
+            End::Blocked => message.barrier.map(|barrier| barrier.since),
+            End::Lost if message.finds_nobody => crashes.map(|mark| mark.event).rfind(|crash| *crash < record.ended),
+            _ => None,
         };
         // Of a set of values, the first one would be decided. In a log, no entry stands for the others.
         let is_mixed =
@@ -353,6 +406,8 @@ impl Arrow {
             // A copy leaves with its original.
             sent: trace.messages[message.traced.original as usize].sent,
             end,
+            barrier: message.barrier,
+            stopped_by: stopped_by.filter(|fault| *fault > record.sent),
             ink: if is_mixed { Ink::Text } else { message.ink() },
             is_reply: message.kind.reply,
             is_idle: end == End::Lost && message.finds_nobody,
@@ -361,6 +416,11 @@ impl Arrow {
                 .iter()
                 .any(|mark| mark.kind == MarkKind::Timeout && mark.event == message.handler),
         }
+    }
+
+    /// Returns the event after which its arrow ends, if that is not the one in which it is sent.
+    pub fn landing(&self) -> Option<u32> {
+        self.arrival().or(self.stopped_by)
     }
 
     pub fn arrival(&self) -> Option<u32> {

@@ -5,7 +5,7 @@ use crate::beats::faces::Face;
 use crate::protocols::narration::Part;
 use crate::spacetime::content::Message;
 use crate::state::run;
-use consensus_engine::protocol::{Command, FieldValue, NodeId};
+use consensus_engine::protocol::{Command, NodeId};
 use indexmap::{IndexMap, IndexSet};
 
 /// What the messages of a round have in common.
@@ -70,17 +70,13 @@ impl Grouping {
 
 fn key(source: &Source<'_>, message: &Message) -> Key {
     let contents = &message.traced.contents;
-    let round = match message.traced.field("round") {
-        Some(FieldValue::Number(round)) => *round,
-        _ => 0,
-    };
     let last = contents.commands.last().filter(|_| !matches!(message.part, Part::Round | Part::Call | Part::Report));
     let position = last.map_or(0, |(position, _)| *position);
     // Broadcasts that cross each other share a column, and so do the commands that a liar gives one position.
     let command = last.filter(|_| position == 0 && run::is_log(source.world)).map(|(_, command)| *command);
     Key::Alike {
         kind: message.record.kind,
-        epoch: (contents.epoch, round),
+        epoch: (contents.epoch, message.round()),
         position,
         command,
         heartbeat: message.heartbeat,

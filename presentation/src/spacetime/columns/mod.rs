@@ -17,7 +17,7 @@ mod strip;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use exchange::Exchange;
+pub(crate) use exchange::{Exchange, NoteKind};
 pub(crate) use plan::Plan;
 pub(crate) use recent::recent;
 pub(crate) use source::Source;

@@ -20,7 +20,7 @@ const ONE_LINE: i32 = 8;
 /// What happens at one point of a line.
 #[derive(Debug, PartialEq)]
 pub enum StepKind {
-    /// The arrows with these indices leave, or the arrow with this index arrives.
+    /// The arrows with these indices leave, or the arrow with this index arrives or is stopped by a fault.
     Send(Vec<usize>),
     Receive(usize),
     Note(NoteKind),
@@ -98,6 +98,11 @@ impl Plan {
         self.steps.iter().filter(is_late).count()
     }
 
+    /// Returns the event with which a column begins.
+    pub fn first_event(&self, column: usize) -> Option<u32> {
+        self.steps.iter().find(|step| step.column == column).map(|step| step.event)
+    }
+
     /// Returns the least width of some columns.
     pub fn width(&self, columns: Range<usize>) -> f64 {
         self.columns[columns].iter().map(|column| column.width).sum()
@@ -136,6 +141,11 @@ impl Plan {
                     reached.fill(columns.len() - 1);
                     columns.len() - 1
                 }
+                StepKind::Note(NoteKind::Stall) => {
+                    let follows_same = steps[..index].last().is_some_and(|last| last.kind == step.kind);
+                    columns.extend((!follows_same).then(Column::default));
+                    columns.len() - 1
+                }
                 StepKind::Note(kind) if *kind <= NoteKind::Violation => own,
                 StepKind::Note(NoteKind::Request) => columns.len().saturating_sub(1),
                 StepKind::Note(_) => {
@@ -143,11 +153,12 @@ impl Plan {
                     columns.len() - 1
                 }
             };
-            // A client's request shares the column of the messages that it causes.
-            let earlier = steps[..index].iter().rposition(|other| other.lane == step.lane);
-            let request = earlier.filter(|earlier| steps[*earlier].kind == StepKind::Note(NoteKind::Request));
-            reached[step.lane] = column;
-            request.into_iter().chain([index]).for_each(|index| steps[index].column = column);
+            // A client's request shares the column of the messages that it causes, and so does the result between them.
+            let (lane, is_result) = (step.lane, |own: &Step| own.kind == StepKind::Note(NoteKind::Result));
+            let earlier = steps[..index].iter().rposition(|other| other.lane == lane && !is_result(other));
+            let first = earlier.filter(|own| steps[*own].kind == StepKind::Note(NoteKind::Request)).unwrap_or(index);
+            reached[lane] = column;
+            steps[first..=index].iter_mut().filter(|own| own.lane == lane).for_each(|own| own.column = column);
         }
         columns.extend((columns.is_empty() && !steps.is_empty()).then(Column::default));
     }
@@ -166,6 +177,7 @@ impl Plan {
                 StepKind::Note(NoteKind::Network | NoteKind::Folded) => {
                     names.extend(step.lines.drain(..).map(|(words, _)| words))
                 }
+                StepKind::Note(NoteKind::Stall) => _ = names.insert(words::STALLED.to_owned()),
                 _ => {}
             }
         }
@@ -229,7 +241,7 @@ impl Plan {
                         _ => free,
                     };
                     let x = line_up[column].max(free + self.lead(step));
-                    landing = own.iter().any(|arrow| arrows[*arrow].arrival().is_none()).then_some(x + FLIGHT);
+                    landing = own.iter().any(|arrow| arrows[*arrow].landing().is_none()).then_some(x + FLIGHT);
                     (x, 0.0)
                 }
                 (StepKind::Receive(arrow), before) => {
@@ -292,13 +304,18 @@ fn steps(exchange: &Exchange, tall: bool) -> Vec<Step> {
     for (index, arrow) in exchange.arrows.iter().enumerate() {
         let rank = if arrow.from == exchange.clients { 0 } else { 20 };
         all.push((rank, step(arrow.sent, arrow.from, StepKind::Send(vec![index]), Vec::new())));
-        let rank = if arrow.to == exchange.clients { 21 } else { 1 };
-        all.extend(arrow.arrival().map(|event| (rank, step(event, arrow.to, StepKind::Receive(index), Vec::new()))));
+        let rank = if arrow.to == exchange.clients || arrow.stopped_by.is_some() { 21 } else { 1 };
+        all.extend(arrow.landing().map(|event| (rank, step(event, arrow.to, StepKind::Receive(index), Vec::new()))));
     }
     for note in &exchange.notes {
         let is_bold = matches!(note.kind, NoteKind::Result | NoteKind::Violation);
         let lines = Vec::from_iter((!note.words.is_empty()).then(|| (note.words.clone(), is_bold)));
-        let rank = if note.kind == NoteKind::Restart { 1 } else { 2 + note.kind as u8 };
+        let rank = match note.kind {
+            NoteKind::Request => 0,
+            NoteKind::Restart => 1,
+            NoteKind::Stall => 22,
+            kind => 2 + kind as u8,
+        };
         all.push((rank, step(note.event, note.lane, StepKind::Note(note.kind), lines)));
     }
     all.sort_by_key(|(rank, step)| (step.event, *rank));
@@ -312,7 +329,8 @@ fn steps(exchange: &Exchange, tall: bool) -> Vec<Step> {
                 (earlier.round, earlier.name, &earlier.parts) == (own.round, own.name, &own.parts)
             }
             (StepKind::Note(NoteKind::Quorum | NoteKind::Rule), StepKind::Note(NoteKind::Result))
-            | (StepKind::Note(NoteKind::Quorum), StepKind::Note(NoteKind::Rule)) => {
+            | (StepKind::Note(NoteKind::Quorum), StepKind::Note(NoteKind::Rule))
+            | (StepKind::Note(NoteKind::Request), StepKind::Note(NoteKind::Result)) => {
                 tall && steps[*earlier].lines.len() == 1
             }
             _ => false,
@@ -322,7 +340,10 @@ fn steps(exchange: &Exchange, tall: bool) -> Vec<Step> {
         match (last.into_iter().chain(at_once).find(joins).map(|earlier| &mut steps[earlier]), step.kind) {
             (Some(Step { kind: StepKind::Send(arrows), .. }), StepKind::Send(own)) => arrows.extend(own),
             (Some(earlier), kind) => {
-                (earlier.kind, earlier.last_event) = (kind, step.event);
+                if earlier.kind != StepKind::Note(NoteKind::Request) {
+                    earlier.kind = kind;
+                }
+                earlier.last_event = step.event;
                 earlier.lines.extend(step.lines);
             }
             (None, kind) => {

@@ -5,7 +5,7 @@ use super::plan::{FLIGHT, MARKER, Plan, Step, StepKind};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use crate::geometry::{Point, Rect, point};
 use crate::spacetime::content::{Span, State};
-use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker};
+use crate::spacetime::markers::{self, CUT, DOWN, FAULT, LEADS, Marker};
 use crate::text::Font;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -18,6 +18,9 @@ const SHORT_BY: f64 = 12.0;
 /// The greatest distance of a late message from its receiver's line, and the length of its way down to that line.
 const BESIDE: f64 = 21.0;
 const DESCENT: f64 = 10.0;
+/// The distance between the ends of two arrows at a barrier, and that of a waiting message from the barrier.
+const FAN: f64 = 7.0;
+const CLEAR: f64 = 4.0;
 
 /// Where a strip is drawn.
 pub(crate) struct Frame<'a> {
@@ -39,6 +42,8 @@ pub(crate) struct Strip {
     pub markers: BTreeSet<Marker>,
     /// The events of the strip in their order, with their coordinates.
     pub events: Vec<(u32, Point)>,
+    /// The left edge of each column and the right edge of the last one.
+    pub edges: Vec<f64>,
 }
 
 struct Draft<'a> {
@@ -65,9 +70,10 @@ impl Plan {
         draft.headings();
         draft.told();
         (0..frame.rows.len()).for_each(|lane| draft.lane(lane));
+        draft.divisions();
         draft.arrows();
         self.steps.iter().for_each(|step| draft.step(step));
-        draft.strip
+        Strip { edges: draft.edges, ..draft.strip }
     }
 }
 
@@ -169,6 +175,23 @@ impl Draft<'_> {
         self.strip.drawing.line(point(left, y), point(right, y), plain);
     }
 
+    /// Draws the lines between the sides of each partition, for as long as it lasts.
+    fn divisions(&mut self) {
+        let (plan, (left, right)) = (self.plan, self.ends());
+        let x = |event: u32| {
+            let step =
+                plan.steps.iter().find(|step| step.event == event && step.kind == StepKind::Note(NoteKind::Network));
+            step.map_or(left, |step| (self.at(step).x + MARKER / 2.0).clamp(left, right))
+        };
+        let starts: Vec<f64> = plan.exchange.divisions.iter().map(|own| x(own.since)).chain([right]).collect();
+        for (division, ends) in plan.exchange.divisions.iter().zip(starts.windows(2)).filter(|(_, x)| x[0] < x[1]) {
+            for y in division.borders(&self.frame.rows[..plan.exchange.clients]) {
+                self.strip.drawing.line(point(ends[0], y), point(ends[1], y), CUT);
+                self.strip.markers.insert(Marker::Partition);
+            }
+        }
+    }
+
     fn arrows(&mut self) {
         let (plan, arrows) = (self.plan, &self.plan.exchange.arrows);
         let mut ends = vec![None; arrows.len()];
@@ -193,6 +216,10 @@ impl Draft<'_> {
         let (from, (left, right)) = (self.at(start), self.ends());
         let aim = point(self.x(start.column, start.x + FLIGHT), self.frame.rows[arrow.to]);
         let short_by = |length: f64| aim.towards(from, length / (aim.y - from.y).abs().max(length));
+        if let Some(barrier) = arrow.barrier {
+            let y = barrier.height(&self.frame.rows[..self.plan.exchange.clients], from.y, aim.y);
+            return self.way_to_barrier(arrow, start, end, y);
+        }
         let Some(end) = end else {
             return vec![from, if self.is_down(arrow.to, aim.x) { aim } else { short_by(SHORT_BY) }];
         };
@@ -217,6 +244,20 @@ impl Draft<'_> {
             .collect()
     }
 
+    /// Returns the corners of the path of an arrow that meets a barrier at the height `y`. It stays on its sender's side until
+    /// the barrier stops it, or until it arrives after a repair.
+    fn way_to_barrier(&self, arrow: &Arrow, start: &Step, end: Option<&Step>, y: f64) -> Vec<Point> {
+        let (from, to, (left, right)) = (self.at(start), self.frame.rows[arrow.to], self.ends());
+        let beyond = self.frame.rows.iter().filter(|row| (**row - y) * (to - **row) > 0.0).count();
+        let x = from.x + (FLIGHT - FAN * beyond as f64).max(CLEAR);
+        let Some(end) = end else { return vec![from, point(x, y)] };
+        let (tip, beside) = (self.at(end), y - CLEAR * (to - from.y).signum());
+        let tip = if arrow.end == End::Blocked { point(tip.x, y) } else { tip };
+        let out = if from.x.is_finite() { vec![from, point(x, beside)] } else { vec![point(left, beside)] };
+        let turn = point((tip.x - CLEAR).max(out[out.len() - 1].x), beside);
+        out.into_iter().chain(if tip.x.is_finite() { vec![turn, tip] } else { vec![point(right, beside)] }).collect()
+    }
+
     fn is_down(&self, lane: Lane, x: f64) -> bool {
         let own =
             self.frame.spans.iter().filter(|span| matches!(span.state, State::Down(node) if node.index() == lane));
@@ -228,14 +269,16 @@ impl Draft<'_> {
         let [.., before, tip] = way[..] else { return };
         let marker = match arrow.end {
             End::Lost => Marker::Lost,
+            End::Blocked => Marker::Blocked,
             _ if arrow.is_reply => Marker::Reply,
             _ => Marker::Message,
         };
         let stroke = Stroke { ink: arrow.ink, width: f64::from(self.plan.font.0) / 10.0, dashes: marker.dashes() };
         way.windows(2).for_each(|ends| drawing.line(ends[0], ends[1], stroke));
-        let is_crossed = arrow.end == End::Lost && tip.y != self.frame.rows[arrow.to];
+        let is_crossed = arrow.end == End::Lost && end.is_none() && tip.y != self.frame.rows[arrow.to];
         match arrow.end {
-            End::Arrives(_) if end.is_some_and(|end| end.column >= self.columns.end) => {}
+            _ if end.is_some_and(|end| end.column >= self.columns.end) => {}
+            End::Blocked => marker.draw(&mut drawing, tip),
             End::Lost if is_crossed => marker.draw(&mut drawing, tip),
             End::Lost => {}
             end => markers::head(&mut drawing, before, tip, arrow.ink, end == End::InFlight),
@@ -247,8 +290,9 @@ impl Draft<'_> {
             (arrow.is_idle && arrow.end != End::Lost, Marker::NotNeeded),
             (arrow.ink == Ink::Alarm, Marker::Refusal),
             (is_crossed, Marker::Lost),
+            (arrow.end == End::Blocked, Marker::Blocked),
             (marker == Marker::Reply, Marker::Reply),
-            (way.len() > 2 && !arrow.is_idle, Marker::Late),
+            (way.len() > 2 && !arrow.is_idle && arrow.arrival().is_some(), Marker::Late),
         ];
         self.strip.markers.extend(others.into_iter().filter_map(|(is_used, marker)| is_used.then_some(marker)));
     }
@@ -288,7 +332,13 @@ impl Draft<'_> {
                 self.words(step, at.x, Stroke::solid(Ink::Alarm, 1.6))
             }
             StepKind::Note(NoteKind::Result) => self.words(step, at.x, Stroke::solid(Ink::Text, 1.6)),
-            StepKind::Note(NoteKind::TooFew) => self.words(step, at.x, Stroke::solid(Ink::Alarm, 0.9)),
+            StepKind::Note(NoteKind::TooFew | NoteKind::Stall) => {
+                self.words(step, at.x, Stroke::solid(Ink::Alarm, 0.9))
+            }
+            StepKind::Note(NoteKind::Omitted) => {
+                self.words(step, at.x, markers::OMITTED);
+                self.strip.markers.insert(Marker::Omitted);
+            }
             StepKind::Note(NoteKind::Quorum | NoteKind::Rule | NoteKind::Request) => {
                 self.words(step, at.x, Stroke::solid(Ink::Text, 0.9))
             }
@@ -303,7 +353,7 @@ impl Draft<'_> {
         }
         let height = line_height(font) * step.lines.len() as f64 + 5.0;
         let area = Rect::around(point(left + width / 2.0, self.frame.rows[step.lane]), width, height);
-        self.strip.drawing.add(Form::Box(area, 5.0), Style::hollow(border.ink, border.width));
+        self.strip.drawing.add(Form::Box(area, 5.0), Style::outlined(border));
         for (line, (words, bold)) in step.lines.iter().enumerate() {
             let at = point(area.middle().x, area.y + 2.5 + line_height(font) * (line as f64 + 0.5));
             let ink = if border.ink == Ink::Alarm { Ink::Alarm } else { Ink::Text };

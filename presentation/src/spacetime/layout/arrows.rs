@@ -1,4 +1,4 @@
-//! The arrows of messages. One that does not arrive ends shortly before the line of its receiver.
+//! The arrows of messages. One that does not arrive ends at the cut that stops it, or shortly before the line of its receiver.
 
 use super::{Draft, Frame, Label};
 use crate::beats::faces::Face;
@@ -32,6 +32,11 @@ impl Frame<'_> {
         let gap = (y - from.y).signum() * self.lane * 0.3;
         let is_sent_here = record.sent >= events.start;
         let beginning = |marker| if is_sent_here { arrow(from, point(from.x + SHORT, y - gap), marker) } else { None };
+        if let Some(barrier) = message.barrier.filter(|_| record.status != MessageStatus::Arrived) {
+            let x = self.place(barrier.since.max(record.sent)).acts + SHORT;
+            let tip = point(x, barrier.height(self.rows, from.y, y));
+            return [arrow(from, tip, Marker::Blocked).filter(|_| is_sent_here), None];
+        }
         let x = match record.status {
             MessageStatus::LostAtOnce => return [beginning(Marker::Lost), None],
             MessageStatus::InFlight => return [beginning(Marker::InFlight), None],
@@ -70,7 +75,7 @@ impl Draft<'_> {
             // The head stays clear of a thick line, and of a marker at its tip.
             let at_marker = self.space.taken[..markers].iter().any(|area| area.meets(Rect::around(to, 1.0, 1.0)));
             let short_by = match marker {
-                Marker::Lost | Marker::InFlight => 0.0,
+                Marker::Lost | Marker::Blocked | Marker::InFlight => 0.0,
                 _ if at_marker => 6.5,
                 _ => 2.0,
             };
@@ -79,7 +84,8 @@ impl Draft<'_> {
             let untold = message.weight == Weight::Untold;
             let Some(line) = frame.clipped(from, tip) else { continue };
             let kind = if message.kind.reply { Marker::Reply } else { Marker::Message };
-            let dashes = if marker == Marker::Lost { marker.dashes() } else { kind.dashes() };
+            let is_stopped = matches!(marker, Marker::Lost | Marker::Blocked);
+            let dashes = if is_stopped { marker.dashes() } else { kind.dashes() };
             let thinness = match message.weight {
                 Weight::Strong => 5.5,
                 Weight::Untold => 20.0,
@@ -92,7 +98,7 @@ impl Draft<'_> {
                 self.layout.markers.insert(Marker::Untold);
                 continue;
             }
-            self.layout.markers.extend([marker, if marker == Marker::Lost { marker } else { kind }]);
+            self.layout.markers.extend([marker, if is_stopped { marker } else { kind }]);
             if frame.folds {
                 self.layout.markers.extend(Marker::of_ink(ink));
                 self.layout.markers.extend((faint && message.repeats).then_some(Marker::Repeated));
@@ -112,8 +118,8 @@ impl Draft<'_> {
             }
             match marker {
                 _ if !frame.shows(tip.x) => {}
-                Marker::Lost if faint => marker.draw(&mut ends, tip),
-                Marker::Lost => _ = self.marker(marker, tip),
+                _ if is_stopped && faint => marker.draw(&mut ends, tip),
+                _ if is_stopped => _ = self.marker(marker, tip),
                 _ => {
                     markers::head(&mut ends, from, tip, ink, marker == Marker::InFlight);
                     heads.extend((!faint).then(|| Rect::around(back(short_by + HEAD / 2.0), 7.0, 7.0)));

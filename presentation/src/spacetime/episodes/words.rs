@@ -1,0 +1,109 @@
+//! The names of episodes, and what a diagram says about the parts that it leaves out.
+
+use super::threads::Topic;
+use crate::english::{count, joined};
+use crate::protocols::{self, narration::Succession};
+use crate::spacetime::{payload, words};
+use crate::stage::words as stage;
+use consensus_engine::protocol::{Command, NodeId};
+use consensus_engine::simulation::World;
+
+pub const CATCH_UP: &str = "catching up after a repair";
+pub const VIOLATION: &str = "what led to the violation";
+pub const SCRIPT: &str = "the whole script";
+
+/// The most items that a sentence lists.
+const LISTED: usize = 4;
+
+fn succession(world: &World) -> Succession {
+    protocols::view(world.scenario().protocol).narration.succession
+}
+
+fn named_epoch(world: &World, epoch: u64) -> String {
+    stage::epoch(world.scenario().protocol.epoch_word.unwrap_or("round"), epoch)
+}
+
+/// Names a thread, as in "term 2" or "A3".
+pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
+    match topic {
+        Topic::Command(command) if epoch == 0 => payload::commands(world, &[command]),
+        Topic::Command(command) => format!("{} in {}", payload::commands(world, &[command]), named_epoch(world, epoch)),
+        Topic::Election(_) if succession(world) == Succession::Elections => "a round of votes".to_owned(),
+        Topic::Epoch(epoch) => named_epoch(world, epoch),
+        _ => named_epoch(world, epoch),
+    }
+}
+
+pub fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
+    match victory {
+        Some((node, epoch)) => format!("{node} {}", words::elected(world.scenario().protocol, epoch)),
+        None if succession(world) == Succession::Views => "a view change without a new primary".to_owned(),
+        None => "an election without a new leader".to_owned(),
+    }
+}
+
+pub fn broadcast(world: &World, command: Command) -> String {
+    format!("the broadcast of {}", payload::commands(world, &[command]))
+}
+
+pub fn command(world: &World, command: Command, is_committed: bool) -> String {
+    let state = if is_committed { "is committed" } else { "is not committed so far" };
+    format!("{} {state}", payload::commands(world, &[command]))
+}
+
+pub fn epoch(world: &World, epoch: u64, commands: &[Command]) -> String {
+    format!("{}, with {}", named_epoch(world, epoch), payload::commands(world, commands))
+}
+
+pub fn decision(world: &World, decided: &[Command]) -> String {
+    match decided {
+        [] => "no decision so far".to_owned(),
+        [first, ..] => format!("the decision for {}", payload::commands(world, &[*first])),
+    }
+}
+
+/// Lists the first few items, and counts the others.
+pub fn few(items: &[String]) -> String {
+    match items.len().saturating_sub(LISTED) {
+        0 | 1 => joined(items),
+        more => format!("{} and {more} more", items[..LISTED].join(", ")),
+    }
+}
+
+/// Returns the words in the box that stands for messages that are left out.
+pub fn omitted(name: &str, more: usize) -> String {
+    if more == 0 { format!("{name} …") } else { format!("{name}, +{more} …") }
+}
+
+/// Says which attempts are left out. `fail`: whether they are attempts of an election that have no winner.
+pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], fail: bool) -> String {
+    let is_owned = fail && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
+    let name = |(name, node): &(&str, NodeId)| if is_owned { format!("{node} in {name}") } else { (*name).to_owned() };
+    let mut names = Vec::from_iter(attempts.iter().map(name));
+    names.dedup();
+    let (one, many) = succession(world).attempt();
+    match (fail, attempts.len()) {
+        (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), few(&names)),
+        _ => format!("Not drawn: the messages of {}.", few(&names)),
+    }
+}
+
+pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
+    format!("Not drawn: {} of {}.", count(messages, "message", "messages"), joined(kinds))
+}
+
+pub fn repetitions_left_out(messages: usize) -> String {
+    format!("Not drawn: {} from here on.", count(messages, "repeated message", "repeated messages"))
+}
+
+pub fn results_left_out(results: &[String]) -> String {
+    format!("Not drawn, from here on: {}.", few(results))
+}
+
+pub fn stall(why: &str) -> String {
+    format!("The run stalls. {why}")
+}
+
+pub fn later(events: &[String]) -> String {
+    format!("Later, {}.", few(events))
+}

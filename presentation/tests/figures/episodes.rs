@@ -1,0 +1,98 @@
+//! The default diagram of a visitor's run shows the episode that a teacher would show.
+
+use super::print::{draw, options};
+use super::{spacetime, texts, words};
+use consensus_engine::scenario::Scenario;
+use consensus_engine::session::Session;
+use consensus_presentation::figure::{Figure, Moment, Options, Request};
+use consensus_presentation::internal::episodes;
+use serde_json::{Value, json};
+
+/// Returns a run with three clients and one fault, at the time `until_ms`.
+fn run(protocol: &str, nodes: u8, settings: Value, fault: Value, until_ms: u64) -> Session {
+    let file = json!({
+        "version": 1, "protocol": protocol, "nodes": nodes, "seed": 113, "settings": settings, "script": [fault],
+        "network": { "model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order" },
+        "clients": { "count": 3, "operations": 1000, "state_machine": "log", "think_ms": 500, "timeout_ms": 300, "asks_all": true },
+        "stop": { "at_ms": 60_000 }
+    });
+    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    session.advance(until_ms * 1000);
+    session
+}
+
+fn crash(protocol: &str, nodes: u8, node: u8, at_ms: f64, until_ms: u64) -> Session {
+    run(protocol, nodes, json!({}), json!({ "at_ms": at_ms, "do": "crash", "node": node }), until_ms)
+}
+
+/// Asserts that the default diagram has at most two strips, and says all that is `expected` and nothing that is `wrong`.
+fn assert_shows(session: &Session, expected: &[&str], wrong: &[&str]) {
+    let svg = draw(session, &spacetime(), &Options::default()).0;
+    let said = words(&svg);
+    assert!(texts(&svg, "text").iter().filter(|label| *label == "n0").count() <= 2, "{said}");
+    expected.iter().for_each(|part| assert!(said.contains(part), "{part}: {said}"));
+    wrong.iter().for_each(|part| assert!(!said.contains(part), "{part}: {said}"));
+}
+
+#[test]
+fn an_election_has_its_partition_and_its_split_vote() {
+    let partition = json!({ "at_ms": 1168.177, "do": "partition", "groups": [[0], [1, 2, 3, 4, 5, 6]] });
+    let session = run("raft", 7, json!({ "pre_vote": false, "check_quorum": false }), partition, 1688);
+    assert_shows(&session, &["n5 becomes leader of term 3", "term 2", "partition", "stopped by a cut"], &["in flight"]);
+}
+
+#[test]
+fn a_crashed_leader_gives_one_election_or_view_change() {
+    assert_shows(&crash("multi-paxos", 7, 3, 1347.124, 1626), &["ballot 12", "ballot 13", "ballot 14", "crash"], &[]);
+    assert_shows(&crash("pbft", 4, 0, 1392.978, 3185), &["n1 becomes primary of view 1", "NEW-VIEW"], &["COMMIT"]);
+}
+
+#[test]
+fn a_stall_is_shown() {
+    assert_shows(&crash("lamport", 3, 2, 672.474, 906), &["Ack", "stalled", "The run stalls."], &["Acknowledgements"]);
+}
+
+#[test]
+fn a_sender_broadcasts_before_it_delivers() {
+    let slow = json!({ "at_ms": 341.968, "do": "slow", "node": 2, "by_ms": 200 });
+    assert_shows(&run("causal", 3, json!({}), slow, 1626), &["The broadcast of", "broadcasts ", "n2 slow"], &[]);
+}
+
+#[test]
+fn a_script_has_all_its_messages() {
+    let ballot = |(node, other, value): (u8, u8, &str)| {
+        [
+            json!({ "do": "propose", "node": node, "value": value, "retry": false }),
+            json!({ "do": "deliver", "match": { "kind": "Prepare", "from": node, "to": other } }),
+            json!({ "do": "deliver", "match": { "kind": "Promise", "from": other, "to": node } }),
+            json!({ "do": "drop", "count": "all" }),
+        ]
+    };
+    let file = json!({
+        "version": 1, "protocol": "paxos", "nodes": 3, "network": { "model": "asynchronous", "scheduler": "manual" },
+        "script": [(0, 2, "ash"), (1, 2, "yew"), (2, 1, "fir")].map(ballot).concat(), "stop": { "at_ms": 500 }
+    });
+    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    session.run();
+    let svg = draw(&session, &spacetime(), &Options::default()).0;
+    assert_eq!(texts(&svg, "text").iter().filter(|label| *label == "Accept").count(), 3, "{}", words(&svg));
+    assert!(!svg.contains("not drawn"), "{}", words(&svg));
+}
+
+#[test]
+fn each_episode_can_be_chosen_on_each_axis() {
+    let session = crash("vr", 3, 0, 600.0, 1400);
+    let names = episodes(&Figure::of(&session, 0, &spacetime()).unwrap());
+    assert!(names.len() > 3, "{names:?}");
+    let choose = |number: usize| options(|options| options.episode = Some(number));
+    for (name, number) in names.iter().zip(1..) {
+        for steps in [None, Some(true), Some(false)] {
+            let (svg, advice) = draw(&session, &Request { steps, ..Request::default() }, &choose(number));
+            assert!(texts(&svg, "title")[0].eq_ignore_ascii_case(name), "{name}");
+            assert!(advice.concat().contains(&format!("This is episode {number} of {}.", names.len())), "{advice:?}");
+        }
+    }
+    let refusal = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
+    assert!([0, names.len() + 1].iter().all(|number| refusal(&spacetime(), *number).contains("numbers 1 to")));
+    assert!(refusal(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));
+}
