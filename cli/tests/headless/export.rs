@@ -61,7 +61,10 @@ fn a_diagram_has_a_width_and_a_choice_of_messages() {
 fn the_advice_lists_the_episodes_that_can_be_chosen() {
     let export = |options: &[&str]| outcome(&[&["export", "raft-split-brain", "--to-ms", "3600"], options].concat());
     let (_, svg, advice) = export(&["--figure", "spacetime"]);
-    assert!(svg.contains("becomes leader of term 2 (from") && advice.contains(" 1 (n4 becomes leader of term 1)"), "{advice}");
+    assert!(
+        svg.contains("becomes leader of term 2 (from") && advice.contains(" 1 (n4 becomes leader of term 1)"),
+        "{advice}"
+    );
     assert!(export(&["--episode", "1"]).1.contains("<title>n4 becomes leader of term 1 (from"));
     assert!(export(&["--episode", "999"]).2.contains("have the numbers 1 to "));
     assert!(export(&["--episode", "1", "--from-ms", "0"]).2.contains("--from-ms"));

@@ -3,7 +3,7 @@
 
 use super::closing::next_turn;
 use super::excerpt::{Excerpt, Filter, Remark, at_start, not_drawn};
-use super::spacetime::rounds;
+use super::spacetime::rounds::{self, Density};
 use super::words;
 use crate::beats::{self, Beat, BeatClaim};
 use crate::protocols::narration::Part;
@@ -11,10 +11,10 @@ use crate::spacetime::columns::{Exchange, NoteKind, Source};
 use crate::spacetime::content::{Content, Mark, MarkKind, Message};
 use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as told};
 use crate::spacetime::milestones::Milestones;
-use crate::spacetime::transcript::{NodeActionKind, Transcript};
+use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
 use crate::state::run;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use indexmap::{IndexMap, IndexSet};
@@ -28,9 +28,14 @@ const AFTER: u32 = 600;
 const WARM_UP: u32 = 300;
 /// The longest time from a fault to a chosen end at which the diagram is still about that fault, µs.
 const RECENT_US: u64 = 1_500_000;
-/// The most attempts that are drawn, and the most that are left out and get a mark each.
+/// The most attempts that are drawn, the same for an election without a winner, and the most that are left out and get a mark
+/// each.
 const ATTEMPTS: usize = 6;
+const FUTILE_ATTEMPTS: usize = 2;
 const MARKED: usize = 3;
+/// The density from which an episode loses attempts, and the one from which its main attempt loses phases.
+const CLEAR: Density = Density { messages: 90, detours: 10 };
+const DENSE: Density = Density { messages: 150, detours: 30 };
 /// The most sentences that explain a drawn step.
 const EXPLAINED: usize = 2;
 
@@ -128,10 +133,11 @@ impl Episodes {
         (excerpt, exchange)
     }
 
-    /// Returns what happens during an episode, without the requests and replies of other commands.
+    /// Returns what happens during an episode, without the requests, replies and deliveries of other commands.
     fn source(&self, episode: &Episode) -> Source<'_> {
         let start = episode.events.start.saturating_sub(WARM_UP).max(self.events.start);
-        let mut source = Source::of(self.world(), &self.transcript, &self.milestones, start..self.events.end);
+        let end = episode.horizon.unwrap_or(self.events.end);
+        let mut source = Source::of(self.world(), &self.transcript, &self.milestones, start..end);
         let last = episode.messages().chain(episode.announcement.iter().copied()).max();
         source.messages.retain(|own| Some(own.id) <= last || own.record.sent < episode.events.end + AFTER);
         let is_log = run::is_log(source.world);
@@ -141,6 +147,14 @@ impl Episodes {
             }
             _ => action.event < episode.events.end + AFTER,
         });
+        if run::problem(source.world) == Problem::Broadcast {
+            let is_foreign = |action: &&NodeAction| match &action.kind {
+                NodeActionKind::Delivery { commands, .. } => !commands.iter().any(|own| episode.commands.contains(own)),
+                _ => false,
+            };
+            let foreign: BTreeSet<u32> = source.actions.iter().filter(is_foreign).map(|action| action.event).collect();
+            source.actions.retain(|action| !foreign.contains(&action.event));
+        }
         source
     }
 
@@ -152,24 +166,26 @@ impl Episodes {
         if episode.topic == Topic::Script {
             return selection;
         }
-        let strips =
-            |own: &Selection| rounds::strips_on_slide(source.world, self.exchange(source, episode, own, |_| true));
         let has_fault = |own: &Attempt| {
             source.marks.iter().any(|mark| mark.kind.is_fault() && (own.first..own.last).contains(&mark.event))
         };
         let mut others: Vec<usize> = (0..episode.attempts.len()).filter(|index| *index != episode.main).collect();
         others.sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
         let main = &episode.attempts[episode.main].messages;
+        let most = if episode.is_election() && episode.result.is_none() { FUTILE_ATTEMPTS } else { ATTEMPTS };
         let mut announcement = Some(&episode.announcement).filter(|ids| !ids.is_empty());
         loop {
-            let fitting = if others.len() < ATTEMPTS { strips(&selection) } else { None };
+            let strips = |own: &Selection| {
+                let exchange = (others.len() < most).then(|| self.exchange(source, episode, own, |_| true))?;
+                rounds::strips_on_slide(source.world, exchange, if others.is_empty() { DENSE } else { CLEAR })
+            };
+            let fitting = strips(&selection);
             // The first entry of a new leader is not worth another strip, and its rivals matter more.
             let is_entry = |id: &u32| source.message(*id).is_some_and(|own| own.part == Part::Command);
             if let Some(ids) = announcement.filter(|ids| is_entry(&ids[0])) {
                 let mut without = selection.clone();
                 without.drawn.retain(|id| !ids.contains(id) || main.contains(id));
-                let fewer = if others.len() < ATTEMPTS { strips(&without) } else { None };
-                if fewer.is_some_and(|fewer| fitting.is_none_or(|strips| fewer < strips)) {
+                if strips(&without).is_some_and(|fewer| fitting.is_none_or(|strips| fewer < strips)) {
                     return without;
                 }
             }
@@ -244,12 +260,28 @@ impl Episodes {
         results.sort_by_key(|mark| mark.event);
         for kind in [MarkKind::Elected, MarkKind::Delivery] {
             let own: Vec<&Mark> = results.iter().filter(|mark| mark.kind == kind).collect();
-            let sentence = told::results_left_out(&Vec::from_iter(own.iter().map(|mark| mark.sentence())));
+            let sentence = match run::problem(source.world) {
+                Problem::Broadcast => told::deliveries_left_out(source.world, &self.delivered(drawn, &own)),
+                _ => told::results_left_out(&Vec::from_iter(own.iter().map(|mark| mark.sentence()))),
+            };
             remarks.extend(own.first().map(|first| Remark { event: first.event, node: first.node, sentence }));
         }
         let (event, node) = (drawn.events.end - 1, episode.attempts[episode.main].node);
         remarks.extend(self.stall_of(episode).map(|why| Remark { event, node, sentence: told::stall(why) }));
         remarks
+    }
+
+    /// Returns the commands that are delivered at some marks during an exchange.
+    fn delivered(&self, exchange: &Exchange, marks: &[&Mark]) -> Vec<Command> {
+        let mut delivered = IndexSet::new();
+        for NodeAction { event, kind, .. } in self.transcript.actions(exchange.events.clone()) {
+            if let NodeActionKind::Delivery { commands, .. } = kind
+                && marks.iter().any(|mark| mark.event == event)
+            {
+                delivered.extend(commands);
+            }
+        }
+        Vec::from_iter(delivered)
     }
 
     /// Tells the faults and new leaders from the event `first` up to the `present`.

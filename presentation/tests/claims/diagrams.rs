@@ -131,7 +131,8 @@ impl Diagram<'_> {
     /// Each arrow stands for a message of its own, with its sender, receiver and fate, and a kind that its column names.
     fn arrows(&self) -> Checked {
         let mut left: Vec<&MessageRecord> = self.messages().collect();
-        let mut arrows: Vec<_> = self.strips.iter().flat_map(|own| own.arrows.iter().map(move |it| (own, it))).collect();
+        let mut arrows: Vec<_> =
+            self.strips.iter().flat_map(|own| own.arrows.iter().map(move |it| (own, it))).collect();
         // An arrow in flight can stand for any fate, so it chooses last.
         arrows.sort_by_key(|(strip, (way, tip))| (*tip != Tip::Head, strip.heading(way[0].0).concat().contains(" / ")));
         for (strip, (way, tip)) in arrows {
@@ -164,7 +165,9 @@ impl Diagram<'_> {
         for strip in &self.strips {
             let top = strip.rows.iter().map(|(_, y)| *y).fold(f64::MAX, f64::min) - 30.0;
             let arrows = strip.arrows.iter().filter(|(way, _)| way.iter().all(|(_, y)| *y > top));
-            for (way, [(left, y), (right, _)]) in arrows.flat_map(|(way, _)| strip.partitions.iter().map(move |line| (way, line))) {
+            for (way, [(left, y), (right, _)]) in
+                arrows.flat_map(|(way, _)| strip.partitions.iter().map(move |line| (way, line)))
+            {
                 for ends in way.windows(2).filter(|ends| (ends[0].1 - y) * (ends[1].1 - y) < -1.0) {
                     let x = ends[0].0 + (ends[1].0 - ends[0].0) * (y - ends[0].1) / (ends[1].1 - ends[0].1);
                     ensure!(!(*left..*right).contains(&x), "an arrow crosses the partition: {way:?}");
@@ -172,7 +175,9 @@ impl Diagram<'_> {
             }
         }
         let is_parted = self.strips[0].rows.iter().any(|(node, _)| before.network().is_parted(NodeId(0), *node));
-        ensure!(!is_parted || !self.strips[0].partitions.is_empty(), "the partition has no line");
+        let changes =
+            self.strips.iter().flat_map(|strip| &strip.texts).any(|text| text.bold && text.words.contains("partition"));
+        ensure!(!is_parted || changes || !self.strips[0].partitions.is_empty(), "the partition has no line");
         Ok(())
     }
 
@@ -184,7 +189,8 @@ impl Diagram<'_> {
             for text in strip.texts.iter().filter(|text| text.bold && text.at.0 > 0.0) {
                 let Some(node) = strip.node_at(text.at.1 - 4.0, 10.0) else { continue };
                 if text.words == self.world.scenario().protocol.leader_word() {
-                    let mut own = trace.milestones.iter().filter(|it| it.node == node && self.events.contains(&it.event));
+                    let mut own =
+                        trace.milestones.iter().filter(|it| it.node == node && self.events.contains(&it.event));
                     ensure!(own.any(|it| matches!(it.kind, MilestoneKind::Elected { .. })), "{node} is not elected");
                 }
                 let Some(command) = text.words.strip_prefix("delivers ").filter(|names| !names.contains(' ')) else {
@@ -207,7 +213,8 @@ impl Diagram<'_> {
     fn notes(&self) -> Checked {
         let headings = self.strips.iter().flat_map(|strip| strip.edges.iter().map(move |edge| strip.heading(*edge)));
         let words: Vec<&str> = headings.flatten().flat_map(|line| line.split(" / ")).collect();
-        for (denial, names) in [("Acknowledgements", &["Ack"][..]), ("Heartbeats", &["heartbeat", "Heartbeat", "PING"])] {
+        for (denial, names) in [("Acknowledgements", &["Ack"][..]), ("Heartbeats", &["heartbeat", "Heartbeat", "PING"])]
+        {
             let is_drawn = names.iter().any(|name| words.contains(name));
             ensure!(!is_drawn || !self.said.contains(denial), "{denial} are drawn");
         }
@@ -295,14 +302,19 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
             let svgs = [usual.svg()].into_iter().chain((looks == 15).then(|| figure(&other).svg()));
             for (index, svg) in svgs.enumerate() {
                 if let Some(folder) = std::env::var_os("KEEP_DIAGRAMS") {
-                    std::fs::write(std::path::Path::new(&folder).join(format!("{seed}-{looks}-{index}.svg")), &svg).unwrap();
+                    std::fs::write(std::path::Path::new(&folder).join(format!("{seed}-{looks}-{index}.svg")), &svg)
+                        .unwrap();
                 }
                 let outcome = check(&svg, moment);
                 (figures, tall) = (figures + 1, tall + u32::from(outcome.as_ref().is_ok_and(|strips| *strips > 2)));
                 for (count, sign) in signs.iter_mut().zip(["stopped by a cut", "messages left out", ">stalled<"]) {
                     *count += u32::from(svg.contains(sign));
                 }
-                findings.note("a diagram".to_owned(), outcome.map(drop).map_err(|why| format!("{looks}-{index}: {why}")), moment);
+                findings.note(
+                    "a diagram".to_owned(),
+                    outcome.map(drop).map_err(|why| format!("{looks}-{index}: {why}")),
+                    moment,
+                );
             }
         });
     }

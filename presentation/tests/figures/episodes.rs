@@ -68,9 +68,10 @@ fn a_script_has_all_its_messages() {
             json!({ "do": "drop", "count": "all" }),
         ]
     };
+    let script = [(0, 2, "ash"), (1, 2, "yew"), (2, 1, "fir")].map(ballot).concat();
     let file = json!({
         "version": 1, "protocol": "paxos", "nodes": 3, "network": { "model": "asynchronous", "scheduler": "manual" },
-        "script": [(0, 2, "ash"), (1, 2, "yew"), (2, 1, "fir")].map(ballot).concat(), "stop": { "at_ms": 500 }
+        "script": script, "stop": { "at_ms": 500 }
     });
     let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
     session.run();

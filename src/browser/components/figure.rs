@@ -286,7 +286,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         html! { <button type="button" class="button second" {disabled} {onclick}>{ format.label() }</button> }
     };
     let select = |label: &'static str, names: &[&str], chosen: usize, onchange: Callback<Event>| {
-        let option = |(place, name): (usize, &&str)| html! { <option selected={place == chosen}>{ name.to_string() }</option> };
+        let option =
+            |(place, name): (usize, &&str)| html! { <option selected={place == chosen}>{ name.to_string() }</option> };
         html! {
             <label>
                 <span class="soft">{ label }</span>
@@ -315,7 +316,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
     let on_kind = change(|next, event| next.product = Product::MENU[dom::chosen(event)].0);
     let on_slide = change(|next, _| next.slide ^= true);
-    let on_unit = change(|next, event| (next.events, next.ends, next.episode) = (dom::chosen(event) == 1, Default::default(), 0));
+    let on_unit =
+        change(|next, event| (next.events, next.ends, next.episode) = (dom::chosen(event) == 1, Default::default(), 0));
     let on_episode = change(|next, event| next.episode = dom::chosen(event));
     let on_axis = change(|next, event| next.axis = dom::chosen(event));
     let on_width = change(|next, event| next.width = dom::value(event));

@@ -35,8 +35,17 @@ const LATE: usize = 14;
 /// Its greatest height, mm. The title and the notes need the rest of the page.
 const HEIGHT_MM: f64 = 215.0;
 
-/// The most strips on a slide, the most messages in them, and the most of those that miss their rounds.
-const SLIDE: (usize, usize, usize) = (2, 130, 8);
+/// The most strips on a slide.
+const SLIDE: usize = 2;
+/// The number of nodes from which the lines of several strips are closer together, and their distance then.
+const CLOSE: (usize, f64) = (6, 35.0);
+
+/// The most that a diagram may hold: messages, and columns that they pass after missing their rounds.
+#[derive(Clone, Copy)]
+pub struct Density {
+    pub messages: usize,
+    pub detours: usize,
+}
 
 /// A diagram with its advice.
 pub struct Drawn {
@@ -68,10 +77,10 @@ pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_m
 }
 
 /// Returns the number of strips that an exchange takes at the default width; `None` unless it is clear on a slide.
-pub fn strips_on_slide(world: &World, exchange: Exchange) -> Option<usize> {
-    let plan = (exchange.messages.len() <= SLIDE.1).then(|| Plan::of(exchange, SMALL, lane(world) > 40.0))?;
+pub fn strips_on_slide(world: &World, exchange: Exchange, most: Density) -> Option<usize> {
+    let plan = (exchange.messages.len() <= most.messages).then(|| Plan::of(exchange, SMALL, lane(world) > 40.0))?;
     let strips = wrapped(&plan, f64::from(sheet::width_of(WIDTH_MM.2)) - NAMES)?.len();
-    (strips <= SLIDE.0 && plan.late() <= SLIDE.2).then_some(strips)
+    (strips <= SLIDE && plan.detours() <= most.detours).then_some(strips)
 }
 
 fn write(
@@ -161,11 +170,12 @@ struct Page<'a> {
 impl Page<'_> {
     fn strip(&mut self, sheet: &mut Sheet, columns: Range<usize>) -> Strip {
         let (lane, nodes) = (lane(self.world), usize::from(self.world.scenario().nodes));
+        let lane = if nodes >= CLOSE.0 && columns.len() < self.plan.columns() { lane.min(CLOSE.1) } else { lane };
         let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines() as f64 + OUTSIDE;
         let clients = self.plan.exchange.has_clients().then_some(top - 6.0);
         let first = clients.map_or(top, |y| y + 38.0);
-        // The sides of the first partition lie together.
-        let division = self.plan.exchange.divisions.iter().find(|division| division.sides.len() > 1);
+        // The sides of the last partition lie together.
+        let division = self.plan.exchange.divisions.iter().rfind(|division| division.sides.len() > 1);
         let mut order = Vec::from_iter(NodeId::all(nodes));
         order.sort_by_key(|node| division.map(|own| own.sides.iter().position(|side| side.contains(*node))));
         let row = |node: NodeId| first + lane * order.iter().position(|own| *own == node).unwrap_or(0) as f64;
@@ -191,12 +201,13 @@ impl Page<'_> {
 
     /// Writes the time at which each column begins, where there is space.
     fn times(&self, strip: &mut Strip, y: f64, columns: &Range<usize>) {
-        let (mut free, right) = (0.0, strip.edges[strip.edges.len() - 1]);
-        for (column, left) in columns.clone().zip(strip.edges.clone()) {
+        let mut free = 0.0;
+        for (column, edges) in columns.clone().zip(strip.edges.windows(2)) {
             let Some(event) = self.plan.first_event(column) else { continue };
             let time = words::time(self.world.trace().events[event as usize].at);
+            let left = edges[0].min(edges[1] - f64::from(SMALL.width(&time)) - 4.0);
             let text = Text::new(&time, point(left, y), Align::Left, SMALL);
-            if left >= free && text.area.right() <= right {
+            if left >= free {
                 free = text.area.right() + 4.0;
                 strip.drawing.write(text, Ink::Soft);
             }

@@ -112,7 +112,12 @@ impl Exchange {
     /// Returns what happens in `events` with the `wanted` messages and no others.
     pub fn exactly(source: &Source<'_>, events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
         let indices = (0..source.messages.len()).filter(|index| wanted(&source.messages[*index]));
-        Exchange::with(source, &Grouping::of(source), indices, events)
+        let mut exchange = Exchange::with(source, &Grouping::of(source), indices, events);
+        // If all messages go to crashed nodes, they are all that there is to see.
+        if exchange.arrows.iter().all(|arrow| arrow.is_idle || arrow.id.is_none()) {
+            exchange.stress(|_| true);
+        }
+        exchange
     }
 
     fn with(

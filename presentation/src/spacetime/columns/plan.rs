@@ -98,6 +98,18 @@ impl Plan {
         self.steps.iter().filter(is_late).count()
     }
 
+    /// Returns the number of columns that such messages pass, unless they wait at a barrier.
+    pub fn detours(&self) -> usize {
+        let detour = |step: &Step| match step.kind {
+            StepKind::Receive(index) => {
+                let arrow = &self.exchange.arrows[index];
+                (!arrow.is_idle && arrow.barrier.is_none()).then(|| step.column - self.steps[self.starts[index]].column)
+            }
+            _ => None,
+        };
+        self.steps.iter().filter_map(detour).sum()
+    }
+
     /// Returns the event with which a column begins.
     pub fn first_event(&self, column: usize) -> Option<u32> {
         self.steps.iter().find(|step| step.column == column).map(|step| step.event)
@@ -141,9 +153,13 @@ impl Plan {
                     reached.fill(columns.len() - 1);
                     columns.len() - 1
                 }
-                StepKind::Note(NoteKind::Stall) => {
+                StepKind::Note(NoteKind::Stall | NoteKind::Omitted) => {
                     let follows_same = steps[..index].last().is_some_and(|last| last.kind == step.kind);
-                    columns.extend((!follows_same).then(Column::default));
+                    // A column of its own would bend the arrows that are under way.
+                    let passes =
+                        |own: &Arrow| !own.is_idle && own.sent < step.event && own.arrival() > Some(step.event);
+                    let is_apart = columns.is_empty() || !follows_same && !exchange.arrows.iter().any(passes);
+                    columns.extend(is_apart.then(Column::default));
                     columns.len() - 1
                 }
                 StepKind::Note(kind) if *kind <= NoteKind::Violation => own,
@@ -259,6 +275,9 @@ impl Plan {
                 (StepKind::Note(NoteKind::Network | NoteKind::Folded), _) => (INSET, MARKER),
                 (StepKind::Note(NoteKind::Crash | NoteKind::Restart), _) => (free.max(reached[column]), MARKER),
                 (StepKind::Note(_), Some((StepKind::Receive(_), end))) => (end, self.box_width(step)),
+                (StepKind::Note(NoteKind::Omitted), Some((StepKind::Send(_), end))) => {
+                    (end + FLIGHT, self.box_width(step))
+                }
                 (StepKind::Note(_), _) => (free, self.box_width(step)),
             };
             if matches!(step.kind, StepKind::Note(NoteKind::Network | NoteKind::Folded)) {

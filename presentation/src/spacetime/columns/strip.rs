@@ -140,7 +140,10 @@ impl Draft<'_> {
         let begins = |step: &&Step| step.last_event >= span.from;
         let from = if span.from < events.start { left } else { x(own().find(begins)?) };
         let to = match span.to.filter(|to| *to < events.end) {
-            Some(to) => x(own().rfind(|step| step.event <= to)?),
+            // The diagram may have no step of a node that ceases to lead.
+            Some(to) => {
+                x(own().rfind(|step| step.event <= to).or(self.plan.steps.iter().rfind(|step| step.event <= to))?)
+            }
             None => right,
         };
         Some((from.max(left), to.min(right))).filter(|(from, to)| from < to)

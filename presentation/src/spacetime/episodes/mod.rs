@@ -63,10 +63,12 @@ pub(crate) struct Episode {
     pub announcement: Vec<u32>,
     /// The event of its result: a victory, a commit, a decision, or the last delivery of a broadcast.
     pub result: Option<u32>,
-    /// The commands whose requests and replies belong to it.
+    /// The commands whose requests, replies and deliveries belong to it.
     pub commands: Vec<Command>,
     /// Its events, with the faults that lead into it.
     pub events: Range<u32>,
+    /// The first fault or repair after its result. What becomes of its messages from there on is no part of it.
+    pub horizon: Option<u32>,
 }
 
 impl Episode {
@@ -90,7 +92,7 @@ impl Episode {
         let main = attempts.iter().position(|attempt| attempt.messages == main).unwrap_or(0);
         let last = attempts.iter().map(|attempt| attempt.last).chain(result).max().unwrap_or(0);
         let (events, (announcement, commands)) = (attempts[0].first..last + 1, Default::default());
-        Episode { topic, name, attempts, main, announcement, result, commands, events }
+        Episode { topic, name, attempts, main, announcement, result, commands, events, horizon: None }
     }
 }
 
@@ -114,7 +116,13 @@ pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> 
     let single = |own: &Attempt| Episode::new(Topic::Attempt, own.name.clone(), vec![own.clone()], 0, None);
     let attempts = attempts.flat_map(|own| &own.attempts).filter(|own| events.contains(&own.first));
     let attempts: Vec<Episode> = attempts.map(single).collect();
-    episodes.into_iter().chain(attempts).chain(whole.into_iter().flatten()).collect()
+    episodes.extend(attempts.into_iter().chain(whole.into_iter().flatten()));
+    let faults = Vec::from_iter(source.marks.iter().filter(|mark| mark.kind.is_fault()).map(|mark| mark.event));
+    for episode in &mut episodes {
+        episode.horizon = episode.result.and_then(|result| faults.iter().copied().find(|fault| *fault > result));
+        episode.events.end = episode.events.end.min(episode.horizon.unwrap_or(u32::MAX));
+    }
+    episodes
 }
 
 struct Finder<'a> {
@@ -168,7 +176,7 @@ impl Finder<'_> {
                 let own = commands.iter().flat_map(events).filter(|event| next.is_none() || Some(*event) < end);
                 (!commands.is_empty()).then(|| Vec::from_iter(own.min()))?
             }
-            Topic::Decision => Vec::from_iter(deliveries.keys().flat_map(events).min()),
+            Topic::Decision => deliveries.keys().flat_map(events).collect(),
             _ => Vec::new(),
         })
     }
@@ -188,17 +196,27 @@ impl Finder<'_> {
         let has_trigger = |key: &Key| triggers.clone().any(|index| self.threads.of_message[index].contains(key));
         let begun = results.first().and_then(|result| attempts.iter().rposition(|own| own.first <= *result));
         let main = keys.iter().position(has_trigger).or(begun).unwrap_or(0);
+        let mut commands = Vec::new();
         // A result can also come with a repetition, a heartbeat or another command.
         for index in triggers {
             let message = &self.source.messages[index];
+            let is_known = attempts.iter().any(|attempt| attempt.messages.contains(&message.id));
             match self.threads.of_message[index].first() {
-                _ if attempts.iter().any(|attempt| attempt.messages.contains(&message.id)) => {}
-                Some(other) if is_broadcast && other.topic != topic => attempts.push(self.thread(other)),
+                // The delivery has waited for that broadcast.
+                Some(key @ Key { topic: Topic::Command(other), .. }) if is_broadcast && !message.kind.reply => {
+                    if key.topic != topic && !commands.contains(other) {
+                        commands.push(*other);
+                        attempts.push(self.thread(key));
+                    }
+                }
+                _ if is_known => continue,
+                _ if is_broadcast => {}
                 _ => {
-                    let ids = self.source.request(message).map(|request| self.source.messages[request].id);
-                    attempts[main].messages.extend(ids.into_iter().chain([message.id]));
+                    let request = self.source.request(message);
+                    attempts[main].messages.extend(request.map(|request| self.source.messages[request].id));
                 }
             }
+            attempts[main].messages.insert(message.id);
         }
         let mut episode = Episode::new(topic, String::new(), attempts, main, results.iter().copied().max());
         episode.name = match topic {
@@ -213,6 +231,7 @@ impl Finder<'_> {
                 let deliveries = self.threads.deliveries.get(&command).into_iter().flatten();
                 let delivered: NodeSet = deliveries.map(|(_, node)| *node).collect();
                 episode.result = episode.result.filter(|_| self.present.up().difference(delivered).is_empty());
+                episode.commands = commands.into_iter().chain([command]).collect();
                 words::broadcast(world, command)
             }
             Topic::Command(command) => {
@@ -221,12 +240,28 @@ impl Finder<'_> {
             }
             Topic::Epoch(epoch) => {
                 episode.commands = self.commands(keys);
+                episode.events.end =
+                    episode.events.end.max(episode.result.map_or(0, |first| self.end_of_commit(first)));
                 words::epoch(world, epoch, &episode.commands)
             }
-            Topic::Decision => words::decision(world, &Vec::from_iter(self.threads.deliveries.keys().copied())),
+            Topic::Decision => {
+                episode.result = results.iter().copied().min();
+                words::decision(world, &Vec::from_iter(self.threads.deliveries.keys().copied()))
+            }
             _ => words::CATCH_UP.to_owned(),
         };
         Some(episode)
+    }
+
+    /// Returns the event after the deliveries that repeat the one in the event `first`.
+    fn end_of_commit(&self, first: u32) -> u32 {
+        let later = self.source.actions.iter().filter(|action| action.event > first);
+        let deliveries = later.filter_map(|action| match action.kind {
+            NodeActionKind::Delivery { is_news, .. } => Some((action.event, is_news)),
+            _ => None,
+        });
+        let repeated = deliveries.take(self.present.up().len().saturating_sub(1)).take_while(|(_, is_news)| !is_news);
+        repeated.last().map_or(first, |(event, _)| event) + 1
     }
 
     /// Returns the first of the last few faults in `events`, if they come shortly before its end.

@@ -148,7 +148,7 @@ impl<'a> Threads<'a> {
         let commands = contents.commands.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
         let is_call = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
         match run::problem(world) {
-            Problem::Consensus if contents.epoch == 0 && !inherited.is_empty() => inherited,
+            Problem::Consensus if contents.epoch == 0 && message.kind.reply && !inherited.is_empty() => inherited,
             Problem::Consensus => vec![key(Topic::Decision, contents.epoch)],
             Problem::Broadcast if contents.commands.is_empty() => inherited,
             Problem::Broadcast => commands.map(|command| key(Topic::Command(command), 0)).collect(),
@@ -161,7 +161,7 @@ impl<'a> Threads<'a> {
                 let is_answer = !inherited.iter().any(|own| matches!(own.topic, Topic::Election(_)));
                 Vec::from_iter(repair.filter(|_| is_answer).map(|event| key(Topic::CatchUp(event), 0)))
             }
-            _ if is_call && (message.part == Part::Report || message.purpose != Purpose::Confirm) => {
+            _ if is_call && message.purpose != Purpose::Confirm => {
                 Vec::from_iter(self.election(message, inherited.first()))
             }
             _ if message.kind.reply || message.purpose == Purpose::Confirm && contents.commands.is_empty() => inherited,

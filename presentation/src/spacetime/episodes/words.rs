@@ -7,6 +7,7 @@ use crate::spacetime::{payload, words};
 use crate::stage::words as stage;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
+use indexmap::IndexSet;
 
 pub const CATCH_UP: &str = "catching up after a repair";
 pub const VIOLATION: &str = "what led to the violation";
@@ -29,6 +30,7 @@ pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
         Topic::Command(command) if epoch == 0 => payload::commands(world, &[command]),
         Topic::Command(command) => format!("{} in {}", payload::commands(world, &[command]), named_epoch(world, epoch)),
         Topic::Election(_) if succession(world) == Succession::Elections => "a round of votes".to_owned(),
+        Topic::Decision if epoch == 0 => "the outcome".to_owned(),
         Topic::Epoch(epoch) => named_epoch(world, epoch),
         _ => named_epoch(world, epoch),
     }
@@ -72,15 +74,14 @@ pub fn few(items: &[String]) -> String {
 
 /// Returns the words in the box that stands for messages that are left out.
 pub fn omitted(name: &str, more: usize) -> String {
-    if more == 0 { format!("{name} …") } else { format!("{name}, +{more} …") }
+    if more == 0 { format!("{name} …") } else { format!("{name}, {more} more …") }
 }
 
 /// Says which attempts are left out. `fail`: whether they are attempts of an election that have no winner.
 pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], fail: bool) -> String {
     let is_owned = fail && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
     let name = |(name, node): &(&str, NodeId)| if is_owned { format!("{node} in {name}") } else { (*name).to_owned() };
-    let mut names = Vec::from_iter(attempts.iter().map(name));
-    names.dedup();
+    let names = Vec::from_iter(attempts.iter().map(name).collect::<IndexSet<_>>());
     let (one, many) = succession(world).attempt();
     match (fail, attempts.len()) {
         (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), few(&names)),
@@ -93,11 +94,16 @@ pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
 }
 
 pub fn repetitions_left_out(messages: usize) -> String {
-    format!("Not drawn: {} from here on.", count(messages, "repeated message", "repeated messages"))
+    format!("Not drawn: {}.", count(messages, "repeated message", "repeated messages"))
 }
 
 pub fn results_left_out(results: &[String]) -> String {
-    format!("Not drawn, from here on: {}.", few(results))
+    format!("Not drawn: {}.", few(results))
+}
+
+pub fn deliveries_left_out(world: &World, commands: &[Command]) -> String {
+    let names = Vec::from_iter(commands.iter().map(|command| payload::commands(world, &[*command])));
+    format!("Not drawn: deliveries of {}.", few(&names))
 }
 
 pub fn stall(why: &str) -> String {
