@@ -80,11 +80,19 @@ impl Episodes {
         milestones.read(world);
         let events = start..next_turn(world, cursor);
         let source = Source::of(world, &transcript, &milestones, events.clone());
-        let all = episodes::list(&source, if start > 0 { start + WARM_UP } else { 0 }..cursor, present);
+        let mut all = episodes::list(&source, if start > 0 { start + WARM_UP } else { 0 }..cursor, present);
         let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_US < present.now()) as u32;
         let since = if is_chosen { recent.max(start) } else { start };
         let default = episodes::choose(&all, world, since, present, stall.is_some());
+        if let (Some(index), Some((fault, _))) = (default, run::faults(present).next_back()) {
+            // The last faults have no episode of their own, or have caused the stall.
+            let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
+            let episode = &mut all[index];
+            if fault >= episode.events.end && (is_last || stall.is_some() && episode.result.is_none()) {
+                (episode.events.end, episode.horizon) = (fault + 1, None);
+            }
+        }
         Episodes { transcript, milestones, events, all, default, stall }
     }
 
@@ -247,7 +255,7 @@ impl Episodes {
         let repetitions = ids.difference(&selection.drawn).filter_map(|id| source.message(*id));
         let repetitions: Vec<_> = repetitions.filter(|own| drawn.events.contains(&own.record.sent)).collect();
         if let Some(Message { record, .. }) = repetitions.first() {
-            let sentence = told::repetitions_left_out(repetitions.len());
+            let sentence = told::repetitions_left_out(source.world, repetitions.len());
             remarks.push(Remark { event: record.sent, node: record.from, sentence });
         }
         let is_key = |mark: &Mark| match mark.kind {

@@ -48,7 +48,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
             for message in ending().filter(|message| (message.record.status == MessageStatus::Arrived) == arrived) {
                 let (arrow, fate) = match message.record.status {
                     MessageStatus::Arrived => (if message.kind.reply { "-->>" } else { "->>" }, String::new()),
-                    MessageStatus::InFlight if message.barrier.is_some() => ("-)", format!(", {}", words::BLOCKED)),
+                    MessageStatus::InFlight if message.is_blocked() => ("-)", format!(", {}", words::BLOCKED)),
                     MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
                     MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
                 };

@@ -24,10 +24,12 @@ impl Figure<'_> {
     /// Returns the index of the episode that a diagram shows. It shows none if it has a beginning, a scenario's point or all
     /// heartbeats.
     pub(super) fn episode(&self) -> Option<usize> {
+        let world = self.session().world();
         match self.options.episode {
             Some(number) => Some(number - 1),
             None if self.request.from.is_some() || self.options.heartbeats == Some(true) => None,
-            None if self.point().is_some() => None,
+            // A visitor's own run has no title, and no point that an author has chosen.
+            None if (!world.scenario().title.is_empty() || world.ended().is_some()) && self.point().is_some() => None,
             None => self.episodes().default,
         }
     }

@@ -29,6 +29,11 @@ impl Barrier {
         Barrier { until: Some(event), ..self }
     }
 
+    /// Returns what it has done before the event `end`.
+    pub fn before(self, end: u32) -> Option<Barrier> {
+        (self.since < end).then(|| Barrier { until: self.until.filter(|until| *until < end), ..self })
+    }
+
     /// Returns the height at which it stops an arrow from the height `from` to the height `to`: halfway before the first
     /// line behind it. `rows` are the heights of the nodes' lines.
     pub fn height(&self, rows: &[f64], from: f64, to: f64) -> f64 {

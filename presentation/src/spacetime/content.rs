@@ -68,8 +68,17 @@ impl Message {
     pub fn cut_short(&mut self, end: u32) {
         if self.record.ended >= end {
             (self.record.ended, self.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
-            self.barrier = self.barrier.filter(|own| own.since < end && own.until.is_none_or(|until| until >= end));
+            self.barrier = self.barrier.and_then(|barrier| barrier.before(end));
         }
+    }
+
+    /// Returns whether it is lost at a partition or cut, or waits there.
+    pub fn is_blocked(&self) -> bool {
+        self.barrier.is_some_and(|barrier| match self.record.status {
+            MessageStatus::Arrived => false,
+            MessageStatus::InFlight => barrier.until.is_none(),
+            MessageStatus::Lost | MessageStatus::LostAtOnce => true,
+        })
     }
 
     /// Returns its round within its epoch, or 0 if it names none.

@@ -139,7 +139,7 @@ impl Transcript {
         match event.event.kind {
             EventKind::Lose | EventKind::Drop => {
                 if let Some(lost) = self.messages.get_mut(&event.event.data) {
-                    lost.barrier = Barrier::of(world, lost.record).map(|now| lost.barrier.unwrap_or(now));
+                    lost.barrier = lost.barrier.or(Barrier::of(world, lost.record));
                 }
             }
             EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join => {

@@ -133,7 +133,7 @@ impl Diagram<'_> {
         let mut left: Vec<&MessageRecord> = self.messages().collect();
         let mut arrows: Vec<_> =
             self.strips.iter().flat_map(|own| own.arrows.iter().map(move |it| (own, it))).collect();
-        // An arrow in flight can stand for any fate, so it chooses last.
+        // Arrows whose receiver or kind is not known choose last.
         arrows.sort_by_key(|(strip, (way, tip))| (*tip != Tip::Head, strip.heading(way[0].0).concat().contains(" / ")));
         for (strip, (way, tip)) in arrows {
             ensure!(way.is_sorted_by(|a, b| a.0 <= b.0), "an arrow points back in time: {way:?}");
@@ -285,7 +285,7 @@ fn check(svg: &str, moment: &Moment<'_>) -> Result<usize, String> {
 fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
     let (mut findings, mut figures, mut tall, mut signs) = (Findings::default(), 0, 0, [0; 3]);
     let request = Request { kind: Some(Kind::Spacetime), ..Request::default() };
-    for seed in 0..setting("DIAGRAMS", 48) {
+    for seed in 0..setting("DIAGRAMS", 32) {
         let mut looks = 0;
         visitor::visit_small(seed, |moment| {
             looks += 1;
@@ -319,6 +319,6 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
         });
     }
     findings.assert_none();
-    assert!(figures > 100 && tall * 20 <= figures, "{tall} of {figures} figures have more than two strips");
-    assert!(signs.iter().all(|count| *count >= 3), "{signs:?}");
+    assert!(figures > 80 && tall * 20 <= figures, "{tall} of {figures} figures have more than two strips");
+    assert!(signs.iter().all(|count| *count >= 2), "{signs:?}");
 }

@@ -72,7 +72,7 @@ fn an_election_has_labels_beats_and_a_legend() {
     let session = shipped("raft-split-brain", 3400);
     let drawing = History::default().lay_out(&session, &window(&session, 300_000, false, 1000.0)).0;
     let words = words(&drawing);
-    for expected in ["RequestVote", "becomes leader", "n1 ", "message", "reply", "heartbeat", "timeout", "lost"] {
+    for expected in ["RequestVote", "becomes leader", "n1 ", "message", "reply", "heartbeat", "timeout", "stopped"] {
         assert!(words.iter().any(|word| word.starts_with(expected)), "{expected}: {words:?}");
     }
     assert!(!words.contains(&"crash"), "{words:?}");

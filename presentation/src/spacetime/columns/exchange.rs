@@ -388,7 +388,7 @@ impl Arrow {
         parts.extend((message.repeats && !message.kind.reply && !is_copy).then(|| words::AGAIN.to_owned()));
         let end = match record.status {
             MessageStatus::Arrived => End::Arrives(record.ended),
-            _ if message.barrier.is_some() => End::Blocked,
+            _ if message.is_blocked() => End::Blocked,
             MessageStatus::InFlight => End::InFlight,
             MessageStatus::Lost | MessageStatus::LostAtOnce => End::Lost,
         };

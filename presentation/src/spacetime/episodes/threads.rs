@@ -12,6 +12,8 @@ use std::collections::BTreeSet;
 
 /// The time after a victory in which further messages of its epoch belong to that election, µs.
 const STRAGGLING_US: u64 = 200_000;
+/// The age from which an election ends with the next fault or repair, µs.
+const OLD_US: u64 = 1_500_000;
 
 /// What an episode is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -51,7 +53,8 @@ pub(super) struct Victory {
 struct Election {
     /// The number of victories before it.
     after: usize,
-    /// The event in which its last thread has begun, and its highest round of votes.
+    /// The events in which its first and its last thread have begun, and its highest round of votes.
+    first_call: u32,
     last_call: u32,
     round: u64,
 }
@@ -114,8 +117,8 @@ impl<'a> Threads<'a> {
         own
     }
 
-    /// Splits a thread into the messages that matter and their repetitions. A repetition matters if it is the first one to
-    /// arrive, or if a reply that matters answers it.
+    /// Splits a thread into the messages that matter, and those that are repeated or that their receivers ignore. A repetition
+    /// matters if it is the first one to arrive, or if a reply that matters answers it.
     pub fn without_repetitions(&self, key: &Key) -> (BTreeSet<usize>, Vec<usize>) {
         let (mut kept, mut has_arrived) = (BTreeSet::new(), IndexMap::new());
         for &index in &self.all[key] {
@@ -126,11 +129,16 @@ impl<'a> Threads<'a> {
             let copy = (traced.original != message.id).then_some(message.id);
             let link = (record.from, record.to, record.kind, *purpose as u8, *face, label, message.round(), copy);
             let arrives = record.status == MessageStatus::Arrived;
-            if has_arrived.get(&link).is_none_or(|earlier: &bool| arrives && !earlier) {
+            if !(arrives && message.uncounted)
+                && has_arrived.get(&link).is_none_or(|earlier: &bool| arrives && !earlier)
+            {
                 has_arrived.insert(link, arrives);
                 kept.insert(index);
                 kept.extend(self.source.request(message).filter(|request| self.of_message[*request].contains(key)));
             }
+        }
+        if kept.is_empty() {
+            kept.insert(self.all[key][0]);
         }
         let repetitions = self.all[key].iter().copied().filter(|index| !kept.contains(index)).collect();
         (kept, repetitions)
@@ -138,6 +146,11 @@ impl<'a> Threads<'a> {
 
     fn time(&self, event: u32) -> u64 {
         self.source.world.trace().events[event as usize].at
+    }
+
+    /// Returns whether a node decides on account of an event.
+    fn decides(&self, event: u32) -> bool {
+        self.deliveries.values().flatten().any(|(own, _)| self.source.world.trace().trigger(*own) == event)
     }
 
     fn keys(&mut self, message: &Message) -> Vec<Key> {
@@ -148,6 +161,8 @@ impl<'a> Threads<'a> {
         let commands = contents.commands.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
         let is_call = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
         match run::problem(world) {
+            // Nodes go on telling each other the decision.
+            Problem::Consensus if message.purpose == Purpose::Confirm && !self.decides(message.handler) => Vec::new(),
             Problem::Consensus if contents.epoch == 0 && message.kind.reply && !inherited.is_empty() => inherited,
             Problem::Consensus => vec![key(Topic::Decision, contents.epoch)],
             Problem::Broadcast if contents.commands.is_empty() => inherited,
@@ -192,7 +207,7 @@ impl<'a> Threads<'a> {
             self.elections.iter().rposition(|own| own.after + 1 == after)?
         } else {
             if self.elections.last().is_none_or(|last| last.after != after || self.is_interrupted(last, event)) {
-                self.elections.push(Election { after, last_call: event, round: 0 });
+                self.elections.push(Election { after, first_call: event, last_call: event, round: 0 });
             }
             self.elections.len() - 1
         };
@@ -210,12 +225,13 @@ impl<'a> Threads<'a> {
         Some(key)
     }
 
-    /// Returns whether the log has grown and a fault has come since the last call of an election.
+    /// Returns whether a fault has come since the last call of an election that is old, or in spite of which the log grows.
     fn is_interrupted(&self, election: &Election, event: u32) -> bool {
         let milestones = &self.source.world.trace().milestones;
         let first = milestones.partition_point(|mark| mark.event <= election.last_call);
         let since = || milestones.from(first).take_while(|mark| mark.event < event);
+        let is_old = self.time(event).saturating_sub(self.time(election.first_call)) > OLD_US;
         since().any(|mark| mark.kind == MilestoneKind::Fault)
-            && since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }))
+            && (is_old || since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })))
     }
 }

@@ -93,8 +93,9 @@ pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
     format!("Not drawn: {} of {}.", count(messages, "message", "messages"), joined(kinds))
 }
 
-pub fn repetitions_left_out(messages: usize) -> String {
-    format!("Not drawn: {}.", count(messages, "repeated message", "repeated messages"))
+pub fn repetitions_left_out(world: &World, messages: usize) -> String {
+    let why = if crate::spacetime::tosses_coins(world) { "repeated or ignored" } else { "repeated" };
+    format!("Not drawn: {}.", count(messages, &format!("{why} message"), &format!("{why} messages")))
 }
 
 pub fn results_left_out(results: &[String]) -> String {

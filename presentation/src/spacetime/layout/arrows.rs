@@ -32,7 +32,7 @@ impl Frame<'_> {
         let gap = (y - from.y).signum() * self.lane * 0.3;
         let is_sent_here = record.sent >= events.start;
         let beginning = |marker| if is_sent_here { arrow(from, point(from.x + SHORT, y - gap), marker) } else { None };
-        if let Some(barrier) = message.barrier.filter(|_| record.status != MessageStatus::Arrived) {
+        if let Some(barrier) = message.barrier.filter(|_| message.is_blocked()) {
             let x = self.place(barrier.since.max(record.sent)).acts + SHORT;
             let tip = point(x, barrier.height(self.rows, from.y, y));
             return [arrow(from, tip, Marker::Blocked).filter(|_| is_sent_here), None];
