@@ -14,7 +14,7 @@ use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeId, Problem};
+use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use indexmap::{IndexMap, IndexSet};
@@ -34,8 +34,10 @@ const ATTEMPTS: usize = 6;
 const FUTILE_ATTEMPTS: usize = 2;
 const MARKED: usize = 3;
 /// The density from which an episode loses attempts, and the one from which its main attempt loses phases.
-const CLEAR: Density = Density { messages: 90, detours: 10 };
-const DENSE: Density = Density { messages: 150, detours: 30 };
+const CLEAR: Density = Density { strips: 2, messages: 90, detours: 10 };
+const DENSE: Density = Density { strips: 2, messages: 150, detours: 30 };
+/// The same for a script or a violation, in which every part matters.
+const WHOLE: Density = Density { strips: 3, messages: 150, detours: 60 };
 /// The most sentences that explain a drawn step.
 const EXPLAINED: usize = 2;
 
@@ -84,7 +86,19 @@ impl Episodes {
         let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_US < present.now()) as u32;
         let since = if is_chosen { recent.max(start) } else { start };
-        let default = episodes::choose(&all, world, since, present, stall.is_some());
+        let is_too_long = |script: &&Episode| {
+            let ids: BTreeSet<u32> = script.messages().collect();
+            let exchange = Exchange::exactly(&source, script.events.clone(), |message| ids.contains(&message.id));
+            rounds::strips_within(world, exchange, WHOLE).is_none()
+        };
+        let long_script = all.last().filter(|last| all.len() > 1 && last.topic == Topic::Script).filter(is_too_long);
+        let default = episodes::choose(
+            &all[..all.len() - usize::from(long_script.is_some())],
+            world,
+            since,
+            present,
+            stall.is_some(),
+        );
         if let (Some(index), Some((fault, _))) = (default, run::faults(present).next_back()) {
             // The last faults have no episode of their own, or have caused the stall.
             let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
@@ -119,8 +133,8 @@ impl Episodes {
         let (drawn, others): (Vec<_>, Vec<_>) =
             source.messages.into_iter().partition(|own| exchange.messages.contains(&own.id));
         let others = others.iter().filter(|own| events.contains(&own.record.sent) && filter.wants_kind(own));
-        let own: BTreeSet<u32> = episode.attempts.iter().flat_map(|own| &own.repetitions).copied().collect();
-        let own: BTreeSet<u32> = own.into_iter().chain(episode.messages()).collect();
+        let repetitions = episode.attempts.iter().flat_map(|own| &own.repetitions).copied();
+        let own: BTreeSet<u32> = repetitions.chain(episode.messages()).collect();
         let others: Vec<&Message> = others.filter(|message| !own.contains(&message.id)).collect();
         let notes = [
             at_start(&session.at(events.start)),
@@ -130,6 +144,7 @@ impl Episodes {
         ];
         excerpt.notes = notes.into_iter().flatten().collect();
         excerpt.take(&self.transcript, &self.milestones, source.marks, drawn, &exchange);
+        excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
         if bare {
             (excerpt.broken, excerpt.remarks) = Default::default();
             excerpt.conceal_outcome();
@@ -185,7 +200,12 @@ impl Episodes {
         loop {
             let strips = |own: &Selection| {
                 let exchange = (others.len() < most).then(|| self.exchange(source, episode, own, |_| true))?;
-                rounds::strips_on_slide(source.world, exchange, if others.is_empty() { DENSE } else { CLEAR })
+                let density = if others.is_empty() { DENSE } else { CLEAR };
+                rounds::strips_within(
+                    source.world,
+                    exchange,
+                    if episode.topic == Topic::Violation { WHOLE } else { density },
+                )
             };
             let fitting = strips(&selection);
             // The first entry of a new leader is not worth another strip, and its rivals matter more.
@@ -205,7 +225,7 @@ impl Episodes {
                 let own = &episode.attempts[index].messages;
                 selection.drawn.retain(|id| !own.contains(id) || main.contains(id) || is_shared(id));
                 selection.attempts.insert(index);
-            } else if let Some(phase) = largest_phase(source, episode, &selection.drawn) {
+            } else if let Some(phase) = least_phase(source, episode, &selection.drawn) {
                 selection.drawn.retain(|id| !phase.contains(id));
                 selection.phases.push(phase);
             } else if let Some(ids) = announcement.take() {
@@ -305,9 +325,9 @@ impl Episodes {
     }
 }
 
-/// Returns the drawn phase with the most messages, with their replies. The phase that brings the result stays, and so does the
-/// last one.
-fn largest_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) -> Option<Vec<u32>> {
+/// Returns the messages of the phase that only spreads the result, or else of the largest one, with their replies. The phase
+/// that brings the result stays, or else the last one.
+fn least_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) -> Option<Vec<u32>> {
     let mut phases: IndexMap<(u8, u64), Vec<u32>> = IndexMap::new();
     for message in drawn.iter().filter(|id| !episode.announcement.contains(id)).filter_map(|id| source.message(*id)) {
         let request = source.request(message).map_or(message, |index| &source.messages[index]);
@@ -316,7 +336,8 @@ fn largest_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) 
     let trigger = episode.result.and_then(|event| source.trigger(event));
     let kept = phases.values().position(|ids| trigger.is_some_and(|id| ids.contains(&id)));
     phases.shift_remove_index(kept.unwrap_or(phases.len().checked_sub(1)?));
-    phases.into_values().rev().max_by_key(Vec::len)
+    let confirms = |ids: &[u32]| source.message(ids[0]).is_some_and(|first| first.purpose == Purpose::Confirm);
+    phases.into_values().rev().max_by_key(|ids| (confirms(ids), ids.len()))
 }
 
 fn omissions(source: &Source<'_>, episode: &Episode, selection: &Selection) -> Vec<Omission> {

@@ -11,11 +11,11 @@
 //! [`Slides`] has such a document for each beat.
 //!
 //! Without a beginning, a diagram shows a scenario's point, or one episode; see `episode.rs`. Any other interval is
-//! closed under causes. It gets the whole round of each message, the request of each
-//! reply, the quorum behind each result, and the rival behind each refusal, from up to 600 events earlier. Unless the
-//! request gives its end, its last rounds may take up to 400 further events, but none after a fault or a violation. On
-//! an axis of time or steps, an interval stays open if the request gives its beginning, or if a scenario's causes would
-//! fill more than a page. Only its sentences name them then.
+//! closed under causes. It gets the whole round of each message, the request of each reply, the quorum behind each
+//! result, and the rival behind each refusal, from up to 600 events earlier. Unless the request gives its end, its last
+//! rounds may take up to 400 further events, but none after a fault or a violation. On an axis of time or steps, an
+//! interval stays open if the request gives its beginning, or if a scenario's causes would fill more than a page. Only
+//! its sentences name them then.
 //!
 //! | What | Limit | Beyond it |
 //! |---|---|---|

@@ -35,14 +35,13 @@ const LATE: usize = 14;
 /// Its greatest height, mm. The title and the notes need the rest of the page.
 const HEIGHT_MM: f64 = 215.0;
 
-/// The most strips on a slide.
-const SLIDE: usize = 2;
 /// The number of nodes from which the lines of several strips are closer together, and their distance then.
 const CLOSE: (usize, f64) = (6, 35.0);
 
-/// The most that a diagram may hold: messages, and columns that they pass after missing their rounds.
+/// The most that a diagram may hold: strips, messages, and columns that they pass after missing their rounds.
 #[derive(Clone, Copy)]
 pub struct Density {
+    pub strips: usize,
     pub messages: usize,
     pub detours: usize,
 }
@@ -76,11 +75,11 @@ pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_m
     write(world, excerpt, exchange, &description, is_timed, width_mm)
 }
 
-/// Returns the number of strips that an exchange takes at the default width; `None` unless it is clear on a slide.
-pub fn strips_on_slide(world: &World, exchange: Exchange, most: Density) -> Option<usize> {
+/// Returns the number of strips that an exchange takes at the default width; `None` if it is too dense.
+pub fn strips_within(world: &World, exchange: Exchange, most: Density) -> Option<usize> {
     let plan = (exchange.messages.len() <= most.messages).then(|| Plan::of(exchange, SMALL, lane(world) > 40.0))?;
     let strips = wrapped(&plan, f64::from(sheet::width_of(WIDTH_MM.2)) - NAMES)?.len();
-    (strips <= SLIDE && plan.detours() <= most.detours).then_some(strips)
+    (strips <= most.strips && plan.detours() <= most.detours).then_some(strips)
 }
 
 fn write(

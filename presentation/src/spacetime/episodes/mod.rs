@@ -96,7 +96,8 @@ impl Episode {
     }
 }
 
-/// Returns the episodes that begin within `events`, in that order. `present` is the run at the moment of the diagram.
+/// Returns the episodes that begin within `events`, in that order, and then the attempts of a decision, the violation and the
+/// script. `present` is the run at the moment of the diagram.
 pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> Vec<Episode> {
     let finder = Finder { source, threads: Threads::of(source), present };
     let mut topics: IndexMap<Topic, Vec<Key>> = IndexMap::new();
@@ -119,7 +120,8 @@ pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> 
     episodes.extend(attempts.into_iter().chain(whole.into_iter().flatten()));
     let faults = Vec::from_iter(source.marks.iter().filter(|mark| mark.kind.is_fault()).map(|mark| mark.event));
     for episode in &mut episodes {
-        episode.horizon = episode.result.and_then(|result| faults.iter().copied().find(|fault| *fault > result));
+        let result = episode.result.map(|result| result.max(episode.first()));
+        episode.horizon = result.and_then(|result| faults.iter().copied().find(|fault| *fault > result));
         episode.events.end = episode.events.end.min(episode.horizon.unwrap_or(u32::MAX));
     }
     episodes
@@ -152,7 +154,12 @@ impl Finder<'_> {
 
     fn thread(&self, key: &Key) -> Attempt {
         let (indices, repetitions) = self.threads.without_repetitions(key);
-        self.attempt(words::attempt(self.source.world, key.topic, key.epoch), &indices, &repetitions)
+        let name = match (key.topic, key.epoch) {
+            // The news of a decision may belong to no round.
+            (Topic::Decision, 0) => self.source.messages[self.threads.all[key][0]].kind.name.to_owned(),
+            (topic, epoch) => words::attempt(self.source.world, topic, epoch),
+        };
+        self.attempt(name, &indices, &repetitions)
     }
 
     /// Returns the index of the message to which a node reacts in an event.
@@ -319,7 +326,11 @@ impl Finder<'_> {
         if world.scenario().network.scheduler != Scheduler::Manual || events.start > 0 {
             return None;
         }
-        let is_asked = |own: &Message| own.record.status != MessageStatus::InFlight && messages.len() <= SCRIPT / 2;
+        let is_asked = |own: &Message| match own.record.status {
+            // The acknowledgements of links come by themselves.
+            MessageStatus::Arrived if own.kind.reply && own.kind.heartbeat => false,
+            status => status != MessageStatus::InFlight && messages.len() <= SCRIPT / 2,
+        };
         let indices: BTreeSet<usize> =
             (0..messages.len()).filter(|index| !messages[*index].heartbeat || is_asked(&messages[*index])).collect();
         if !(1..=SCRIPT).contains(&indices.len()) {

@@ -30,7 +30,6 @@ pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
         Topic::Command(command) if epoch == 0 => payload::commands(world, &[command]),
         Topic::Command(command) => format!("{} in {}", payload::commands(world, &[command]), named_epoch(world, epoch)),
         Topic::Election(_) if succession(world) == Succession::Elections => "a round of votes".to_owned(),
-        Topic::Decision if epoch == 0 => "the outcome".to_owned(),
         Topic::Epoch(epoch) => named_epoch(world, epoch),
         _ => named_epoch(world, epoch),
     }
@@ -90,7 +89,8 @@ pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], fail: bool)
 }
 
 pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
-    format!("Not drawn: {} of {}.", count(messages, "message", "messages"), joined(kinds))
+    let kinds = joined(kinds);
+    format!("Not drawn: {}.", count(messages, &format!("{kinds} message"), &format!("{kinds} messages")))
 }
 
 pub fn repetitions_left_out(world: &World, messages: usize) -> String {
