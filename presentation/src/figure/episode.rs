@@ -333,6 +333,16 @@ fn least_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) ->
         let request = source.request(message).map_or(message, |index| &source.messages[index]);
         phases.entry((request.record.kind, request.round())).or_default().push(message.id);
     }
+    if run::problem(source.world) == Problem::Broadcast {
+        // The first phase is the broadcast itself. Of the others, the messages stay on which a node delivers.
+        let delivers = |action: &&NodeAction| matches!(action.kind, NodeActionKind::Delivery { .. });
+        let needed =
+            BTreeSet::from_iter(source.actions.iter().filter(delivers).filter_map(|own| source.trigger(own.event)));
+        let spare = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
+        let origin = episode.attempts[episode.main].origin;
+        let later = phases.into_values().filter(|ids| !ids.contains(&origin));
+        return later.map(spare).filter(|ids| !ids.is_empty()).max_by_key(Vec::len);
+    }
     let trigger = episode.result.and_then(|event| source.trigger(event));
     let kept = phases.values().position(|ids| trigger.is_some_and(|id| ids.contains(&id)));
     phases.shift_remove_index(kept.unwrap_or(phases.len().checked_sub(1)?));

@@ -211,10 +211,10 @@ impl Exchange {
                 source.marks.iter().any(|mark| (mark.event, mark.kind) == (action.event, MarkKind::Violation));
             let is_own = *is_news || is_told || violates || origin::commits_all_to_all(world.scenario().protocol);
             let is_carried = || {
+                let earlier = &messages[..messages.partition_point(|message| message.record.sent < action.event)];
                 // The sender of a broadcast may deliver it before it sends it.
-                let end = if run::is_log(world) { action.event } else { u32::MAX };
-                let earlier = &messages[..messages.partition_point(|message| message.record.sent < end)];
-                commands.iter().any(|command| carries(earlier, *command))
+                let sends = || messages.iter().any(|message| message.handler == world.trace().trigger(action.event));
+                commands.iter().any(|command| carries(earlier, *command)) || !run::is_log(world) && sends()
             };
             if is_own && (trigger.is_some() || run::problem(world) == Problem::Consensus || is_carried()) {
                 let verb = payload::delivers(run::problem(world)).0;

@@ -34,6 +34,8 @@ const SCRIPT: usize = 120;
 /// The most faults that lead into an episode, and the longest time from one of them to its first message, µs.
 const LEADING_FAULTS: usize = 3;
 const LEAD_US: u64 = 3_000_000;
+/// The longest time between two broadcasts of one episode, µs.
+const NEAR_US: u64 = 500_000;
 /// The most broadcasts that explain a violation.
 const BROADCASTS: usize = 4;
 
@@ -46,7 +48,8 @@ pub(crate) struct Attempt {
     pub first: u32,
     pub node: NodeId,
     pub last: u32,
-    /// The ids of its messages, and of the repetitions that add nothing to them.
+    /// The ids of its first message, of all that it needs, and of the repetitions that add nothing to them.
+    pub origin: u32,
     pub messages: BTreeSet<u32>,
     pub repetitions: Vec<u32>,
 }
@@ -147,6 +150,7 @@ impl Finder<'_> {
             first,
             node,
             last: messages().map(last).max().unwrap_or(first),
+            origin: messages().next().map_or(0, |message| message.id),
             messages: messages().map(|message| message.id).collect(),
             repetitions: repetitions.iter().map(|index| self.source.messages[*index].id).collect(),
         }
@@ -211,9 +215,11 @@ impl Finder<'_> {
             match self.threads.of_message[index].first() {
                 // The delivery has waited for that broadcast.
                 Some(key @ Key { topic: Topic::Command(other), .. }) if is_broadcast && !message.kind.reply => {
-                    if key.topic != topic && !commands.contains(other) {
+                    let (awaited, time) = (self.thread(key), |event: u32| world.trace().events[event as usize].at);
+                    let is_near = time(awaited.first).abs_diff(time(attempts[main].first)) <= NEAR_US;
+                    if key.topic != topic && is_near && !commands.contains(other) {
                         commands.push(*other);
-                        attempts.push(self.thread(key));
+                        attempts.push(awaited);
                     }
                 }
                 _ if is_known => continue,
