@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// What to draw [default: rows, or spacetime if an option of that diagram is given]
+    /// What to draw; best is a storyboard for a run with faults, and otherwise spacetime [default: rows, or spacetime if an option of that diagram is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
     /// For a storyboard: a run with the same beginning, whose end becomes the last panel
@@ -56,7 +56,7 @@ pub struct Arguments {
     /// Whether to draw heartbeats and their replies [default: false; true for Mermaid with a beginning]
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     heartbeats: Option<bool>,
-    /// The width of the space–time diagram on paper [default: 160]
+    /// The width of the space–time diagram or the storyboard on paper [default: 160]
     #[arg(long, value_name = "MM", value_parser = number(WIDTH_MM.0, WIDTH_MM.1))]
     width_mm: Option<u64>,
     /// Leave out all that reveals the outcome, as for an exam
@@ -144,7 +144,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
     options.storyboard = match arguments.figure {
         Some(FigureName::Best) => Options::best(&session).1.storyboard,
-        name => matches!(name, Some(FigureName::Storyboard)),
+        Some(name) => matches!(name, FigureName::Storyboard),
+        None => arguments.otherwise.is_some(),
     };
     options.otherwise = arguments.otherwise.map(|source| Source { source }.recording()).transpose()?;
     let path = arguments.output.as_deref();

@@ -39,11 +39,11 @@ fn whole_scenario(session: &Session) -> Option<Session> {
 impl Figure<'_> {
     /// Adds the storyboard, if the options ask for one. An error is one sentence.
     pub(super) fn with_storyboard(mut self) -> Result<Self, String> {
-        let Options { storyboard, otherwise, messages, bare, rounds, whole_point, .. } = &self.options;
+        let Options { storyboard, otherwise, messages, episode, bare, rounds, whole_point, .. } = &self.options;
         if !storyboard {
             return if otherwise.is_some() { Err(words::ONLY_STORYBOARDS_PART.to_owned()) } else { Ok(self) };
         }
-        if messages.is_some() || *bare || *rounds || self.request.steps.is_some() {
+        if messages.is_some() || episode.is_some() || *bare || *rounds || self.request.steps.is_some() {
             return Err(words::STORYBOARD_HAS_NO_MESSAGES.to_owned());
         }
         let mut other = otherwise.clone().map(Session::open).transpose()?;

@@ -35,7 +35,11 @@ impl Slides {
     /// cursor, or to the end of a scenario's point if that is later. `shown` is the time on the page, µs. An error is one
     /// sentence.
     pub fn of(session: &Session, shown: u64, request: &Request, options: &Options) -> Result<Slides, String> {
-        if request.kind == Some(Kind::Spacetime) || request.steps.is_some() || options.ask_for_spacetime() {
+        if request.kind == Some(Kind::Spacetime)
+            || request.steps.is_some()
+            || options.ask_for_spacetime()
+            || options.storyboard
+        {
             return Err(words::BEATS_SHOW_ROWS.to_owned());
         }
         if request.perspective.is_some() {

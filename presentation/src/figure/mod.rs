@@ -3,6 +3,7 @@
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → document → SVG
+//!                   ├─ storyboard: snapshots → panels → sheet → document → SVG
 //!                   └─ episode or extent → excerpt ─┬─ rounds, or the history's layout → sheet → document → SVG
 //!                                                   └─ mermaid
 //! ```
@@ -28,6 +29,7 @@
 //! | messages in flight in the rows | the 6 newest groups of equal messages | The others are left out. |
 //! | entries, ballots and rounds in a row | by `columns` | The newest ones are shown, and for Paxos also the first ones. |
 //! | a value | 24 characters | Its middle becomes “…”. |
+//! | a storyboard | 6 panels, and logs of 1,000 entries | Sentences tell the other turning points. A longer log is refused. |
 //! | slides of beats | 100 | The first ones are drawn, and the advice says where to go on. |
 //! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is refused. |
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
@@ -360,7 +362,7 @@ impl<'a> Figure<'a> {
 
     /// Returns the range as a sequence diagram in Mermaid's syntax. An error is one sentence.
     pub fn mermaid(&self) -> Result<String, String> {
-        if self.request.kind == Some(Kind::Rows) {
+        if self.request.kind == Some(Kind::Rows) || self.storyboard.is_some() {
             return Err(words::ROWS_HAVE_NO_MERMAID.to_owned());
         }
         let heartbeats = self.request.from.is_some();

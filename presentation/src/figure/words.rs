@@ -20,6 +20,7 @@ pub const OPEN: &str = "Make a figure";
 pub const TITLE: &str = "Figure";
 pub const KIND: &str = "Show";
 pub const KINDS: [&str; 2] = ["The rows at one moment", "A space–time diagram"];
+pub const STORYBOARD: &str = "A storyboard";
 pub const FROM: &str = "From";
 pub const TO: &str = "To";
 pub const AT: &str = "At";
@@ -49,7 +50,7 @@ pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
     "only the space–time diagram has a width, a choice of messages and a bare form";
 pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of an interval, and not the rows";
 pub(super) const STORYBOARD_HAS_NO_MESSAGES: &str =
-    "a storyboard shows logs, so it has no messages, no axis and no bare form";
+    "a storyboard shows logs, so it has no messages, no episodes, no axis and no bare form";
 pub(super) const ONLY_STORYBOARDS_PART: &str = "only a storyboard can show another ending";
 pub(super) const NO_COMMON_BEGINNING: &str = "the other ending must belong to a run that begins like this one";
 pub(super) const NO_OTHER_ENDING: &str = "the two runs do not part, so there is no other ending";

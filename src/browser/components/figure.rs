@@ -11,9 +11,10 @@ use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
 use consensus_presentation::internal::{axis, episodes};
+use consensus_presentation::player::Player;
 use yew::prelude::*;
 
-/// Returns the button that opens the dialog on the rows.
+/// Returns the button that opens the dialog on the best figure of the run.
 pub fn opener() -> Html {
     html! { <p><Opener request={Callback::from(|()| Request::default())} /></p> }
 }
@@ -37,14 +38,16 @@ pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
 enum Product {
     Rows,
     Spacetime,
+    Storyboard,
     EachBeat,
 }
 
 impl Product {
     /// The products in the order of the menu, with their labels.
-    const MENU: [(Product, &str); 3] = [
+    const MENU: [(Product, &str); 4] = [
         (Product::Rows, words::KINDS[0]),
         (Product::Spacetime, words::KINDS[1]),
+        (Product::Storyboard, words::STORYBOARD),
         (Product::EachBeat, words::EACH_BEAT),
     ];
 
@@ -53,7 +56,19 @@ impl Product {
         match self {
             Product::Rows => "rows",
             Product::Spacetime => "diagram",
+            Product::Storyboard => "storyboard",
             Product::EachBeat => "slides",
+        }
+    }
+
+    /// Returns the product with which the dialog opens: the one that `request` names, or else the best one.
+    fn first(request: &Request, player: &Player) -> Product {
+        match request.kind() {
+            Kind::Spacetime => Product::Spacetime,
+            // Only the rows can show what one node knows.
+            Kind::Rows if request.kind.is_some() || player.perspective().is_some() => Product::Rows,
+            Kind::Rows if Options::best(player.session()).1.storyboard => Product::Storyboard,
+            Kind::Rows => Product::Spacetime,
         }
     }
 
@@ -61,9 +76,13 @@ impl Product {
         self != Product::Rows
     }
 
+    fn has_width(self) -> bool {
+        matches!(self, Product::Spacetime | Product::Storyboard)
+    }
+
     fn formats(self) -> &'static [Format] {
         match self {
-            Product::Rows => &[Format::Svg, Format::Png],
+            Product::Rows | Product::Storyboard => &[Format::Svg, Format::Png],
             Product::Spacetime => &[Format::Svg, Format::Png, Format::Mermaid],
             Product::EachBeat => &[Format::Zip],
         }
@@ -118,7 +137,7 @@ struct Choices {
 }
 
 impl Choices {
-    fn of(request: &Request) -> Choices {
+    fn of(request: &Request, player: &Player) -> Choices {
         let text = |moment| match moment {
             Some(Moment::Time(us)) => (us / 1000).to_string(),
             Some(Moment::Event(event)) => event.to_string(),
@@ -126,7 +145,7 @@ impl Choices {
         };
         let events = matches!(request.from.or(request.to), Some(Moment::Event(_)));
         Choices {
-            product: if request.kind() == Kind::Rows { Product::Rows } else { Product::Spacetime },
+            product: Product::first(request, player),
             ends: [request.from, request.to].map(text),
             events,
             episode: 0,
@@ -143,12 +162,15 @@ impl Choices {
     fn options(&self, kinds: &[MessageKind]) -> Result<Options, String> {
         let mut options = Options::default();
         options.slide = self.slide;
-        if self.product == Product::Spacetime {
+        if self.product.has_width() {
             let width = Some(self.width.trim()).filter(|width| !width.is_empty() && !self.slide);
             options.width_mm = width.map(str::parse).transpose().map_err(|_| words::NOT_A_MOMENT)?;
+            (options.storyboard, options.whole_point) = (self.product == Product::Storyboard, true);
+        }
+        if self.product == Product::Spacetime {
             let drawn = kinds.iter().map(|kind| kind.name.to_owned()).filter(|name| !self.omitted.contains(name));
             options.messages = (!self.omitted.is_empty()).then(|| drawn.collect());
-            (options.heartbeats, options.bare, options.whole_point) = (Some(self.heartbeats), self.bare, true);
+            (options.heartbeats, options.bare) = (Some(self.heartbeats), self.bare);
             options.rounds = self.axis == 3;
             options.episode = Some(self.episode).filter(|number| *number > 0 && self.ends[0].trim().is_empty());
         }
@@ -189,7 +211,7 @@ impl Choices {
         Ok(match self.product {
             Product::Rows => Request { kind: Some(Kind::Rows), perspective: viewer, ..request },
             Product::Spacetime => Request { kind: Some(Kind::Spacetime), steps, ..request },
-            Product::EachBeat => request,
+            Product::Storyboard | Product::EachBeat => request,
         })
     }
 
@@ -243,7 +265,7 @@ pub struct FigureDialogProps {
 #[component]
 pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let actions = use_actions();
-    let choices = use_state(|| Choices::of(request));
+    let choices = use_state(|| actions.playback.query(|player| Choices::of(request, player)));
     let refusal = use_state(|| None::<String>);
     let (is_saving, page) = (use_state(|| false), use_state(|| 0_usize));
     let preview = use_node_ref();
@@ -346,9 +368,11 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
                 { select(words::UNIT, &words::UNITS, choices.events.into(), on_unit) }
                 if is_diagram {
                     { select(words::AXIS, &axis::OF_FIGURES, choices.axis, on_axis) }
-                    if !choices.slide {
-                        { field(words::WIDTH, &WIDTH_MM.2.to_string(), &choices.width, on_width) }
-                    }
+                }
+                if product.has_width() && !choices.slide {
+                    { field(words::WIDTH, &WIDTH_MM.2.to_string(), &choices.width, on_width) }
+                }
+                if is_diagram {
                     <fieldset>
                         <legend class="soft">{ words::MESSAGES }</legend>
                         { for kinds.iter().map(message) }
@@ -365,7 +389,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
                     </label>
                 }
             </div>
-            <div class={classes!("figure-preview", (is_diagram && !choices.slide).then_some("long"))} role="group" aria-label={words::TITLE} tabindex="0">
+            <div class={classes!("figure-preview", (product.has_width() && !choices.slide).then_some("long"))} role="group" aria-label={words::TITLE} tabindex="0">
                 if let Some(svg) = svgs.get(shown) {
                     <img ref={preview.clone()} alt={words::PREVIEW}
                         src={format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))} />

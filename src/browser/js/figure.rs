@@ -2,6 +2,7 @@
 
 use super::{Run, error, event_count};
 use consensus_engine::scenario::bounds;
+use consensus_engine::session::Session;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides};
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
@@ -10,8 +11,8 @@ use wasm_bindgen::prelude::*;
 const TYPES: &str = r#"
 /** The choices for `Run.export`. */
 export interface FigureOptions {
-  /** By default "rows", or "spacetime" if an option of that diagram is given. */
-  figure?: "rows" | "spacetime";
+  /** By default "rows", or "spacetime" if an option of that diagram is given. "best" is a storyboard for a run with faults, and otherwise "spacetime". */
+  figure?: "rows" | "spacetime" | "storyboard" | "best";
   /** By default "svg". "mermaid" is a sequence diagram of the interval. */
   format?: "svg" | "mermaid";
   /** The number of an episode, from 1; `exportAdvice` lists some. By default a scenario's point, or what a fault has caused, or the last one. */
@@ -69,7 +70,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<String, JsError> {
-        let (request, choices, mermaid) = read(&options)?;
+        let (request, choices, mermaid) = read(&options, &self.session)?;
         let figure = Figure::with(&self.session, 0, &request, &choices).map_err(error)?;
         if mermaid { figure.mermaid().map_err(error) } else { Ok(figure.svg()) }
     }
@@ -80,7 +81,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<Vec<String>, JsError> {
-        let (request, choices, _) = read(&options)?;
+        let (request, choices, _) = read(&options, &self.session)?;
         Ok(Figure::with(&self.session, 0, &request, &choices).map_err(error)?.advice().to_vec())
     }
 
@@ -90,7 +91,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "EachBeatOptions")] options: JsValue,
     ) -> Result<JsValue, JsError> {
-        let (request, choices, mermaid) = read(&options)?;
+        let (request, choices, mermaid) = read(&options, &self.session)?;
         if mermaid {
             return Err(JsError::new("exportEachBeat makes SVG only"));
         }
@@ -100,7 +101,7 @@ impl Run {
 }
 
 /// Returns the choices in `options`, and whether they ask for Mermaid.
-fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
+fn read(options: &JsValue, session: &Session) -> Result<(Request, Options, bool), JsError> {
     let (mut request, mut choices, mut mermaid) = (Request::default(), Options::default(), false);
     if options.is_undefined() {
         return Ok((request, choices, mermaid));
@@ -128,7 +129,11 @@ fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
         match (name.as_str(), text.as_deref()) {
             ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
             ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
-            ("figure", _) => return Err(wrong("\"rows\" or \"spacetime\"")),
+            ("figure", Some("storyboard")) => choices.storyboard = true,
+            ("figure", Some("best")) => {
+                (request.kind, choices.storyboard) = (Some(Kind::Spacetime), Options::best(session).1.storyboard);
+            }
+            ("figure", _) => return Err(wrong("\"rows\", \"spacetime\", \"storyboard\" or \"best\"")),
             ("format", Some(format @ ("svg" | "mermaid"))) => mermaid = format == "mermaid",
             ("format", _) => return Err(wrong("\"svg\" or \"mermaid\"")),
             ("from" | "fromEvent", _) => request.from = moment(request.from)?,

@@ -100,7 +100,9 @@ impl Table {
 
     /// Returns which lines the headings have: the titles of the groups, two lines of subtitles, and the columns' labels.
     pub fn heading_lines(&self) -> impl Iterator<Item = usize> {
-        (0..4).filter(|line| self.reserved_lines.contains(line) || self.columns.iter().any(|column| !column.heading(*line).is_empty()))
+        (0..4).filter(|line| {
+            self.reserved_lines.contains(line) || self.columns.iter().any(|column| !column.heading(*line).is_empty())
+        })
     }
 
     pub fn heading_height(&self) -> i32 {

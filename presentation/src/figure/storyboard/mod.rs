@@ -9,7 +9,7 @@
 //! panel      draws one panel
 //! ```
 //!
-//! The sentence under a panel is made of [changes](Change), which `tests/figures/storyboard.rs` checks against the engine.
+//! The sentence under a panel is made of [changes](Change), which `tests/claims/storyboard.rs` checks against the engine.
 
 mod change;
 mod columns;

@@ -52,7 +52,8 @@ pub struct Still {
 impl Still {
     /// Reads the rows at the cursor, with the messages of `beat`, or else with those in flight.
     pub fn of(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>, beat: Option<&Beat>) -> Still {
-        let (world, (mut sheet, mut rows)) = (session.world(), with_run(session, shown, viewer, |run| read(run, columns, false)));
+        let (world, (mut sheet, mut rows)) =
+            (session.world(), with_run(session, shown, viewer, |run| read(run, columns, false)));
         columns::narrow(&mut rows.table);
         let scene = Scene::paused(session, shown.max(world.now()));
         let (mut traffic, mut remark) = (Traffic::default(), String::new());
