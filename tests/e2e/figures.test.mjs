@@ -35,6 +35,10 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   const page = await open(stage, { address, colorScheme: "dark" });
   await button(page, "Share").click();
   await button(page, "Make a figure").click();
+  const storyboard = String(await saved(page, "Save SVG"));
+  assert.match(storyboard, /\(a\) n4 leads/);
+  assert.equal(storyboard, headless("export", address, "--figure=best"));
+  await page.getByLabel("Show").selectOption({ label: "The rows at one moment" });
   const svg = String(await saved(page, "Save SVG"));
   assert.equal(svg, headless("export", address));
   const png = await saved(page, "Save PNG");
@@ -109,7 +113,7 @@ test("in the figures of a run, no text covers another one or leaves the paper", 
     for (const file of files) {
       const run = new Run(file);
       run.seek(1500);
-      for (const options of [undefined, { figure: "spacetime" }, { from: 0, steps: true }]) {
+      for (const options of [undefined, { figure: "spacetime" }, { figure: "storyboard" }, { from: 0, steps: true }]) {
         place.innerHTML = run.export(options);
         const paper = place.firstChild.getBoundingClientRect();
         const texts = [...place.querySelectorAll("text")].map((text) => [text.textContent, text.getBoundingClientRect()]);

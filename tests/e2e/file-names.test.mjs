@@ -12,14 +12,14 @@ test("a figure is named after its run, its kind and its moments", async (t) => {
   await button(page, "Share").click();
   await button(page, "Make a figure").click();
   const name = await saved("Save SVG");
-  assert.match(name, /^raft-[a-z-]+-rows-4500-ms\.svg$/);
+  assert.match(name, /^raft-[a-z-]+-storyboard-4500-ms\.svg$/);
   assert.equal(await saved("Save PNG"), name.replace(".svg", ".png"));
   await page.getByLabel("Show").selectOption({ index: 1 });
   for (const [label, ms] of Object.entries({ From: "3200", To: "3360" })) {
     await page.getByLabel(label, { exact: true }).fill(ms);
     await press(page, "Tab");
   }
-  assert.equal(await saved("Save Mermaid"), name.replace("rows-4500-ms.svg", "diagram-3200-3360-ms.mmd"));
+  assert.equal(await saved("Save Mermaid"), name.replace("storyboard-4500-ms.svg", "diagram-3200-3360-ms.mmd"));
 });
 
 test("a zip file marks its names as UTF-8 from Unix, which Info-ZIP's unzip needs for an umlaut", () => {

@@ -12,7 +12,7 @@ const MOST_EVENTS: u32 = 50_000;
 
 impl Options {
     /// Returns the options of the figure that tells the run best: a storyboard if it has faults, and otherwise the space–time
-    /// diagram of one episode. A scenario that nobody has changed is told whole, wherever the cursor is.
+    /// diagram of one episode. At the opening of a scenario, the figure tells the scenario whole.
     pub fn best(session: &Session) -> (Request, Options) {
         let whole = whole_scenario(session);
         let storyboard = storyboard::suits(whole.as_ref().unwrap_or(session).world());
@@ -21,9 +21,9 @@ impl Options {
     }
 }
 
-/// Returns the run at the end of its scenario's story, if nobody has changed it and the cursor is not there yet.
+/// Returns the run at the end of its scenario's story, if it is unchanged and has not moved beyond its opening.
 fn whole_scenario(session: &Session) -> Option<Session> {
-    if !session.interventions().is_empty() || session.scenario().opens_at_us.is_none() {
+    if !session.interventions().is_empty() || session.world().now() > session.scenario().opens_at_us? {
         return None;
     }
     let mut whole = Session::open(Recording { cursor: Some(0), ..session.recording() }).ok()?;

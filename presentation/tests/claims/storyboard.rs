@@ -177,7 +177,7 @@ fn figure_8_has_the_panels_of_the_paper() {
 }
 
 #[test]
-fn the_best_figure_of_a_scenario_tells_it_whole_from_any_moment() {
+fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
     let mut early = figure_8();
     early.seek(20);
     let (request, options) = Options::best(&early);
