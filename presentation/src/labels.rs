@@ -33,6 +33,8 @@ pub mod act {
 /// What a frame answers to the page around it.
 pub mod host {
     pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
+    pub const BACK_TO_ITEM: &str = "Back to the original";
+    pub const END_OF_LESSON: &str = "This is the end of the lesson.";
 
     /// Says that no scenario of the playground has this name.
     pub fn unknown_scenario(name: &str) -> String {

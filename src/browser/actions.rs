@@ -6,9 +6,11 @@ mod deck;
 mod drafts;
 mod files;
 mod homework;
+mod item;
 mod learning;
 mod liars;
 mod navigation;
+mod place;
 mod practice;
 mod steps;
 

@@ -60,6 +60,11 @@ pub fn write(route: &Route, entry: Entry) {
     crate::results::announce_address();
 }
 
+/// Opens a route in a new tab, on the whole page.
+pub fn open_tab(route: &Route) {
+    let _ = window().open_with_url_and_target_and_features(&public(route), "_blank", "noopener");
+}
+
 /// Calls `follow` when the visitor goes back or forward, or enters another link.
 pub fn listen(follow: impl Fn(Route) + 'static) -> EventListener {
     EventListener::new(&window(), "popstate", move |_| follow(read()))

@@ -140,6 +140,7 @@ fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
         visit: 0,
         layout: Layout::default(),
         parked: Parked { playing: autoplay, ..Parked::default() },
+        item: None,
         overlay: None,
         tool: None,
         notice: None,
@@ -159,6 +160,9 @@ fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
     };
     let actions = Actions::new(playback, state, root);
     actions.arrive(route);
+    if address::embedded() {
+        actions.hold_item();
+    }
     actions
 }
 

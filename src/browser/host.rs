@@ -2,7 +2,7 @@
 
 use crate::actions::Actions;
 use crate::files;
-use crate::route::Pane;
+use crate::route::{Pane, Route};
 use crate::state::{Activity, LessonProgress, Notice, Screen, Theme};
 use consensus_engine::scenario::library;
 use consensus_presentation::beats::Beat;
@@ -119,6 +119,29 @@ impl Remote {
         self.actions.open_embedded_file(bytes)
     }
 
+    /// Opens the exercise that an address names, from its `?` on. The status says when it has loaded.
+    #[wasm_bindgen(js_name = openAddress)]
+    pub fn open_address(&self, address: &str) {
+        self.actions.arrive(Route::parse(address).0);
+    }
+
+    /// Makes what the frame shows the item on which it stays.
+    #[wasm_bindgen(js_name = holdItem)]
+    pub fn hold_item(&self) {
+        self.actions.hold_item();
+    }
+
+    /// Returns where the visitor is, unless the run is too long for a link.
+    pub fn place(&self) -> Option<String> {
+        self.actions.place().ok()
+    }
+
+    /// Goes back to a place in the item that has just been opened.
+    #[wasm_bindgen(js_name = returnTo)]
+    pub fn return_to(&self, place: &str) -> Result<(), String> {
+        self.actions.return_to_place(place)
+    }
+
     /// Makes the present moment the first stop of a clicker.
     #[wasm_bindgen(js_name = beginHere)]
     pub fn begin_here(&self) {
@@ -183,6 +206,14 @@ impl Remote {
             let request = Request { perspective: player.perspective(), ..Request::default() };
             Ok(Figure::of(player.session(), player.shown(), &request)?.svg())
         })
+    }
+
+    /// Returns the figure for paper as SVG, if the frame shows a run that can be drawn.
+    #[wasm_bindgen(js_name = printedFigure)]
+    pub fn printed_figure(&self) -> Option<String> {
+        let state = self.actions.state();
+        let draw = |player: &Player| crate::print::figure(player, state.activity().is_some()).ok();
+        if state.has_run() { self.actions.playback.query(draw) } else { None }
     }
 
     /// Selects the dark or the light colour scheme, or that of the system.

@@ -9,7 +9,7 @@
 //! - `checker`: searches, in a worker or in slices on the page.
 //! - `files`, `storage`: the site's own files and bundles, loaded on demand; what the browser keeps.
 //! - `parts`: the two parts in which a hosted page loads the program.
-//! - `host`: what the page around a frame can do.
+//! - `host`: what the page around a frame can do; `print`: the figure that it prints.
 //! - `js`: the engine for the JavaScript of other pages.
 
 pub(crate) mod actions;
@@ -30,6 +30,7 @@ pub(crate) mod panic_panel;
 pub(crate) mod parts;
 pub(crate) mod places;
 pub(crate) mod playback;
+pub(crate) mod print;
 pub(crate) mod results;
 pub(crate) mod single_file;
 pub(crate) mod state;

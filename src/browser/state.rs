@@ -219,6 +219,16 @@ pub struct Parked {
     pub replaced: bool,
 }
 
+/// What the page around a frame has chosen.
+#[derive(Clone)]
+pub enum Item {
+    /// A run as it opened.
+    Run(Rc<Recording>, Layout),
+    Challenge(Rc<Challenge>),
+    /// What no run can take the place of.
+    Other,
+}
+
 /// The lecturer's tools above the playground's run.
 #[derive(Clone, Copy, Default)]
 pub struct Making {
@@ -240,6 +250,8 @@ pub struct State {
     pub visit: u32,
     pub layout: Layout,
     pub parked: Parked,
+    /// `None` unless the page is a frame.
+    pub item: Option<Item>,
     /// What lies over the stage.
     pub overlay: Option<Overlay>,
     /// The action that waits for a node to be clicked.

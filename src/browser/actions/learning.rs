@@ -120,6 +120,9 @@ impl Actions {
             return self.open_step(lesson, next);
         }
         self.end_lesson(&lesson);
+        if self.holds_item() {
+            return self.notify(consensus_presentation::labels::host::END_OF_LESSON.to_owned());
+        }
         self.go(Page::Lessons);
     }
 

@@ -63,9 +63,12 @@ impl Actions {
         self.playback.read(|session, _| session.interventions().is_empty() && *session.scenario() == setup::opening())
     }
 
-    /// Goes to an address, as a link does.
+    /// Goes to an address, as a link does. A frame with an item opens it in a new tab.
     pub fn go(&self, route: impl Into<Route>) {
         let (route, left) = (route.into(), self.route());
+        if self.holds_item() {
+            return address::open_tab(&route);
+        }
         if route.layout.dialog == Some(Dialog::Check) && Place::of(&self.state()) == Some(Place::Explore) {
             return self.check_in_place();
         }
@@ -243,7 +246,12 @@ impl Actions {
                 return;
             }
             match open.and_then(|open| open()) {
-                Ok(()) => actions.arrange(route.layout),
+                Ok(()) => {
+                    actions.arrange(route.layout);
+                    if actions.holds_item() {
+                        actions.hold_item();
+                    }
+                }
                 Err(sentence) => actions.update(|state| state.screen = Screen::Loading(route, Some(sentence))),
             }
             actions.remember();

@@ -138,6 +138,11 @@ pub fn Headline(
                 } else if let Some(faces) = lie && !embed && has_liars {
                     <p class="tools">{ faces }</p>
                 }
+                if actions.has_left_item() {
+                    <button type="button" class="link" id="back-to-item" onclick={actions.on(Actions::return_to_item)}>
+                        { consensus_presentation::labels::host::BACK_TO_ITEM }
+                    </button>
+                }
                 if let Some(link) = &*in_full {
                     <a class="link" href={format!("./{}{link}", address::file_name())} target="_blank">{ words::IN_FULL }</a>
                 }

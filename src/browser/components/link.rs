@@ -36,14 +36,17 @@ impl IntoPropValue<Route> for Destination {
 #[component]
 pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -> Html {
     let (actions, route) = (use_actions(), to.clone());
+    let leaves_frame = actions.holds_item();
+    let href = if leaves_frame { address::public(to) } else { address::href(to) };
     let onclick = move |event: MouseEvent| {
-        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+        if !(leaves_frame || event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
             event.prevent_default();
             actions.go(route.clone());
         }
     };
     html! {
-        <a href={address::href(to)} class={*class} id={id.clone()} title={*title} aria-current={current.then_some("page")} {onclick}>
+        <a {href} target={leaves_frame.then_some("_blank")} class={*class} id={id.clone()} title={*title}
+            aria-current={current.then_some("page")} {onclick}>
             { children.clone() }
         </a>
     }
@@ -57,7 +60,7 @@ pub fn card(to: Route, title: &str, about: &str) -> Html {
 /// Returns a link to a page of the manual. The single file has only the manual's text, which its search shows.
 pub fn manual(page: &str, query: &str, class: &'static str, label: Html) -> Html {
     match address::manual(page) {
-        Some(href) => html! { <a {class} {href}>{ label }</a> },
+        Some(href) => html! { <a {class} {href} target={address::embedded().then_some("_blank")}>{ label }</a> },
         None => html! { <Link {class} to={Page::Search(query.to_owned())}>{ label }</Link> },
     }
 }

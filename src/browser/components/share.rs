@@ -114,10 +114,10 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
     let site =
         page.rsplit_once('/').filter(|(folder, file)| folder.starts_with("http") && matches!(*file, "" | "index.html"));
     let folder = site.map_or("playground", |(folder, _)| folder);
-    // The field has one line, and a text in the file must not end the script.
-    let json = json.lines().map(str::trim).collect::<String>().replace('<', "\\u003c");
-    let element =
-        format!(r#"<consensus-playground><script type="application/json">{json}</script></consensus-playground>"#);
+    // The field has one line. These signs occur only in the file's texts, where HTML or Markdown would act on them.
+    let line = json.lines().map(str::trim).collect::<String>();
+    let json = "'&<>`*".chars().fold(line, |json, sign| json.replace(sign, &format!("\\u{:04x}", u32::from(sign))));
+    let element = format!("<consensus-playground json='{json}'></consensus-playground>");
     html! {
         <>
             <CopyField {label} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />

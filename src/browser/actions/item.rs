@@ -1,0 +1,60 @@
+//! A frame stays on its item: what the author of the page around it has chosen.
+
+use super::Actions;
+use crate::route::{Destination, Layout};
+use crate::state::{Item, Screen};
+use consensus_engine::scenario::Recording;
+use consensus_presentation::player::Player;
+use std::rc::Rc;
+
+impl Actions {
+    /// Makes what the frame shows its item. A list is no item, because it only leads elsewhere.
+    pub fn hold_item(&self) {
+        let state = self.state();
+        let item = match (&state.screen, state.screen.destination()) {
+            (Screen::Run, _) => {
+                let recording =
+                    self.playback.read(|session, shown| Recording { left_at_us: Some(shown), ..session.recording() });
+                Some(Item::Run(Rc::new(recording), state.layout))
+            }
+            (_, Destination::Page(_)) => None,
+            (Screen::Activity(activity), _) => {
+                Some(activity.challenged().cloned().map_or(Item::Other, Item::Challenge))
+            }
+            _ => Some(Item::Other),
+        };
+        self.update(|state| state.item = item);
+    }
+
+    /// Returns whether the page is a frame with an item. Other screens open in a new tab then.
+    pub fn holds_item(&self) -> bool {
+        self.state().item.is_some()
+    }
+
+    /// Returns whether the frame shows a run that the visitor has changed, or one that has taken the place of its item.
+    pub fn has_left_item(&self) -> bool {
+        let state = self.state();
+        match (&state.screen, &state.item) {
+            (Screen::Run, Some(Item::Run(recording, _))) => !self.playback.query(|player| player.has_run_of(recording)),
+            (Screen::Run, Some(Item::Challenge(_))) => true,
+            _ => false,
+        }
+    }
+
+    /// Shows the item of the frame as it opened.
+    pub fn return_to_item(&self) {
+        match self.state().item.clone() {
+            Some(Item::Run(recording, layout)) => self.report(self.reopen_run(&recording, layout)),
+            Some(Item::Challenge(challenge)) => self.open_challenge(challenge),
+            Some(Item::Other) | None => {}
+        }
+    }
+
+    fn reopen_run(&self, recording: &Recording, layout: Layout) -> Result<(), String> {
+        self.playback.change(|player| player.open(recording.clone()))?;
+        self.playback.change(Player::begin_here);
+        self.show_run_on(Screen::Run);
+        self.update(|state| state.layout = layout);
+        Ok(())
+    }
+}
