@@ -1,5 +1,7 @@
 // The script at the top of the page. It runs before the page's content-security policy, also where `boot.js` cannot.
-import { explain, missingFeature, watch } from "./trouble.js";
+import { FIRST_PART } from "./names.mjs";
+import { isShared } from "./shared.js";
+import { explain, missingFeature, startFiles, watch } from "./trouble.js";
 
 // A sandboxed frame has no origin, and there WebKit lets 'self' match nothing. So the frame gets the same policy with the
 // page's host spelled out. The comment that is opened here hides the policy that follows this script.
@@ -12,6 +14,16 @@ if (POLICY && self.origin === "null" && location.protocol.startsWith("http")) {
 
 // Another address opens on something other than the picture in the HTML.
 if (location.search.length > 1 || location.hash.length > 1) document.documentElement.dataset.elsewhere = "";
+
+// The program is by far the largest file. The small ones come first: then the page shows something early, and the browser
+// compiles the program while it arrives.
+function preloadProgram() {
+  const href = startFiles().find(({ name }) => name === FIRST_PART)?.url;
+  if (!href || isShared(href)) return;
+  const link = { rel: "preload", as: "fetch", type: "application/wasm", crossOrigin: "", fetchPriority: "high", href };
+  document.head.append(Object.assign(document.createElement("link"), link));
+}
+document.addEventListener("readystatechange", preloadProgram, { once: true });
 
 watch();
 if (missingFeature()) explain();

@@ -4,6 +4,7 @@ import { Outdated, address, fetchChecked } from "./deployment.js";
 import { COPIES, FIRST_PART, PROGRAM, REST } from "./names.mjs";
 import { notLoaded } from "./not-loaded.js";
 import { noteUsed } from "./offline.js";
+import { shareWithFrames } from "./shared.js";
 
 const own = new URL(import.meta.url);
 const site = new URL(".", own);
@@ -65,7 +66,10 @@ provide(source);
  * Compiles a program while it arrives.
  * @param {string} name
  */
-const compile = async (name) => checked(await compileFrom(new URL(address(name, site))));
+function compile(name) {
+  const url = address(name, site);
+  return shareWithFrames(url, async () => checked(await compileFrom(new URL(url))));
+}
 
 /** Blocks the page until the rest is there. A call from WebAssembly cannot wait in any other way. */
 function restAtOnce() {

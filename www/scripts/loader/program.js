@@ -16,8 +16,8 @@ export async function startProgram(program = source.program()) {
 export async function startPageProgram() {
   const { parts } = source;
   if (!parts) return startProgram();
-  // Without motion, the picture in the HTML is as good as the first part's.
-  if (matchMedia("(prefers-reduced-motion: reduce)").matches) {
+  // Without motion, the picture in the HTML is as good as the first part's. A frame does not play by itself either.
+  if (top !== self || matchMedia("(prefers-reduced-motion: reduce)").matches) {
     return startProgram(Promise.all([parts.first(), parts.rest()]).then(([first, rest]) => ({ first, rest })));
   }
   const [bindings, first] = await Promise.all([source.load(BINDINGS), parts.first()]);
