@@ -175,7 +175,7 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
   [lecturer, student].forEach(assertQuiet);
 });
 
-test("on a phone, a host saves a folder that works anywhere and offline, and whose page makes a course without leftovers", async (t) => {
+test("on a phone, a host saves a folder that works under a strict policy, offline and from a disk, and whose page makes a course without leftovers", async (t) => {
   const lecturer = await open(t, { viewport: { width: 390, height: 740 } });
   await makeCourse(lecturer);
   assert.equal(await lecturer.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -183,12 +183,19 @@ test("on a phone, a host saves a folder that works anywhere and offline, and who
   const own = await handOut(lecturer);
   const zip = await saveAs(lecturer, "Folder");
   for (const [name, bytes] of Object.entries(unzipSync(zip))) write(`host/${name}`, bytes);
-  const host = await lib.serve({ folder: join(temporary, "host") });
+  const headers = () => ({ "Content-Security-Policy": "default-src 'self' data: 'wasm-unsafe-eval'" });
+  const host = await lib.serve({ folder: join(temporary, "host"), headers });
   t.after(host.close);
 
   const page = await open(t, { url: `${host.url}week-5-title-script-b-amp/`, serviceWorkers: "allow" });
   await atFrontPage(page, TITLE);
   await until(page, () => navigator.serviceWorker.controller);
+  const searcher = await open(t, { url: `${host.url}week-5-title-script-b-amp/?scenario=paxos-one-value#dialog=check` });
+  await button(searcher.getByRole("dialog"), "Check").click();
+  await eventually(() => assert.equal(searcher.workers().length, 1));
+  assertQuiet(searcher);
+  await searcher.close();
+  await atFrontPage(await fromDisk(t, join(temporary, "host/week-5-title-script-b-amp/index.html")), TITLE);
   assertQuiet(page);
   await host.close();
   await visitItems(page, TITLE, OWN_ITEMS.slice(0, 1));
@@ -205,7 +212,7 @@ test("on a phone, a host saves a folder that works anywhere and offline, and who
   await handOut(page);
   const html = (await saveAs(page, "One HTML file")).toString();
   assert.deepEqual(courseIn(html), shipped("lessons/collection.json"));
-  assert.doesNotMatch(html.split("</head>")[0], /Week 5|playground-offline/);
+  assert.doesNotMatch(html.split("</head>")[0], /Week 5|playground-(offline|worker)|data-course="" (src|rel)|x-inert|<template|script-src 'self'/);
   await atFrontPage(await fromDisk(t, write("second.html", html)), "A first course on consensus");
 });
 

@@ -1,5 +1,6 @@
-// The folder of a course, as a zip file: its page, and a service worker that keeps the page for offline use.
+// The folder of a course, as a zip file: its page with its scripts and styles, and a service worker that keeps them for offline use.
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
+import { withOwnFiles } from "../loader/course.mjs";
 
 export const WORKER = "offline.js";
 const PAGE = "index.html";
@@ -13,11 +14,13 @@ export const UNIX = /** @type {const} */ ({ os: 3, attrs: 0o100644 << 16 });
 /**
  * Returns the zip file of a folder.
  * @param {string} name
- * @param {string} page
+ * @param {string} html the single file with the course
  */
-export function zipFolder(name, page) {
+export function zipFolder(name, html) {
+  const { page, files: own } = withOwnFiles(html);
   // The function uses nothing outside itself, so its text is a script.
-  const files = { [`${name}/${PAGE}`]: strToU8(page), [`${name}/${WORKER}`]: strToU8(`(${keepPage})(self);\n`) };
+  const texts = [[PAGE, page], ...own, [WORKER, `(${keepFiles})(self, ${JSON.stringify([PAGE, ...own.keys()])});\n`]];
+  const files = Object.fromEntries(texts.map(([file, text]) => [`${name}/${file}`, strToU8(text)]));
   return /** @type {Uint8Array<ArrayBuffer>} */ (zipSync(files, { level: 1, ...UNIX }));
 }
 
@@ -34,34 +37,43 @@ export function pageIn(zip, page = PAGE) {
 }
 
 /**
- * Runs as the service worker. It takes the page from the host, which may have a newer course, and from the cache if the host
+ * Runs as the service worker. It takes each file from the host, which may have a newer course, and from the cache if the host
  * fails or does not answer within three seconds.
  * @param {any} scope TypeScript cannot have the types of a window and of a service worker in one project.
+ * @param {string[]} names The files of the folder, its page first.
  */
-function keepPage(scope) {
+function keepFiles(scope, names) {
   const folder = new URL(".", scope.location.href);
-  const page = new URL("index.html", folder);
+  const files = names.map((name) => new URL(name, folder));
   const cache = () => caches.open(`consensus-course ${folder.pathname}`);
-  /** @param {Response} response */
-  async function keep(response) {
+  /**
+   * @param {URL} file
+   * @param {Response} response
+   */
+  async function keep(file, response) {
     // A browser refuses a redirected response as a page.
-    if (response.ok) await (await cache()).put(page, new Response(await response.blob(), response));
+    if (response.ok) await (await cache()).put(file, new Response(await response.blob(), response));
   }
-  /** @param {Promise<Response>} fetched */
-  async function answer(fetched) {
+  /**
+   * @param {URL} file
+   * @param {Promise<Response>} fetched
+   */
+  async function answer(file, fetched) {
     const response = await Promise.race([fetched, new Promise((late) => setTimeout(late, 3000))]).catch(() => undefined);
     if (response instanceof Response && response.status < 500) return response;
-    return (await (await cache()).match(page, { ignoreVary: true })) ?? fetched;
+    return (await (await cache()).match(file, { ignoreVary: true })) ?? fetched;
   }
   scope.addEventListener("install", (/** @type {any} */ event) => {
-    event.waitUntil(fetch(page).then(keep).then(() => scope.skipWaiting()));
+    const kept = files.map(async (file) => keep(file, await fetch(file, { cache: "no-cache" })));
+    event.waitUntil(Promise.all(kept).then(() => scope.skipWaiting()));
   });
   scope.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(scope.clients.claim()));
   scope.addEventListener("fetch", (/** @type {any} */ event) => {
     const { pathname } = new URL(event.request.url);
-    if (event.request.mode !== "navigate" || ![folder.pathname, page.pathname].includes(pathname)) return;
+    const file = pathname === folder.pathname ? files[0] : files.find((file) => file.pathname === pathname);
+    if (!file) return;
     const fetched = fetch(event.request);
-    event.waitUntil(fetched.then((response) => keep(response.clone())).catch(() => {}));
-    event.respondWith(answer(fetched));
+    event.waitUntil(fetched.then((response) => keep(file, response.clone())).catch(() => {}));
+    event.respondWith(answer(file, fetched));
   });
 }

@@ -1,4 +1,5 @@
 // A course inside the single file: elements in the head that carry the attribute `data-course`.
+import { checksum } from "./checksum.mjs";
 import { HOME } from "./names.mjs";
 
 /** The path of the course's collection among the packed files. `src/browser/courses.rs` has it, too. */
@@ -7,7 +8,14 @@ export const COURSE = "lessons/course.json";
 /** The name of the `meta` element that names the service worker of a course's folder. */
 export const OFFLINE = "playground-offline";
 
-const ELEMENTS = /<script data-course=""[^>]*>[^<]*<\/script>|<meta data-course=""[^>]*>/g;
+/** The name of the `meta` element that names the script with which a course's folder starts a worker. */
+export const WORKER_SCRIPT = "playground-worker";
+
+const ELEMENTS = /<script data-course=""[^>]*>[^<]*<\/script>|<(meta|link) data-course=""[^>]*>/g;
+
+/** The attribute that keeps a browser from running a script. */
+const INERT = ' type="text/x-inert"';
+const BOOT = '<script id="boot"';
 
 /**
  * Returns the single file with a course. It opens on the course's front page, and its links lead to itself.
@@ -31,13 +39,41 @@ export function withCourse(html, { title, files, worker }) {
 }
 
 /**
+ * Returns the page of a course's folder, and the files beside it by their names. The policy of a host may forbid inline scripts
+ * and styles, so the page loads them from those files. It keeps their text, to save itself as one file again.
+ * @param {string} html the single file with a course
+ */
+export function withOwnFiles(html) {
+  /** @type {Map<string, string>} */
+  const files = new Map();
+  /** @type {(name: string, text: string) => string} Adds a file, and returns an address that changes with its text. */
+  const add = (name, text) => (files.set(name, text), `${name}?${checksum(new TextEncoder().encode(text))}`);
+  const start = html.indexOf(BOOT) + BOOT.length;
+  const boot = add("boot.js", html.slice(start + 1, html.indexOf("</script>", start)));
+  // The first message has the packed files.
+  const worker = `addEventListener("message", ({ data }) => { self.packedFiles = data; importScripts("${boot}"); }, { once: true });\n`;
+  const page = inHead(html.slice(0, start) + INERT + html.slice(start), (head) =>
+    head
+      .replace(/(script|style)-src /g, "$&'self' ")
+      .replace(/<script>(.*?)<\/script>/s, (_, text) => `<script${INERT}>${text}</script><script data-course="" src="${add("head.js", text)}"></script>`)
+      .replace(/<style>(.*?)<\/style>/s, (_, text) => `<template><style>${text}</style></template><link data-course="" rel="stylesheet" href="${add("style.css", text)}">`)
+      .concat(`<meta data-course="" name="${WORKER_SCRIPT}" content="${add("worker.js", worker)}">`)
+      .concat(`<script data-course="" src="${boot}" defer=""></script>`),
+  );
+  return { page, files };
+}
+
+/**
  * Returns the single file without the course that it may hold.
  * @param {string} html
  */
 export const withoutCourse = (html) =>
-  inHead(html, (head) =>
+  inHead(html.replace(BOOT + INERT, BOOT), (head) =>
     head
       .replace(ELEMENTS, "")
+      .replace(INERT, "")
+      .replace(/<template>(<style>.*?<\/style>)<\/template>/s, "$1")
+      .replace(/((?:script|style)-src )'self' /g, "$1")
       .replace(' data-elsewhere=""', "")
       .replace(/<title data-site="([^"]*)">[^<]*</, "<title>$1<"),
   );

@@ -4,7 +4,7 @@
 // `<script type="text/plain" data-file="PATH">` with the content in Base64, compressed if it has `data-gzip`.
 import { bundles } from "packed:bundles";
 import { provide } from "../files.js";
-import { withoutCourse } from "./course.mjs";
+import { WORKER_SCRIPT, withoutCourse } from "./course.mjs";
 import { PROGRAM, SINGLE_FILE } from "./names.mjs";
 import { notLoaded } from "./not-loaded.js";
 
@@ -39,9 +39,15 @@ export const source = provide({
 
   worker() {
     // The page hands the worker the compiled program.
-    const data = JSON.stringify([...files].filter(([name]) => name !== PROGRAM));
-    const script = document.getElementById("boot")?.textContent;
-    const url = URL.createObjectURL(new Blob([`"use strict";self.packedFiles=${data};${script}`], { type: "text/javascript" }));
+    const data = [...files].filter(([name]) => name !== PROGRAM);
+    const hosted = location.protocol !== "file:" && document.querySelector(`meta[name=${WORKER_SCRIPT}]`)?.getAttribute("content");
+    if (hosted) {
+      const worker = new Worker(hosted);
+      worker.postMessage(data);
+      return worker;
+    }
+    const script = `"use strict";self.packedFiles=${JSON.stringify(data)};${document.getElementById("boot")?.textContent}`;
+    const url = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
     const worker = new Worker(url);
     worker.addEventListener("message", () => URL.revokeObjectURL(url), { once: true });
     return worker;
