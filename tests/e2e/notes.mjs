@@ -1,8 +1,9 @@
 // Helpers for the tests of pages that embed the playground.
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { extractText } from "unpdf";
 import { setUp } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -39,3 +40,29 @@ export const scheme = (frame) => frame.evaluate(() => getComputedStyle(document.
 
 /** Returns the number of pixels by which the page in a frame is higher than the frame. */
 export const overflow = (frame) => frame.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+
+/** Prints a page into `out/`, with a column of 160 mm, and returns the text on the paper. */
+export async function print(page, name) {
+  const folder = fileURLToPath(new URL("out/", import.meta.url));
+  mkdirSync(folder, { recursive: true });
+  const margin = { top: "20mm", right: "25mm", bottom: "20mm", left: "25mm" };
+  const pdf = await page.pdf({ format: "A4", margin, path: join(folder, name) });
+  const { text } = await extractText(new Uint8Array(pdf), { mergePages: true });
+  return text.normalize("NFKC").replace(/\s+/g, " ");
+}
+
+/** Runs in a page before its scripts, and adds up how far its content shifts by itself. */
+export function noteLayoutShifts() {
+  window.shifted = 0;
+  const add = (list) => list.getEntries().forEach((shift) => (window.shifted += shift.hadRecentInput ? 0 : shift.value));
+  new PerformanceObserver(add).observe({ type: "layout-shift", buffered: true });
+}
+
+/** Returns the sum of the layout shifts in a page that was opened with `noteLayoutShifts`. */
+export const layoutShift = (page) => page.evaluate(() => window.shifted);
+
+/** Scrolls to an element, and returns its frame. */
+export async function visit(element) {
+  await element.evaluate((it) => it.scrollIntoView({ block: "center" }));
+  return frameOf(element);
+}

@@ -44,8 +44,8 @@ Usage: cargo xtask <task>
                   short tour of the page that `serve` builds
   test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
                   doc, page, workbench and end-to-end
-  test slow       run the weekly stages usual-commands, packages, other-browsers, fresh-seeds,
-                  ignored, mutants, semver and deny
+  test slow       run the weekly stages usual-commands, packages, other-browsers, site-generators,
+                  fresh-seeds, ignored, mutants, semver and deny
   test STAGE…     run the named stages
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
@@ -180,6 +180,9 @@ fn bench() -> Result<()> {
     run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
     run(&mut browser::script(&project::end_to_end().join("edit-to-run.mjs")))?;
     run(&mut browser::script(&project::end_to_end().join("long-logs.mjs")))?;
+    if cfg!(target_os = "linux") {
+        run(&mut browser::script(&project::end_to_end().join("chapter.mjs")))?;
+    }
     run(&mut browser::script(&project::end_to_end().join("throughput.mjs")))
 }
 

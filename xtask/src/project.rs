@@ -39,6 +39,16 @@ pub fn end_to_end() -> PathBuf {
     root().join("tests/e2e")
 }
 
+/// The test of embeds in real site generators, with the versions of those.
+pub fn site_generators() -> PathBuf {
+    end_to_end().join("site-generators")
+}
+
+/// The Python of the virtual environment among the tools.
+pub fn python() -> PathBuf {
+    tools().join(if cfg!(windows) { "python/Scripts/python.exe" } else { "python/bin/python" })
+}
+
 /// Where commands are looked for: our own tools first.
 pub fn search_path() -> OsString {
     let own = [tools().join("bin"), tools().join("npm/node_modules/.bin")];

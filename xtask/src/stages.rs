@@ -104,6 +104,12 @@ const SLOW: Suite = Suite {
             needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
             run: other_browsers,
         },
+        Stage {
+            name: "site-generators",
+            takes: "some minutes",
+            needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mkdocs, Tool::VitePress],
+            run: site_generators,
+        },
         Stage { name: "fresh-seeds", takes: "10 minutes", needs: &[], run: fresh_seeds },
         Stage {
             name: "ignored",
@@ -233,11 +239,19 @@ fn in_browser() -> Result<()> {
     run(wasm_pack.args(["test", "--headless", "--chrome"]))
 }
 
-/// The page in `dist/`, in Firefox and WebKit. It is built if it is missing.
+fn build_page_if_missing() -> Result<()> {
+    if project::dist().join("index.html").is_file() { Ok(()) } else { page::build(Build::Release) }
+}
+
+/// The page in `dist/`, embedded in notes that MkDocs and VitePress build.
+fn site_generators() -> Result<()> {
+    build_page_if_missing()?;
+    run(browser::tests(&[project::site_generators().join("notes.test.mjs")]).env("PYTHON", project::python()))
+}
+
+/// The page in `dist/`, in Firefox and WebKit.
 fn other_browsers() -> Result<()> {
-    if !project::dist().join("index.html").is_file() {
-        page::build(Build::Release)?;
-    }
+    build_page_if_missing()?;
     let mut node = command("node");
     let firefox = tools::firefox().unwrap_or_default();
     browser::share_temporary_folder(node.env("FIREFOX", &firefox), &firefox, "firefox");

@@ -6,6 +6,7 @@
 mod apt;
 mod crates;
 mod node;
+mod python;
 
 use crate::browser::{self, HEADLESS_SHELL};
 use crate::project::{self, Result, command, describe, find, output, run};
@@ -43,6 +44,8 @@ pub enum Tool {
     Geckodriver,
     WebKit,
     Mdbook,
+    Mkdocs,
+    VitePress,
 }
 
 impl Tool {
@@ -91,6 +94,8 @@ impl Tool {
             Tool::Geckodriver => "geckodriver".into(),
             Tool::WebKit => "WebKitGTK's driver and Xvfb".into(),
             Tool::Mdbook => format!("mdbook {MDBOOK}"),
+            Tool::Mkdocs => "MkDocs with Material".into(),
+            Tool::VitePress => "VitePress".into(),
         }
     }
 
@@ -117,13 +122,15 @@ impl Tool {
             Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER, &["--locked"])),
             Tool::WebKit => apt::source(WEBKIT),
             Tool::Mdbook => describe(&crates::from_source("mdbook", MDBOOK, MDBOOK_OPTIONS)),
+            Tool::Mkdocs => python::source(&mkdocs_requirements()),
+            Tool::VitePress => "npm ci --prefix tests/e2e/site-generators".into(),
         }
     }
 
     /// Returns how long the installation takes on two cores.
     fn duration(self) -> &'static str {
         match self {
-            Tool::WasmBindgen | Tool::Browser | Tool::Firefox | Tool::WebKit => "about a minute",
+            Tool::WasmBindgen | Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "about a minute",
             Tool::Trunk | Tool::WasmPack | Tool::Mdbook | Tool::CargoDeny | Tool::SemverChecks | Tool::Geckodriver => {
                 "some minutes if it must be compiled, and seconds with cargo-binstall or micromamba"
             }
@@ -153,6 +160,8 @@ impl Tool {
             Tool::Geckodriver => prints("geckodriver", "geckodriver").is_some(),
             Tool::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].iter().all(|program| find(program).is_some()),
             Tool::Mdbook => has_version("mdbook", &format!("v{MDBOOK}")),
+            Tool::Mkdocs => python::has(&mkdocs_requirements()),
+            Tool::VitePress => has_locked_packages(&project::site_generators()),
         }
     }
 
@@ -174,6 +183,8 @@ impl Tool {
             Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER, &["--locked"]),
             Tool::WebKit => apt::install(WEBKIT),
             Tool::Mdbook => crates::install("mdbook", MDBOOK, MDBOOK_OPTIONS),
+            Tool::Mkdocs => python::install(&mkdocs_requirements()),
+            Tool::VitePress => install_locked_packages(&project::site_generators()),
         }
     }
 }
@@ -190,6 +201,8 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
         Tool::Firefox,
         Tool::Geckodriver,
         Tool::WebKit,
+        Tool::Mkdocs,
+        Tool::VitePress,
     ]);
     let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_there()).copied().collect();
     if missing.is_empty() {
@@ -283,6 +296,10 @@ fn wasm_bindgen() -> String {
     let mut lines = lock.lines().skip_while(|line| *line != "name = \"wasm-bindgen\"");
     let version = lines.nth(1).and_then(|line| line.strip_prefix("version = \""));
     version.and_then(|rest| rest.strip_suffix('"')).unwrap_or("(not in Cargo.lock)").to_owned()
+}
+
+fn mkdocs_requirements() -> PathBuf {
+    project::site_generators().join("requirements.txt")
 }
 
 /// Returns the program of Firefox, if it is installed.
