@@ -1,5 +1,6 @@
 // What the site holds beside the program and the bundles.
 import { readFileSync } from "node:fs";
+import { PLACEHOLDER_STYLES } from "../www/scripts/embed/room.mjs";
 import { interpreterWasm } from "./interpreter/build.mjs";
 
 /** The bundles that a plain `<script src>` loads. All others are ES modules. */
@@ -16,6 +17,7 @@ export const COPIED = /^(lessons|challenges)\//;
  * @type {Record<string, () => Uint8Array | string | Promise<Uint8Array | string>>}
  */
 export const DERIVED = {
+  "embed.css": () => PLACEHOLDER_STYLES,
   "interpreter.wasm": interpreterWasm,
   "protocol.d.ts": () => readFileSync(new URL("../www/scripts/interpreter/protocol.d.ts", import.meta.url)),
 };
@@ -27,7 +29,7 @@ export const DERIVED_FROM = ["quickjs-wasi"];
 export const ON_FIRST_USE = /^(editor|interpreter|exercises|consensus-playground\.html)/;
 
 /** The files for other pages and for editors. The page does not need them, and the single file has only the whole program. */
-export const FOR_OTHERS = /^(schemas\/|protocol\.d\.ts$|embed\.js$|playground\.js$|consensus-playground_bg\.wasm$)/;
+export const FOR_OTHERS = /^(schemas\/|protocol\.d\.ts$|embed\.(js|css)$|playground\.js$|consensus-playground_bg\.wasm$)/;
 
 /** Those of them that the manual loads or links to. The service worker stores them with the manual. */
 export const FOR_MANUAL = /^(schemas\/|embed\.js$)/;

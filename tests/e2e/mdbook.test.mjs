@@ -1,13 +1,10 @@
 // The example book, built with mdBook: lazy frames, its themes, printing, and exercises.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { extractText } from "unpdf";
 import { assertQuiet, eventually, open, says } from "./lib.mjs";
-import { call, elements, frameOf, overflow, scheme, setUpExample } from "./notes.mjs";
+import { call, elements, frameOf, overflow, print, scheme, setUpExample } from "./notes.mjs";
 
 const TITLES = [
   "The first leader crashes",
@@ -30,15 +27,6 @@ before(async () => {
   });
 });
 after(() => stage?.tearDown());
-
-/** Prints a page into `out/`, and returns the text on the paper. */
-async function print(page, name) {
-  const folder = fileURLToPath(new URL("out/", import.meta.url));
-  mkdirSync(folder, { recursive: true });
-  const pdf = await page.pdf({ format: "A4", path: join(folder, name) });
-  const { text } = await extractText(new Uint8Array(pdf), { mergePages: true });
-  return text.normalize("NFKC").replace(/\s+/g, " ");
-}
 
 test("a chapter starts only the runs near the window, prints all ten, and follows the reader's theme", async () => {
   const page = await open(stage, { url: `${stage.host.url}runs.html`, colorScheme: "light" });
@@ -64,22 +52,26 @@ test("a chapter starts only the runs near the window, prints all ten, and follow
 
 test("exercises fit a phone, and leave the focus, the scrolling and the back button to the book", async () => {
   const page = await open(stage, { url: `${stage.host.url}exercises.html`, viewport: { width: 375, height: 667 } });
-  const frames = await Promise.all((await elements(page).all()).map(frameOf));
-  const [lesson, practice, challenge] = frames;
+  const all = await elements(page).all();
+  const lesson = await frameOf(all[0]);
   await says(lesson.locator("h1"), /What do the followers do/);
-  await practice.getByRole("region", { name: "Practice" }).waitFor();
-  await challenge.getByText("Make the cluster elect a leader for term 2").waitFor();
+  await eventually(async () => assert.match(await print(page, "exercises.pdf"), /What do the followers do.*Practice.*Make the cluster elect/));
+  assert.equal(await all[2].locator("iframe").count(), 0, "the challenge is printed, and has not started");
   assert.deepEqual(await page.evaluate(() => [scrollY, document.activeElement.tagName]), [0, "BODY"]);
-  assert.match(await print(page, "exercises.pdf"), /What do the followers do.*Practice.*Make the cluster elect/);
 
   const entries = await page.evaluate(() => history.length);
   assert.equal(await call(elements(page).first(), "next"), true);
   await lesson.getByText("2 of 5").waitFor();
   assert.equal((await call(elements(page).first(), "load")).step, 2);
   assert.equal(await page.evaluate(() => history.length), entries);
-  assert.equal(await challenge.getByRole("alert").count(), 0, "a challenge from a file need not be in the collection");
-  for (const frame of frames) await eventually(async () => assert.equal(await overflow(frame), 0));
-  // The hidden frame is removed once it knows that the file has no figure, which may cancel its requests.
-  assert.deepEqual(page.complaints.filter((it) => !/^failed: .*\/playground\/(lessons|challenges)\//.test(it)), []);
+  for (const [place, text] of ["2 of 5", "Practice", "Make the cluster elect a leader for term 2"].entries()) {
+    await all[place].scrollIntoViewIfNeeded();
+    const frame = await frameOf(all[place]);
+    await frame.getByText(text).first().waitFor();
+    assert.equal(await frame.getByRole("alert").count(), 0, "a challenge from a file need not be in the collection");
+    await eventually(async () => assert.equal(await overflow(frame), 0));
+  }
+  assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
+  assertQuiet(page);
   await page.context().close();
 });

@@ -1,10 +1,18 @@
 // A frame with the playground, and the messages to it and from it.
 import * as words from "./words.js";
 
-/** @import { Report, Status } from "../frame/messages.js" */
+/** @import { Report, Source, Status } from "../frame/messages.js" */
 /** @import { Content } from "./source.js" */
 
 const SANDBOX = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
+
+/**
+ * Most of a frame's memory does not count towards the next garbage collection, so Chromium keeps removed frames for long.
+ * A large buffer counts, and takes no memory because it is never written.
+ */
+function promptCollector() {
+  return new ArrayBuffer(128 << 20);
+}
 
 /** Owns a frame. The frame starts once it is part of the document. */
 export class Connection {
@@ -51,22 +59,14 @@ export class Connection {
   /**
    * Opens the content of an element.
    * @param {Content} content
+   * @param {Source} [more] What the frame is to open beside its source.
    * @returns {Promise<Status>}
    */
-  async open({ source, file }) {
+  async open({ source, file }, more) {
     await this.started;
-    return this.send("open", source).catch((error) => {
+    return this.send("open", { ...source, ...more }).catch((error) => {
       throw file ? new Error(`${file}: ${error.cause ?? error.message}`.replace(/\.?$/, ".")) : error;
     });
-  }
-
-  /**
-   * Returns the figure of the present moment as SVG, if the frame shows a run and can draw it.
-   * @param {Status} status
-   * @returns {Promise<string | undefined>}
-   */
-  async figure({ kind }) {
-    return kind === "run" ? this.send("figure").catch(() => undefined) : undefined;
   }
 
   /** Removes the frame. Commands without a reply fail. */
@@ -74,6 +74,7 @@ export class Connection {
     this.#closed.abort();
     this.frame.remove();
     for (const id of this.#pending.keys()) this.#settle(id, { error: words.REMOVED });
+    setTimeout(promptCollector);
   }
 
   /**

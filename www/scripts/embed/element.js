@@ -1,18 +1,18 @@
-// The element `<consensus-playground>`: when its frame starts, and its methods and events.
+// The element `<consensus-playground>`: when its frame starts and goes, and its methods and events.
 import { Connection } from "./connection.js";
+import { Distance } from "./distance.js";
 import { compute, idle } from "./figures.js";
-import { ATTRIBUTES, read } from "./source.js";
+import { Memory } from "./memory.js";
+import { ATTRIBUTES, read, shelterScript } from "./source.js";
 import { themeProbe } from "./theme.js";
 import { View } from "./view.js";
 import * as words from "./words.js";
 
-/** @import { Report, Status } from "../frame/messages.js" */
+/** @import { Place, Report, Status } from "../frame/messages.js" */
 /** @import { Content } from "./source.js" */
 
 export const NAME = "consensus-playground";
 
-/** The distance from the window at which an element starts its frame. */
-const NEAR = "400px";
 /** The time after which a frame that has not started is reported, ms. It may still start later. */
 const PATIENCE_MS = 20_000;
 /** The time for which a run rests before its figure is renewed, ms. */
@@ -20,11 +20,17 @@ const REST_MS = 300;
 
 /**
  * One showing of the element's content. A change of the content, or a move in the document, begins a new one.
+ * It outlasts its frames: one starts near the window, and is removed far from it.
  * @typedef {object} Showing
  * @property {Promise<Content>} content
+ * @property {Memory} [memory]
+ * @property {Place} [place] Where the reader is. A frame that cannot say so is never removed.
+ * @property {Promise<void>} [prepared] The job of the hidden frame, once it has been asked for what is printed.
  * @property {Promise<Connection>} [opened]
  * @property {Connection} [connection]
- * @property {boolean} [ready]
+ * @property {boolean} [ready] Whether the present frame shows the content.
+ * @property {Status} [status] The last status, from the first `ready` on.
+ * @property {number} commands The number of commands that wait for a reply.
  * @property {Error} [error] Why the content cannot be shown.
  */
 
@@ -35,14 +41,13 @@ export class PlaygroundElement extends HTMLElement {
   #view = new View(this, this.#theme.probe);
   /** @type {Showing | undefined} */
   #showing;
-  /** @type {Status | undefined} */
-  #status;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #resting;
-  #near = new IntersectionObserver((entries) => entries.some((it) => it.isIntersecting) && this.#start(), { rootMargin: NEAR });
+  #distance = new Distance(this, () => this.#followDistance());
   #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#followSize()));
 
   connectedCallback() {
+    shelterScript(this);
     this.#begin();
     this.#resized.observe(this);
   }
@@ -64,14 +69,13 @@ export class PlaygroundElement extends HTMLElement {
     else if (name === "lecture") this.#configure({ lecture: now !== null });
     else {
       this.#end();
-      this.#status = undefined;
       this.#begin();
     }
   }
 
   /** What the element shows, or `undefined` until it is ready. */
   get status() {
-    return this.#showing?.ready ? this.#status : undefined;
+    return this.#showing?.status;
   }
 
   /** @returns {Promise<Status>} */
@@ -97,10 +101,18 @@ export class PlaygroundElement extends HTMLElement {
     return this.#send("seek", typeof place === "object" ? place : { event: place });
   }
 
-  /** @returns {Promise<Status>} */
-  step(count = 1) {
-    return this.#send("step", { count });
+  /** @returns {(count?: number) => Promise<Status>} The method that moves by `count` events. */
+  get step() {
+    return this.#step;
   }
+
+  /** @param {unknown} value Vue and React assign to a property in place of the attribute of the same name. */
+  set step(value) {
+    if (value == null) this.removeAttribute("step");
+    else this.setAttribute("step", String(value));
+  }
+
+  #step = (count = 1) => this.#send("step", { count });
 
   /**
    * @param {{play?: boolean}} options `play`: play the messages on the way; the promise does not wait for them.
@@ -126,32 +138,54 @@ export class PlaygroundElement extends HTMLElement {
   }
 
   #begin() {
-    const showing = { content: read(this) };
+    /** @type {Showing} */
+    const showing = { content: read(this).then((content) => this.#recall(showing, content)), commands: 0 };
     this.#showing = showing;
+    this.#view.paper(undefined);
     this.#view.loading();
-    this.#near.observe(this);
-    this.#prepareForPrint(showing).catch((error) => this.#fail(showing, error));
+    this.#distance.observe();
+    showing.content.catch((error) => this.#fail(showing, error));
   }
 
   #end() {
-    this.#near.disconnect();
+    this.#distance.disconnect();
     this.#showing?.connection?.close();
     this.#showing = undefined;
   }
 
   /**
-   * Gets the figure of a run without starting its frame. Anything else has no figure, and is printed from its frame.
+   * Finds where the reader has left the content, and returns the content.
+   * @param {Showing} showing
+   * @param {Content} content
+   */
+  #recall(showing, content) {
+    if (showing !== this.#showing) return content;
+    showing.memory = new Memory(this, content);
+    const kept = showing.memory.read();
+    showing.place = kept?.place;
+    // The browser finds the reader's position again only if the page is as long as it was.
+    if (kept?.height && kept.width === this.clientWidth) this.#view.measured(kept.height);
+    return content;
+  }
+
+  /**
+   * Gets what is printed without starting the frame. A frame that has started gives its own.
    * @param {Showing} showing
    */
   async #prepareForPrint(showing) {
     const content = await showing.content;
     await idle();
-    const waits = () => showing === this.#showing && !showing.opened;
-    if (!waits()) return;
-    const { link, scenario, file } = content.source;
-    const computed = (link ?? scenario ?? file) === undefined ? undefined : await compute(content);
-    if (computed?.svg && showing === this.#showing && !showing.ready) this.#view.figure(computed.svg, computed.status.title);
-    else if (waits()) this.#start();
+    const isWanted = () => showing === this.#showing && !showing.status && !showing.opened;
+    const paper = isWanted() ? await compute(content, isWanted, showing.place) : undefined;
+    if (paper && showing === this.#showing && !showing.status) this.#view.paper(paper);
+  }
+
+  #followDistance() {
+    const showing = this.#showing;
+    if (!showing) return;
+    if (this.#distance.near) this.#start();
+    else if (this.#canStop(showing)) this.#stop(showing);
+    else showing.prepared ??= this.#prepareForPrint(showing).catch((error) => this.#fail(showing, error));
   }
 
   /** Starts the frame, unless it has started. The result rejects if the content cannot be shown. */
@@ -159,7 +193,6 @@ export class PlaygroundElement extends HTMLElement {
     const showing = this.#showing;
     if (!showing || showing.error) return undefined;
     if (!showing.opened) {
-      this.#near.disconnect();
       showing.opened = this.#open(showing);
       showing.opened.catch((error) => this.#fail(showing, error));
     }
@@ -176,18 +209,34 @@ export class PlaygroundElement extends HTMLElement {
     const late = setTimeout(() => this.#view.error(words.notStarted(content.address.href.split("?")[0])), PATIENCE_MS);
     await connection.started.finally(() => clearTimeout(late));
     await connection.send("configure", { theme: this.#wantedTheme(), lecture: this.hasAttribute("lecture") });
-    await connection.open(content);
-    // A browser reloads a frame that is moved in the document.
-    if (this.#status?.kind === "run") await connection.send("seek", { event: this.#status.event });
-    const settings = { fit: true, clicker: Boolean(this.closest(".reveal")), theme: this.#wantedTheme() };
+    await connection.open(content, { place: showing.place });
+    await this.#renewPaper(showing);
+    const settings = { fit: true, keep: true, clicker: Boolean(this.closest(".reveal")), theme: this.#wantedTheme() };
     const status = await connection.send("configure", settings);
-    await this.#renewFigure(showing, status);
     if (showing !== this.#showing) throw new Error(words.REMOVED);
-    showing.ready = true;
+    const isFirst = !showing.status;
+    Object.assign(showing, { ready: true, status });
     this.#view.ready(status.title);
-    this.#status = status;
-    this.#emit("ready", status);
+    this.#distance.check();
+    if (isFirst) this.#emit("ready", status);
     return connection;
+  }
+
+  /** @param {Showing} showing */
+  #canStop(showing) {
+    return showing === this.#showing && showing.ready && showing.place && showing.commands === 0 && this.#distance.far;
+  }
+
+  /**
+   * Removes the frame, which frees its memory. The element keeps its height, its place and what it prints.
+   * @param {Showing} showing
+   */
+  async #stop(showing) {
+    await this.#renewPaper(showing);
+    if (!this.#canStop(showing)) return;
+    this.#view.loading();
+    showing.connection?.close();
+    Object.assign(showing, { ready: false, opened: undefined, connection: undefined });
   }
 
   /**
@@ -195,9 +244,14 @@ export class PlaygroundElement extends HTMLElement {
    * @param {Report} report
    */
   #receive(showing, report) {
-    if (report.playground === "height") this.#view.layOut(report.height);
-    else if (report.playground === "change" && showing.ready) this.#follow(showing, report.status);
-    else if (report.playground === "result") this.#emit("result", report.result);
+    if (report.playground === "height") {
+      this.#view.measured(report.height);
+      this.#keep(showing);
+    } else if (report.playground === "place") this.#followPlace(showing, report.place);
+    else if (report.playground === "change" && showing.ready) {
+      showing.status = report.status;
+      this.#emit("change", report.status);
+    } else if (report.playground === "result") this.#emit("result", report.result);
     else if (report.playground === "key") {
       const { key, keyCode } = report;
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode, bubbles: true, cancelable: true }));
@@ -209,34 +263,38 @@ export class PlaygroundElement extends HTMLElement {
   }
 
   /**
-   * Notes a status, tells the host, and renews the figure once the run rests.
+   * Keeps a place, and renews what is printed once the run rests there.
    * @param {Showing} showing
-   * @param {Status} status
+   * @param {Place | undefined} place
    */
-  #follow(showing, status) {
-    this.#status = status;
+  #followPlace(showing, place) {
+    showing.place = place;
     clearTimeout(this.#resting);
-    if (!status.playing) this.#resting = setTimeout(() => this.#renewFigure(showing, status), REST_MS);
-    this.#emit("change", status);
+    if (showing.ready) {
+      this.#view.layOut();
+      this.#resting = setTimeout(() => showing.status?.playing || this.#renewPaper(showing), REST_MS);
+    }
+    this.#keep(showing);
   }
 
-  /**
-   * Keeps the figure of the present moment for printing. Without one, the frame is printed.
-   * @param {Showing} showing
-   * @param {Status} status
-   */
-  async #renewFigure(showing, status) {
-    const svg = await showing.connection?.figure(status);
-    if (showing === this.#showing) this.#view.figure(svg, status.title);
+  /** @param {Showing} showing */
+  #keep({ memory, place }) {
+    memory?.write({ place, width: this.clientWidth, height: this.#view.height });
+  }
+
+  /** @param {Showing} showing */
+  async #renewPaper(showing) {
+    // It fails only if the frame is removed meanwhile.
+    const paper = await showing.connection?.send("paper").catch(() => undefined);
+    if (paper && showing === this.#showing) this.#view.paper(paper);
   }
 
   #followSize() {
     this.#view.layOut();
-    if (this.clientWidth === 0) return;
+    // A slide of reveal.js gets a size when it comes near.
+    this.#distance.check();
     // The colour of an element that was not displayed may have changed unnoticed.
-    this.#configure({ theme: this.#wantedTheme() });
-    // reveal.js lays out the slides around the present one, far outside the window.
-    if (this.closest(".reveal")) this.#start();
+    if (this.clientWidth > 0) this.#configure({ theme: this.#wantedTheme() });
   }
 
   /**
@@ -267,9 +325,15 @@ export class PlaygroundElement extends HTMLElement {
    * @param {object} [values]
    */
   async #send(command, values) {
-    const connection = await this.#start();
-    if (!connection) throw this.#showing?.error ?? new Error(words.REMOVED);
-    return connection.send(command, values);
+    const [showing, opened] = [this.#showing, this.#start()];
+    if (!showing || !opened) throw showing?.error ?? new Error(words.REMOVED);
+    showing.commands += 1;
+    try {
+      return await (await opened).send(command, values);
+    } finally {
+      showing.commands -= 1;
+      this.#distance.check();
+    }
   }
 
   /**

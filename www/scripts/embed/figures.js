@@ -1,8 +1,9 @@
 // The figures for printing. A frame cannot start while the browser prints, so one hidden frame computes the figures of all
 // elements beforehand, while the page is idle.
 import { Connection } from "./connection.js";
+import { withoutExercise } from "./source.js";
 
-/** @import { Status } from "../frame/messages.js" */
+/** @import { Paper, Place } from "../frame/messages.js" */
 /** @import { Content } from "./source.js" */
 
 /** The longest wait for an idle moment, ms. */
@@ -24,16 +25,21 @@ export async function idle() {
 }
 
 /**
- * Opens the content in the hidden frame. Returns its status and, if it is a run, its figure as SVG.
+ * Opens the content in the hidden frame, and returns what is printed of it.
  * @param {Content} content
- * @returns {Promise<{status: Status, svg?: string}>}
+ * @param {() => boolean} isWanted Is asked when the content's turn has come.
+ * @param {Place} [place]
+ * @returns {Promise<Paper | undefined>}
  */
-export function compute(content) {
-  const key = `${content.sandbox} ${content.address}`;
-  const queue = hidden.get(key) ?? { connection: start(content), last: Promise.resolve() };
+export function compute(content, isWanted, place) {
+  const { search, hash } = content.address;
+  const plain = { ...content, address: withoutExercise(content.address) };
+  const key = `${content.sandbox} ${plain.address}`;
+  const queue = hidden.get(key) ?? { connection: start(plain), last: Promise.resolve() };
   const job = queue.last.then(async () => {
-    const status = await queue.connection.open(content);
-    return { status, svg: await queue.connection.figure(status) };
+    if (!isWanted()) return undefined;
+    await queue.connection.open(content, { address: content.inAddress ? search + hash : undefined, place });
+    return queue.connection.send("paper");
   });
   const last = job
     .catch(() => {})

@@ -4,7 +4,7 @@ import * as words from "./words.js";
 /** @import { Source } from "../frame/messages.js" */
 
 /** The attributes of which an element has at most one. */
-const SOURCES = ["link", "src", "scenario", "lesson", "challenge", "practice"];
+const SOURCES = ["link", "src", "json", "scenario", "lesson", "challenge", "practice"];
 /** The attributes that become parameters of the frame's address. */
 const PARAMETERS = ["lesson", "step", "challenge", "practice", "seed"];
 /** All attributes whose change opens the element again. */
@@ -34,15 +34,16 @@ export async function read(element) {
   const named = SOURCES.filter((name) => element.hasAttribute(name));
   const all = element.querySelector("script") ? [...named, "a script inside"] : named;
   if (all.length > 1) throw new Error(words.severalSources(all));
-  const [name, value] = named.length > 0 ? [named[0], element.getAttribute(named[0])?.trim() ?? ""] : inside(element);
-  if (named.length > 0 && !value) throw new Error(words.empty(name));
+  const given = (named.length > 0 ? element.getAttribute(named[0]) : textInside(element))?.trim();
+  if (!given) throw new Error(named.length > 0 ? words.empty(named[0]) : words.NO_SOURCE);
+  const [name, value] = named.length === 0 || named[0] === "json" ? written(given) : [named[0], given];
 
   const address = pageAddress(element);
   const linked = name === "link" && URL.canParse(value, address) ? new URL(value, address) : null;
   if (linked && namesExercise(linked)) [address.search, address.hash] = [linked.search, linked.hash];
   for (const parameter of PARAMETERS) {
-    const given = element.getAttribute(parameter);
-    if (given !== null) address.searchParams.set(parameter, given.trim());
+    const own = element.getAttribute(parameter);
+    if (own !== null) address.searchParams.set(parameter, own.trim());
   }
   address.searchParams.set("view", "embed");
 
@@ -52,8 +53,30 @@ export async function read(element) {
   if (name === "link" && !inAddress) source.link = value;
   else if (name === "scenario") source.scenario = value;
   else if (name === "src") source.file = await download(value);
-  else if (name === "file" && (all.length > 0 || value)) source.file = value;
+  else if (name === "file") source.file = value;
   return { address, sandbox: element.hasAttribute("sandbox"), inAddress, source, file: name === "src" ? value : undefined };
+}
+
+/**
+ * Moves a script inside an element into the attribute `json`, if the page is one of Material for MkDocs. Its instant navigation
+ * runs each script of a new page as JavaScript, whatever its type is.
+ * @param {Element} element
+ */
+export function shelterScript(element) {
+  const script = element.closest("[data-md-component=container]") && element.querySelector("script");
+  if (!script || SOURCES.some((name) => element.hasAttribute(name))) return;
+  element.setAttribute("json", script.textContent ?? "");
+  script.remove();
+}
+
+/**
+ * Returns the address of a frame without the exercise that it may name.
+ * @param {URL} address
+ */
+export function withoutExercise(address) {
+  const plain = new URL(address.pathname + address.search, address);
+  for (const name of [...PARAMETERS, "part", "set"]) plain.searchParams.delete(name);
+  return plain;
 }
 
 /** Waits for the end of the document: the parser creates an element before its content. */
@@ -63,13 +86,12 @@ async function parsed() {
 }
 
 /**
- * Returns the kind of source that is written inside an element, and its text. A program that writes its argument there as JSON,
+ * Returns the kind of source that is written in an element, and its text. A program that writes its argument there as JSON,
  * such as the helper of a notebook, may have been given a string: the name of a scenario, a link, or the text of a file.
- * @param {Element} element
+ * @param {string} text
  * @returns {["scenario" | "link" | "file", string]}
  */
-function inside(element) {
-  const text = (element.querySelector("script")?.textContent ?? ownText(element)).trim();
+function written(text) {
   let string;
   try {
     string = JSON.parse(text).trim();
@@ -82,11 +104,12 @@ function inside(element) {
 }
 
 /**
- * Returns the text in an element if it can be JSON. Other text is for readers without JavaScript.
+ * Returns the text of the script in an element, or its own text if that can be JSON. Other text is for readers without JavaScript.
  * @param {Element} element
  */
-function ownText({ textContent }) {
-  return textContent?.trim().startsWith("{") ? textContent : "";
+function textInside(element) {
+  const own = element.textContent?.trim().startsWith("{") ? element.textContent : "";
+  return element.querySelector("script")?.textContent ?? own;
 }
 
 /** @param {URL} address */

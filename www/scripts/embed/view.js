@@ -1,41 +1,62 @@
 // What an element displays: a sentence, a figure or the frame.
+import { nodesOf, turnIfWide } from "./printed.js";
+import { USUAL_HEIGHT } from "./room.mjs";
 import { centreSlide, heightOnSlide } from "./slide.js";
 import * as words from "./words.js";
 
-/** The height of an element whose frame has not been measured yet, px. */
-const USUAL_HEIGHT = 600;
+/** @import { Paper } from "../frame/messages.js" */
+
+/** The least scale at which a frame is shown so that the text below it stays in place. */
+const LEAST_SCALE = 0.8;
 
 // The host's own rules for the element win over those for `:host`.
 const STYLE = `
 :host { display: block; position: relative; margin-block: 1em; overflow: clip; break-inside: avoid; }
 :host([hidden]) { display: none; }
-div { height: 100%; }
+.box { display: flow-root; height: 100%; outline-offset: -2px; }
 iframe { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 6px; transform-origin: top; }
-div:not(.ready) iframe { opacity: 0; pointer-events: none; }
-p { margin: 0; padding: 12px 16px; font: 16px/1.45 system-ui, sans-serif; text-align: start; overflow-wrap: anywhere; }
-.error p { border-inline-start: 4px solid #c8551b; }
+.box:not(.ready) iframe { opacity: 0; pointer-events: none; }
+.box > p { margin: 0; padding: 12px 16px; font: 16px/1.45 system-ui, sans-serif; text-align: start; overflow-wrap: anywhere; }
+.error > p { border-inline-start: 4px solid #c8551b; }
 img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
 .loading img[src] { display: block; opacity: 0.4; }
-.ready p, .loading:has(img[src]) p, .unprinted { display: none; }
+.ready > p, .loading:has(img[src]) > p, .box > .unprinted, .words { display: none; }
 @media print {
   :host { height: auto !important; }
-  div:has(img[src]) > :not(img), div:not(.ready) iframe, .loading p { display: none; }
-  div:not(.error) img[src] { display: block; max-height: 90vh; opacity: 1; }
-  iframe { position: static; display: block; transform: none !important; }
-  .loading:not(:has(img[src])) .unprinted { display: block; }
+  iframe, .loading > p { display: none; }
+  .box img[src] { display: block; max-height: 90vh; opacity: 1; }
+  .words { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
+  .words :is(p, ul, ol, dl, table) { margin-block: 0.4em; }
+  .heading { font-weight: bold; }
+  table { margin-inline: 1px; border-collapse: collapse; }
+  th, td { padding: 2px 6px; border: 1px solid #888; font-weight: normal; text-align: start; }
+  .box:not(.error, :has(img[src])):has(.words:empty) > .unprinted { display: block; }
+}
+@media print and (orientation: portrait) {
+  .box img.sideways[src] {
+    width: var(--length); max-width: none; max-height: none; rotate: -90deg;
+    margin: calc((var(--length) - var(--breadth)) / 2) calc(50% - var(--length) / 2);
+  }
 }`;
 
 /** The shadow tree of an element. */
 export class View {
   #host;
-  #box = document.createElement("div");
+  #box = Object.assign(document.createElement("div"), { role: "group" });
   #sentence = document.createElement("p");
   #figure = new Image();
+  #words = Object.assign(document.createElement("div"), { className: "words" });
   /** Holds the height. A style attribute on the element would overrule the host's rules. */
   #size = new CSSStyleSheet();
+  #root;
   /** @type {HTMLIFrameElement | undefined} */
   #frame;
-  #needed = USUAL_HEIGHT;
+  /** @type {number | undefined} The height that the frame needs, px. */
+  #needed;
+  /** The width and the attributes for which the element has its height. */
+  #setting = "";
+  /** Whether those have changed since the frame was last measured. */
+  #rearranged = false;
 
   /**
    * @param {HTMLElement} host
@@ -46,16 +67,18 @@ export class View {
     const style = new CSSStyleSheet();
     style.replaceSync(STYLE);
     const unprinted = Object.assign(document.createElement("p"), { className: "unprinted", textContent: words.NOT_PRINTED });
-    this.#box.append(this.#sentence, unprinted, this.#figure);
-    const root = host.attachShadow({ mode: "open" });
-    root.adoptedStyleSheets = [style, this.#size];
-    root.append(probe, this.#box);
+    this.#figure.addEventListener("load", () => turnIfWide(this.#figure));
+    this.#box.append(this.#sentence, unprinted, this.#words, this.#figure);
+    this.#root = host.attachShadow({ mode: "open" });
+    this.#root.adoptedStyleSheets = [style, this.#size];
+    this.#root.append(probe, this.#box);
   }
 
-  /** Says that the content is on its way. */
+  /** Says that the content is on its way, or shows its figure. The focus stays in the element when its frame goes. */
   loading() {
-    this.#figure.removeAttribute("src");
+    const hadFocus = this.#hasFocus();
     this.#show("loading", words.LOADING);
+    if (hadFocus) this.#box.focus({ preventScroll: true });
   }
 
   /**
@@ -64,7 +87,9 @@ export class View {
    */
   ready(title) {
     if (this.#frame) this.#frame.title = this.#title(title);
+    const hadFocus = this.#root.activeElement === this.#box;
     this.#show("ready", "");
+    if (hadFocus) this.#frame?.focus({ preventScroll: true });
   }
 
   /**
@@ -72,19 +97,19 @@ export class View {
    * @param {string} sentence
    */
   error(sentence) {
-    this.#figure.removeAttribute("src");
+    this.paper(undefined);
     this.#show("error", sentence);
   }
 
   /**
-   * Keeps a figure for printing, or none. In an image, an SVG can neither run scripts nor load files.
-   * @param {string | undefined} svg
-   * @param {string} title
+   * Keeps what is printed, or nothing. In an image, an SVG can neither run scripts nor load files.
+   * @param {Paper | undefined} paper
    */
-  figure(svg, title) {
-    this.#figure.alt = this.#title(title);
-    if (svg) this.#figure.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  paper(paper) {
+    this.#figure.alt = this.#box.ariaLabel = this.#title(paper?.title ?? "");
+    if (paper?.svg) this.#figure.src = `data:image/svg+xml,${encodeURIComponent(paper.svg)}`;
     else this.#figure.removeAttribute("src");
+    this.#words.replaceChildren(...nodesOf(paper?.words ?? []));
   }
 
   /**
@@ -97,22 +122,51 @@ export class View {
     this.#box.append(frame);
   }
 
+  /** The height as the styles count it, px. The host may have given the element a border. */
+  get height() {
+    return parseFloat(getComputedStyle(this.#host).height);
+  }
+
   /**
-   * Gives the element the height that the frame needs. Where the host or a slide allows less, the frame is scaled down.
-   * @param {number} [needed]
+   * Notes the height that the frame needs.
+   * @param {number} needed
    */
-  layOut(needed = this.#needed) {
+  measured(needed) {
     this.#needed = needed;
+    this.layOut();
+    this.#rearranged = false;
+  }
+
+  /** Gives the element the height that the frame needs. Where it gets less, the frame is scaled down. */
+  layOut() {
     const fixed = parseFloat(this.#host.getAttribute("height") ?? "");
-    const height = this.#box.className === "error" ? "auto" : `${fixed > 0 ? fixed : needed}px`;
+    const isError = this.#box.classList.contains("error");
+    const setting = [this.#host.clientWidth, fixed, this.#host.hasAttribute("lecture"), isError].join();
+    this.#rearranged ||= this.#needed !== undefined && setting !== this.#setting;
+    this.#setting = setting;
     const before = this.#host.offsetHeight;
-    this.#size.replaceSync(`:host { height: ${height}; }`);
+    const wanted = fixed > 0 ? fixed : this.#keepsHeight() ? this.height : this.#needed;
+    this.#size.replaceSync(`:host { height: ${isError ? "auto" : wanted === undefined ? USUAL_HEIGHT : `${wanted}px`}; }`);
     const fitting = heightOnSlide(this.#host);
     if (!(fixed > 0) && fitting < this.#host.offsetHeight) this.#size.replaceSync(`:host { height: ${fitting}px; }`);
     if (this.#host.offsetHeight !== before) centreSlide(this.#host);
+    const needed = this.#needed ?? this.#host.clientHeight;
     const room = this.#host.clientHeight || needed;
     const transform = room < needed ? `scale(${room / needed})` : "";
     if (this.#frame) Object.assign(this.#frame.style, { height: `${Math.max(room, needed)}px`, transform });
+  }
+
+  /** Returns whether another height would shift what the reader sees, and the frame can do without it. */
+  #keepsHeight() {
+    if (this.#needed === undefined || this.#rearranged || this.#host.closest(".reveal")) return false;
+    const { top, bottom, height } = this.#host.getBoundingClientRect();
+    if (bottom <= 0 || top >= innerHeight) return false;
+    // It grows freely below the window, and for a reader who works in the frame.
+    return height >= this.#needed * (bottom >= innerHeight || this.#hasFocus() ? 1 : LEAST_SCALE);
+  }
+
+  #hasFocus() {
+    return this.#frame !== undefined && this.#root.activeElement === this.#frame;
   }
 
   /**
@@ -120,7 +174,10 @@ export class View {
    * @param {string} sentence
    */
   #show(state, sentence) {
-    this.#box.className = state;
+    this.#box.className = `box ${state}`;
+    // The keyboard stops at an element without a frame, which brings it into the window and starts it.
+    if (state === "loading") this.#box.tabIndex = 0;
+    else this.#box.removeAttribute("tabindex");
     this.#sentence.textContent = sentence;
     this.#sentence.role = state === "error" ? "alert" : null;
     if (this.#frame) this.#frame.inert = state !== "ready";

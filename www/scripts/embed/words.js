@@ -6,6 +6,8 @@ export const NOT_PRINTED = "This figure was not ready. Wait a moment, then print
 export const NO_PAGE = 'The address of the playground is unknown: load embed.js with <script src>, or name it as page="…".';
 export const FROM_DISK =
   'The playground cannot start from a folder on disk: serve these notes over HTTP, or name its single file as page="…".';
+export const NO_SOURCE =
+  "The element names nothing to show: give it a scenario, link, src or json attribute, since some site generators remove a script inside it.";
 export const REMOVED = "The playground was removed from the page.";
 
 /** @param {string} address */

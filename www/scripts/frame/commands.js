@@ -1,7 +1,10 @@
 // The commands that a frame obeys. Each one checks its arguments, and throws one sentence.
+import { paper } from "./paper.js";
 
 /** @import { Height } from "./height.js" */
-/** @import { Command, Status } from "./messages.js" */
+/** @import { Command, Place, Status } from "./messages.js" */
+/** @import { Places } from "./places.js" */
+/** @import { Sight } from "./sight.js" */
 
 /**
  * The page, as `src/browser/host.rs` offers it.
@@ -11,6 +14,10 @@
  * @property {(link: string) => void} openLink
  * @property {(name: string) => void} openShipped
  * @property {(bytes: Uint8Array) => void} openFile
+ * @property {(address: string) => void} openAddress
+ * @property {() => void} holdItem
+ * @property {() => string | undefined} place
+ * @property {(place: string) => void} returnTo
  * @property {() => void} beginHere
  * @property {() => void} publish
  * @property {() => void} play
@@ -22,6 +29,7 @@
  * @property {() => boolean} previous
  * @property {() => string} link
  * @property {() => string} figure
+ * @property {() => string | undefined} printedFigure
  * @property {(dark: boolean | undefined) => void} setDark
  * @property {(lecture: boolean) => void} setLecture
  */
@@ -32,13 +40,16 @@ const LAST_EVENT = 2 ** 32 - 1;
 /** Waits until the page has rendered what was just changed. */
 const rendered = () => new Promise((done) => setTimeout(done));
 
+/** The time between two looks at an exercise whose files are on their way, ms. */
+const LOADING_MS = 20;
+
 /**
  * Returns the commands by their names. A command that returns nothing is answered with the status.
  * @param {Remote} remote
- * @param {{height: Height, forwardKeys: () => void}} frame
+ * @param {{height: Height, sight: Sight, places: Places, forwardKeys: () => void}} frame
  * @returns {Record<string, (command: Command) => unknown>}
  */
-export function commands(remote, { height, forwardKeys }) {
+export function commands(remote, { height, sight, places, forwardKeys }) {
   /** The times at which the author wants a clicker to stop, from the opening moment on. Empty for the run's own stops. */
   let ownStops = /** @type {number[]} */ ([]);
 
@@ -55,25 +66,47 @@ export function commands(remote, { height, forwardKeys }) {
     return remote.status().ms !== before;
   }
 
+  /** @param {string} address */
+  async function openAddress(address) {
+    remote.openAddress(address);
+    while (remote.status().kind === "loading") await new Promise((done) => setTimeout(done, LOADING_MS));
+    if (remote.refusal()) throw remote.refusal();
+  }
+
+  /** @param {Place} place */
+  function returnTo({ text, playing }) {
+    try {
+      remote.returnTo(text);
+      if (playing) remote.play();
+      else remote.pause();
+    } catch {
+      // Another version of the playground has written the place. The item begins again.
+    }
+  }
+
   return {
-    async open({ link, scenario, file, at, stops = [] }) {
+    async open({ link, scenario, file, address, at, stops = [], place }) {
       if (!Array.isArray(stops)) throw "stops expects a list of times in milliseconds";
       const times = stops.map((stop) => time("stops", stop)).sort((a, b) => a - b);
       const opensAt = at === undefined ? undefined : time("at", at);
       if (link !== undefined) remote.openLink(text("link", link));
       else if (scenario !== undefined) remote.openShipped(text("scenario", scenario));
       else if (file !== undefined) remote.openFile(bytes(file));
+      else if (address !== undefined) await openAddress(text("address", address));
       await rendered();
       ownStops = [];
       height.reset();
-      if (remote.status().kind !== "run") return;
-      if (opensAt !== undefined) remote.seekTime(opensAt);
-      remote.beginHere();
-      const { ms } = remote.status();
-      if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
+      if (remote.status().kind === "run") {
+        if (opensAt !== undefined) remote.seekTime(opensAt);
+        remote.beginHere();
+        const { ms } = remote.status();
+        if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
+      }
+      remote.holdItem();
+      if (place) returnTo(/** @type {Place} */ (place));
     },
     play: () => remote.play(),
-    pause: () => remote.pause(),
+    pause: () => sight.pause(),
     seek({ event, ms }) {
       if (ms !== undefined) return remote.seekTime(time("seek", ms));
       if (!Number.isInteger(event) || Number(event) < 0) throw "seek expects the number of an event, or a time as ms";
@@ -99,7 +132,12 @@ export function commands(remote, { height, forwardKeys }) {
     status: () => remote.status(),
     link: () => remote.link(),
     figure: () => remote.figure(),
-    configure({ theme, lecture, fit, clicker }) {
+    async paper() {
+      remote.publish();
+      await rendered();
+      return paper(remote);
+    },
+    configure({ theme, lecture, fit, clicker, keep }) {
       if (theme !== undefined) {
         if (theme !== "light" && theme !== "dark" && theme !== "system") throw "theme expects light, dark or system";
         remote.setDark(theme === "system" ? undefined : theme === "dark");
@@ -110,6 +148,7 @@ export function commands(remote, { height, forwardKeys }) {
       }
       if (fit) height.start();
       if (clicker) forwardKeys();
+      if (keep) places.start();
     },
   };
 }

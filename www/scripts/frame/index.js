@@ -2,6 +2,8 @@
 import { commands } from "./commands.js";
 import { Height } from "./height.js";
 import { forwardKeys } from "./keys.js";
+import { Places } from "./places.js";
+import { Sight } from "./sight.js";
 
 /** @import { Remote } from "./commands.js" */
 /** @import { Command, Report } from "./messages.js" */
@@ -15,7 +17,9 @@ const post = (report) => parent.postMessage(report, "*");
  */
 export function connect(remote) {
   const height = new Height((height) => post({ playground: "height", height }));
-  const known = commands(remote, { height, forwardKeys: () => forwardKeys(post) });
+  const sight = new Sight(remote);
+  const places = new Places(remote, sight, (place) => post({ playground: "place", place }));
+  const known = commands(remote, { height, sight, places, forwardKeys: () => forwardKeys(post) });
   let reported = "";
   let queue = Promise.resolve();
 
@@ -34,6 +38,8 @@ export function connect(remote) {
   }
 
   function changed() {
+    sight.follow();
+    places.follow();
     const status = remote.status();
     const text = JSON.stringify(status);
     if (status.kind === "loading" || text === reported) return;

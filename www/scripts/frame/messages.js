@@ -15,14 +15,29 @@
  */
 
 /**
- * What `open` opens. Without a `link`, a `scenario` or a `file`, the present run stays.
+ * What `open` opens. Without a `link`, a `scenario`, a `file` or an `address`, the present run stays.
  * @typedef {object} Source
+ * @property {string} [address] The address of a lesson, a challenge or a practice question, from its `?` on.
  * @property {string} [link]
  * @property {string} [scenario] The name of a scenario that comes with the playground.
  * @property {string | ArrayBuffer} [file] The content of a scenario, a lesson or a challenge.
  * @property {number} [at] The virtual time at which the run opens, ms.
  * @property {number[]} [stops] The virtual times at which `next` and `previous` stop, ms.
+ * @property {Place} [place] Where the visitor has left the same content.
  */
+
+/**
+ * Where a visitor is: the moment, the interventions, and the step of a lesson with its answer. Only a frame reads the text.
+ * @typedef {{text: string, playing: boolean}} Place
+ */
+
+/**
+ * What is printed in place of a frame.
+ * @typedef {{title: string, svg?: string, words: Words}} Paper
+ */
+
+/** @typedef {Array<string | Part>} Words */
+/** @typedef {{tag: string, columns: number, words: Words}} Part An element, and the columns that it spans in a table. */
 
 /**
  * A message to a frame: the name of a command, and its arguments.
@@ -35,6 +50,7 @@
  *   | {playground: "reply", id: unknown, result?: any, error?: string}
  *   | {playground: "change", status: Status}
  *   | {playground: "height", height: number}
+ *   | {playground: "place", place?: Place}
  *   | {playground: "result", result: object}
  *   | {playground: "key", key: string, keyCode: number}} Report
  */

@@ -1,0 +1,143 @@
+// A reader goes through notes with several elements: scrolls, acts, leaves, comes back and prints.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { anchor, assertQuiet, button, drawn, eventually, goesOn, moment, node, nodes, open, says, setUp } from "./lib.mjs";
+import { call, elements, frameOf, layoutShift, noteLayoutShifts, print, visit } from "./notes.mjs";
+
+const pages = {};
+let stage;
+before(async () => (stage = await setUp({ pages })));
+after(() => stage?.tearDown());
+
+const element = (attributes) => `<consensus-playground ${attributes}></consensus-playground>`;
+const gap = (height) => `<p style="height: ${height}px">Some text.</p>`;
+
+/** Opens notes with this body, in a column. */
+async function show(t, body, options) {
+  pages["/notes.html"] = `<!doctype html><html lang="en"><title>notes</title><link rel="icon" href="data:,">
+    <script src="${stage.host.url}embed.js"></script><style>consensus-playground { border: 1px solid }</style>
+    <body style="max-width: 688px; margin: auto">${body}`;
+  const page = await open(stage, { url: `${stage.host.origin}/notes.html`, ...options });
+  t.after(() => page.context().close());
+  return page;
+}
+
+/** Scrolls to the end of the notes, and waits until no frame is left. */
+async function leave(page) {
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await eventually(async () => assert.equal(await page.locator("iframe").count(), 0));
+}
+
+test("a run rests outside the window, gives up its frame, comes back as it was, and has a way back to the original", async (t) => {
+  const page = await show(t, element('scenario="raft-first-run" at="1500"') + gap(4000), { first: noteLayoutShifts });
+  const run = elements(page);
+  let frame = await frameOf(run);
+  const opening = await call(run, "load");
+  assert.equal(await layoutShift(page), 0);
+  await button(frame, "Play").click();
+  await goesOn(frame, opening.event);
+  await run.evaluate((it) => scrollBy(0, it.getBoundingClientRect().bottom + 50));
+  await page.waitForFunction(() => !document.querySelector("consensus-playground").status.playing);
+  await visit(run);
+  await button(frame, "Pause").waitFor();
+
+  assert.equal(await button(frame, "Back to the original").count(), 0);
+  await node(frame, 1).click();
+  await button(frame, "Crash it").click();
+  await call(run, "pause");
+  assert(await call(run, "next"));
+  const [left, { height }] = [await call(run, "load"), await run.boundingBox()];
+  await leave(page);
+  assert.equal((await run.boundingBox()).height, height);
+  frame = await visit(run);
+  assert.deepEqual(await call(run, "load"), left);
+
+  await page.reload();
+  frame = await visit(run);
+  assert.deepEqual(await call(run, "load"), left);
+  await nodes(frame, /^n1, crashed/).waitFor();
+  await button(frame, "Back to the original").click();
+  await eventually(async () => assert.deepEqual(await call(run, "load"), opening));
+
+  await call(run, "step", 20);
+  await run.evaluate((it) => it.setAttribute("at", "1000"));
+  assert.equal((await call(run, "load")).ms, 1000, "other content begins again");
+  assertQuiet(page);
+});
+
+test("a lesson keeps its step, its verdict and its tasks, and stays in its frame", async (t) => {
+  const page = await show(t, element('lesson="electing-a-leader"') + gap(4000), { reducedMotion: "reduce" });
+  const lesson = elements(page);
+  let frame = await frameOf(lesson);
+  const comeBack = async () => {
+    const shown = async () => [await moment(frame), await frame.locator(".headline").innerText()];
+    const left = await shown();
+    await leave(page);
+    frame = await visit(lesson);
+    await eventually(async () => assert.deepEqual(await shown(), left));
+  };
+  await node(frame, 0).click();
+  await frame.locator(".corrected").waitFor();
+  await comeBack();
+
+  await lesson.evaluate((it) => {
+    it.setAttribute("lesson", "slow-or-dead");
+    it.step = "4";
+  });
+  assert.equal((await call(lesson, "load")).step, 4, "Vue assigns the step to the property");
+  frame = await frameOf(lesson);
+  await frame.locator(".tools button").nth(1).click();
+  await node(frame, 4).click();
+  await frame.locator(".tasks .done").first().waitFor();
+  await call(lesson, "pause");
+  await comeBack();
+  await frame.locator("#next-step").click();
+  await frame.getByText(/^5 of/).waitFor();
+  await leave(page);
+  frame = await visit(lesson);
+  await frame.getByText(/^5 of/).waitFor();
+
+  const [tab] = await Promise.all([page.context().waitForEvent("page"), anchor(frame, "All lessons").click()]);
+  await tab.waitForURL(`${stage.host.url}?page=lessons`, { waitUntil: "commit" });
+  await tab.close();
+  await button(frame, "Finish the lesson").click();
+  await says(frame.locator(".notice"), /end of the lesson/);
+  assert.equal((await call(lesson, "load")).kind, "lesson");
+});
+
+test("a challenge and a random practice question come back as they were", async (t) => {
+  const page = await show(t, element('challenge="unseat-a-leader"') + element('practice="raft-vote"') + gap(4000), { reducedMotion: "reduce" });
+  const [challenge, practice] = await elements(page).all();
+  const question = await (await visit(practice)).locator(".practice").innerText();
+  const frame = await visit(challenge);
+  await frame.locator(".tools button").first().click();
+  await node(frame, 1).click();
+  await drawn(frame);
+  const left = await call(challenge, "pause");
+  const limits = await frame.locator(".limits").innerText();
+  await leave(page);
+  assert.equal(await (await visit(challenge)).locator(".limits").innerText(), limits);
+  assert.deepEqual(await call(challenge, "load"), left);
+  assert.equal(await (await visit(practice)).locator(".practice").innerText(), question);
+});
+
+test("an embed offers no other run, and what has never started prints, and fits a column", async (t) => {
+  const far = ['scenario="floodset-rounds" at="100000"', 'scenario="raft-figure-7"', 'lesson="slow-or-dead"', 'practice="raft-vote" seed="7"'];
+  const page = await show(t, element('scenario="paxos-two-phases" at="100000"') + gap(3000) + far.map(element).join(""));
+  const frame = await frameOf(elements(page).first());
+  await frame.locator(".leaves-run").first().waitFor({ state: "attached" });
+  assert.equal(await frame.locator(".leaves-run:visible").count(), 0);
+
+  await elements(page).last().locator("table").waitFor({ state: "attached" });
+  await eventually(async () => assert.equal(await page.locator("iframe").count(), 1));
+  const figures = elements(page).locator("img[src]");
+  assert.equal(await figures.count(), 4);
+  await page.setViewportSize({ width: 605, height: 970 });
+  await page.emulateMedia({ media: "print" });
+  for (const figure of await figures.all()) {
+    const [{ x, width }, scale] = [await figure.boundingBox(), await figure.evaluate((it) => it.offsetWidth / it.naturalWidth)];
+    assert(x >= 0 && x + width <= 605 && scale >= 0.7, `${await figure.getAttribute("alt")}: from ${x}, ${width} px wide, at a scale of ${scale}`);
+  }
+  assert.doesNotMatch(decodeURIComponent(await figures.nth(2).getAttribute("src")), /are not shown/, "the logs of Figure 7 are whole");
+  assert.match(await print(page, "reading.pdf"), /two phases of Paxos.*FloodSet.*Figure 7.*What do the followers do\?.*n4.*Practice.*term/);
+});
