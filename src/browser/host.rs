@@ -1,9 +1,9 @@
 //! The page as the page around its frame controls it. `www/scripts/frame/` exchanges the messages, and calls a [`Remote`].
 
 use crate::actions::Actions;
-use crate::files;
 use crate::route::{Pane, Route};
 use crate::state::{Activity, LessonProgress, Notice, Screen, Theme};
+use crate::{files, print};
 use consensus_engine::scenario::library;
 use consensus_presentation::beats::Beat;
 use consensus_presentation::figure::{Figure, Request};
@@ -212,8 +212,12 @@ impl Remote {
     #[wasm_bindgen(js_name = printedFigure)]
     pub fn printed_figure(&self) -> Option<String> {
         let state = self.actions.state();
-        let draw = |player: &Player| crate::print::figure(player, state.activity().is_some()).ok();
-        if state.has_run() { self.actions.playback.query(draw) } else { None }
+        let draw = |player: &Player| match state.activity() {
+            // An exercise is printed under its own words, and its figure must not show what happens next.
+            Some(_) => print::figure(player, Request { title: Some(String::new()), ..Request::default() }),
+            None => print::best_figure(player, None),
+        };
+        if state.has_run() { self.actions.playback.query(draw).ok() } else { None }
     }
 
     /// Selects the dark or the light colour scheme, or that of the system.

@@ -97,7 +97,7 @@ test("a chapter prints the run of each frame without being scrolled", async () =
   const parts = (await printed(page, "chapter")).split(new RegExp(CHAPTER.join("|"))).slice(1);
   assert.equal(parts.length, CHAPTER.length);
   for (const [place, name] of CHAPTER.entries()) {
-    const caption = headless("export", link(name), "--title=").match(/<title>(.*)<\/title>/)[1];
+    const caption = headless("export", link(name), "--figure=best", "--title=").match(/<title>(.*)<\/title>/)[1];
     assert(parts[place].includes(caption), `${caption}: ${parts[place]}`);
   }
   assert(parts[4].includes(JSON.parse(scenarioFile(CHAPTER[4])).title), parts[4]);

@@ -138,6 +138,7 @@ test("an embed offers no other run, and what has never started prints, and fits 
     const [{ x, width }, scale] = [await figure.boundingBox(), await figure.evaluate((it) => it.offsetWidth / it.naturalWidth)];
     assert(x >= 0 && x + width <= 605 && scale >= 0.7, `${await figure.getAttribute("alt")}: from ${x}, ${width} px wide, at a scale of ${scale}`);
   }
-  assert.doesNotMatch(decodeURIComponent(await figures.nth(2).getAttribute("src")), /are not shown/, "the logs of Figure 7 are whole");
+  assert.match(decodeURIComponent(await figures.nth(0).getAttribute("src")), /Prepare.*Promise.*Accept/s, "a run without faults is a diagram");
+  assert.match(decodeURIComponent(await figures.nth(2).getAttribute("src")), /\(a\).*\(f\)/s, "Figure 7 is a storyboard");
   assert.match(await print(page, "reading.pdf"), /two phases of Paxos.*FloodSet.*Figure 7.*What do the followers do\?.*n4.*Practice.*term/);
 });

@@ -142,11 +142,11 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let left_at = recording.left_at_us;
     let mut session = crate::input::session(recording)?;
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
-    options.storyboard = match arguments.figure {
-        Some(FigureName::Best) => Options::best(&session).1.storyboard,
-        Some(name) => matches!(name, FigureName::Storyboard),
-        None => arguments.otherwise.is_some(),
-    };
+    match arguments.figure {
+        Some(FigureName::Best) => options.choose_best(&session),
+        Some(name) => options.storyboard = matches!(name, FigureName::Storyboard),
+        None => options.storyboard = arguments.otherwise.is_some(),
+    }
     options.otherwise = arguments.otherwise.map(|source| Source { source }.recording()).transpose()?;
     let path = arguments.output.as_deref();
     if arguments.each_beat {

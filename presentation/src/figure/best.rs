@@ -11,13 +11,18 @@ const AFTER_SCRIPT_US: u64 = 2_000_000;
 const MOST_EVENTS: u32 = 50_000;
 
 impl Options {
-    /// Returns the options of the figure that tells the run best: a storyboard if it has faults, and otherwise the space–time
-    /// diagram of one episode. At the opening of a scenario, the figure tells the scenario whole.
-    pub fn best(session: &Session) -> (Request, Options) {
+    /// Chooses the figure that tells the run best: a storyboard if it has faults, and otherwise the space–time diagram of one
+    /// episode. At the opening of a scenario, the figure tells the scenario whole.
+    pub fn choose_best(&mut self, session: &Session) {
         let whole = whole_scenario(session);
-        let storyboard = storyboard::suits(whole.as_ref().unwrap_or(session).world());
-        let request = Request { kind: Some(Kind::Spacetime), ..Request::default() };
-        (request, Options { storyboard, whole_point: true, ..Options::default() })
+        (self.storyboard, self.whole_point) = (storyboard::suits(whole.as_ref().unwrap_or(session).world()), true);
+    }
+
+    /// Returns the request and the options of [that figure](Options::choose_best).
+    pub fn best(session: &Session) -> (Request, Options) {
+        let mut options = Options::default();
+        options.choose_best(session);
+        (Request { kind: Some(Kind::Spacetime), ..Request::default() }, options)
     }
 }
 

@@ -246,11 +246,6 @@ impl<'a> Figure<'a> {
         svg::write(&self.drawn().0)
     }
 
-    /// Returns the width of the SVG document, px.
-    pub fn width(&self) -> u32 {
-        self.drawn().0.width.unsigned_abs()
-    }
-
     /// Returns what the author should know about the SVG document, as sentences. The figure itself says none of it.
     pub fn advice(&self) -> &[String] {
         &self.drawn().1

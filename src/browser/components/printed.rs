@@ -2,7 +2,8 @@
 //! colours, and never in a frame that has not been in view.
 
 use crate::actions::use_actions;
-use consensus_presentation::figure::{Figure, Request};
+use crate::{address, print};
+use consensus_presentation::figure::Request;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use web_sys::Element;
@@ -14,7 +15,7 @@ pub struct PrintedProps {
     pub request: Callback<(), Request>,
 }
 
-/// Returns the rows for paper. Their title is the page's headline.
+/// Returns the rows for paper, or in a frame the best figure of its run. The title is the page's headline.
 pub fn rows() -> Html {
     let request = Callback::from(|()| Request { title: Some(String::new()), ..Request::default() });
     html! { <Printed {request} /> }
@@ -23,7 +24,8 @@ pub fn rows() -> Html {
 /// The place of the figure. It is empty unless the page is being printed.
 #[component]
 pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
-    let (playback, place) = (use_actions().playback, use_node_ref());
+    let (actions, place) = (use_actions(), use_node_ref());
+    let playback = actions.playback.clone();
     let latest = use_mut_ref(|| request.clone());
     latest.replace(request.clone());
     use_effect_with(place.clone(), move |place| {
@@ -32,9 +34,13 @@ pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
             // The browser prints as soon as the listeners have returned, so this cannot wait for a render.
             let before = EventListener::new(&window(), "beforeprint", move |_| {
                 let request = latest.borrow().emit(());
+                let is_run = actions.state().activity().is_none() && request.kind.is_none();
                 let svg = playback.query(|player| {
-                    let request = Request { perspective: player.perspective(), ..request };
-                    Figure::of(player.session(), player.shown(), &request).map(|figure| figure.svg())
+                    if is_run && address::embedded() {
+                        print::best_figure(player, request.title)
+                    } else {
+                        print::figure(player, request)
+                    }
                 });
                 filled.set_inner_html(&svg.unwrap_or_default());
                 // The headline has to be of the same moment.

@@ -131,7 +131,8 @@ fn read(options: &JsValue, session: &Session) -> Result<(Request, Options, bool)
             ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
             ("figure", Some("storyboard")) => choices.storyboard = true,
             ("figure", Some("best")) => {
-                (request.kind, choices.storyboard) = (Some(Kind::Spacetime), Options::best(session).1.storyboard);
+                request.kind = Some(Kind::Spacetime);
+                choices.choose_best(session);
             }
             ("figure", _) => return Err(wrong("\"rows\", \"spacetime\", \"storyboard\" or \"best\"")),
             ("format", Some(format @ ("svg" | "mermaid"))) => mermaid = format == "mermaid",
