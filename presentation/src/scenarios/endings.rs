@@ -22,5 +22,5 @@ pub fn other(scenario: &Scenario) -> Option<Recording> {
     let mut file: Value = serde_json::from_str(&scenario.to_json()).ok()?;
     let script = file["script"].as_array_mut()?;
     script.splice(shared.., serde_json::from_str::<Vec<Value>>(steps).ok()?);
-    Some(Recording::new(Scenario::from_json(&file.to_string()).ok()?))
+    Some(Recording::new(Scenario::from_json(file.to_string()).ok()?))
 }

@@ -78,7 +78,18 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
         Change::Undelivered(names) => {
             names.iter().all(|name| nodes(after).all(|node| !has_delivered(after, node, name)))
         }
-        Change::Committed(positions) => before.frontier() < *positions.start() && *positions.end() <= after.frontier(),
+        Change::Committed(positions) => {
+            before.frontier() < *positions.start()
+                && (*positions.end() <= after.frontier() || knows(after, *positions.end()))
+        }
+        Change::Among { nodes, values } => nodes.iter().all(|node| {
+            let restarts = marks().any(|mark| mark.node == node && mark.kind == MilestoneKind::Fault);
+            restarts || values.iter().all(|name| has_delivered(after, node, name))
+        }),
+        Change::Skipped { epoch, primary } => {
+            after.leaderships().iter().all(|own| own.epoch != *epoch)
+                && *epoch % u64::from(after.scenario().nodes) == u64::from(primary.0)
+        }
         Change::Open { nodes: holders, entries } => entries.iter().all(|(position, name)| {
             let has = |node| logged(after, node, *position).is_some_and(|own| own == **name);
             *position > after.frontier() && after.up().iter().all(|node| has(node) == holders.contains(node))

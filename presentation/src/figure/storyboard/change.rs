@@ -2,7 +2,9 @@
 
 use super::snapshot::{DECISION, Entry, Snapshot};
 use super::turns;
+use crate::claims::log::Election;
 use crate::colour;
+use crate::protocols;
 use crate::protocols::ben_or::votes::Reason;
 use crate::protocols::broadcast::held_back;
 use crate::protocols::paxos::attempts::{Attempt, Attempts};
@@ -10,8 +12,8 @@ use crate::protocols::picture::Picture;
 use crate::state::cluster::Status;
 use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind};
+use consensus_engine::protocol::{Effect, NodeId, NodeSet};
+use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -19,6 +21,8 @@ use std::rc::Rc;
 
 /// The most groups of nodes of which one kind of change speaks. With more, it would list what the picture shows better.
 const GROUPS: usize = 2;
+/// The most values that a clause names.
+pub const NAMED: usize = 3;
 
 /// An entry of a log: its position and its name.
 pub type Placed = (u64, Rc<str>);
@@ -39,6 +43,10 @@ pub enum Change {
     StepDown(NodeSet),
     /// Each of these epochs had a candidate and no leader when the next one began.
     NoWinner(Vec<u64>),
+    /// It was the turn of `primary` in this epoch, and that node was down when the next one began.
+    Skipped { epoch: u64, primary: NodeId },
+    /// The node has just crashed, and messages of it to each of these nodes are lost or were never sent.
+    Silenced { node: NodeId, to: NodeSet },
     /// The first node has entered this round.
     Round(u64),
     /// Each of the nodes has tossed a coin for its next estimate.
@@ -58,6 +66,8 @@ pub enum Change {
     /// Each of the nodes has got the values, in this order: as a delivery, in its set, or as its estimate. Without values, the nodes
     /// have got different ones.
     Gain { nodes: NodeSet, values: Vec<Rc<str>> },
+    /// Among many others, each of the nodes has delivered these commands of a person, in this order.
+    Among { nodes: NodeSet, values: Vec<Rc<str>> },
     /// The nodes have decided the value.
     Decide { nodes: NodeSet, value: Rc<str> },
     /// The property was violated.
@@ -78,7 +88,13 @@ pub enum Change {
 pub fn along(snapshots: &[Snapshot]) -> Vec<Change> {
     let mut changes = Vec::new();
     for change in snapshots.windows(2).flat_map(|pair| between(&pair[0], &pair[1])) {
-        if !changes.last_mut().is_some_and(|last| absorbs(last, &change)) {
+        // Between two faults or leaders, the order of these changes tells nothing.
+        let is_summed = matches!(change, Change::NoWinner(_) | Change::Committed(_) | Change::Lose { .. });
+        let is_turn = |own: &Change| {
+            matches!(own, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_) | Change::Leads { .. })
+        };
+        let reach = if is_summed { changes.iter().rev().take_while(|own| !is_turn(own)).count() } else { 1 };
+        if !changes.iter_mut().rev().take(reach).any(|own| absorbs(own, &change)) {
             changes.push(change);
         }
     }
@@ -100,6 +116,11 @@ fn absorbs(change: &mut Change, next: &Change) -> bool {
     match (&mut *change, next) {
         (Faults(own), Faults(more)) if own[0].kind == more[0].kind => own.extend(more),
         (NoWinner(own), NoWinner(more)) => own.extend(more),
+        (Lose { nodes, entries, was_final }, Lose { nodes: more, entries: same, was_final: also })
+            if entries == same && was_final == also =>
+        {
+            *nodes = nodes.union(*more);
+        }
         (Round(own), Round(later)) => *own = *later,
         (Committed(own), Committed(more)) => *own = *own.start()..=*more.end(),
         (
@@ -133,7 +154,11 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let was_contested = before.nodes(|node| node.status == Status::Asks && node.epoch == newest);
     let has_led = world.leaderships().iter().any(|leadership| leadership.epoch == newest);
     if has_leaders && after.newest_epoch() > newest && newest > 0 && !was_contested.is_empty() && !has_led {
-        changes.push(Change::NoWinner(vec![newest]));
+        let primary = NodeId((newest % u64::from(world.scenario().nodes)) as u8);
+        let takes_turns =
+            (protocols::view(world.scenario().protocol).election_rule)(world.scenario()) == Some(Election::Turns);
+        let is_down = takes_turns && !before.world.up().contains(primary) && !world.up().contains(primary);
+        changes.push(if is_down { Change::Skipped { epoch: newest, primary } } else { Change::NoWinner(vec![newest]) });
     }
     let (mut struck, mut violations) = (NodeSet::default(), Vec::new());
     for mark in world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)) {
@@ -153,6 +178,7 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
             _ => {}
         }
     }
+    changes.extend(silenced(before, after));
     let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
     let deposed = world.up().difference(struck).iter().filter(|node| has_leaders && is_deposed(node));
     changes.extend(Some(deposed.collect::<NodeSet>()).filter(|nodes| !nodes.is_empty()).map(Change::StepDown));
@@ -178,6 +204,20 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     changes
 }
 
+/// Returns the messages that a crash right after `before` has taken with it. A log repairs such losses, so they are not told.
+fn silenced(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    let (world, trace) = (&before.world, after.world.trace());
+    let crash = trace.events.get(world.events() as usize).filter(|event| event.kind == EventKind::Crash)?;
+    let is_lost = |id: u32| trace.messages.get(id as usize).is_some_and(|own| own.status == MessageStatus::Lost);
+    let lost = world.in_flight().filter(|(_, flight)| flight.from == crash.node && is_lost(flight.id));
+    let unsent = world.outbox(crash.node).filter_map(|effect| match effect {
+        Effect::Send { to, .. } => Some(*to),
+        _ => None,
+    });
+    let to = lost.map(|(_, flight)| flight.to).chain(unsent).collect::<NodeSet>().intersection(after.world.up());
+    (!to.is_empty() && after.picture != Picture::Lists).then_some(Change::Silenced { node: crash.node, to })
+}
+
 /// Returns the things that have the same nodes, by those nodes.
 fn grouped<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) -> IndexMap<NodeSet, Vec<T>> {
     let mut holders: IndexMap<T, NodeSet> = IndexMap::new();
@@ -196,7 +236,9 @@ fn has(snapshot: &Snapshot, node: NodeId, place: u64, entry: &Entry) -> bool {
 }
 
 fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    let gone = || before.entries().filter(|(node, place, entry)| !has(after, *node, *place, entry));
+    // What a liar holds means nothing.
+    let is_honest = |node: NodeId| !after.world.lying().contains(node);
+    let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !has(after, *node, *place, entry));
     let lost = grouped(gone().map(|(node, place, entry)| ((place, entry.name.clone()), node)));
     let lose = |(nodes, entries): (NodeSet, Vec<Placed>)| {
         let is_among = |node, place| nodes.contains(node) && entries.iter().any(|(own, _)| *own == place);
@@ -204,7 +246,7 @@ fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
         Change::Lose { nodes, entries, was_final }
     };
     let mut changes: Vec<Change> = lost.into_iter().map(lose).collect();
-    let (old, new) = (before.world.frontier(), after.world.frontier());
+    let (old, new) = (before.committed(), after.committed());
     let lacking = |snapshot: &Snapshot, node| {
         (1..=old).filter(|place| snapshot.entry(node, *place).is_none_or(|entry| !entry.is_final)).count()
     };
@@ -257,19 +299,26 @@ fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {
 }
 
 fn gains(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    // Nodes share a clause only if they have got the same values in the same order.
+    let all = gained(before, after, &|_| true);
+    if all.len() <= GROUPS + 1 && all.keys().all(|values| values.len() <= NAMED) {
+        return all.into_iter().map(|(values, nodes)| Change::Gain { nodes, values }).collect();
+    }
+    let own = after.own_commands();
+    let own = Some(gained(before, after, &|name| own.contains(name))).filter(|groups| groups.len() <= GROUPS);
+    let many = Change::Gain { nodes: all.values().flat_map(|nodes| nodes.iter()).collect(), values: Vec::new() };
+    [many].into_iter().chain(own.into_iter().flatten().map(|(values, nodes)| Change::Among { nodes, values })).collect()
+}
+
+/// Returns the nodes by the `wanted` values that they have got. Those of one group have got them in the same order.
+fn gained(before: &Snapshot, after: &Snapshot, wanted: &dyn Fn(&Rc<str>) -> bool) -> IndexMap<Vec<Rc<str>>, NodeSet> {
     let mut groups: IndexMap<Vec<Rc<str>>, NodeSet> = IndexMap::new();
     for node in run::nodes(&after.world) {
         let had = values(before, node);
         let own = after.rows[node.index()].range(..DECISION).map(|(_, entry)| entry.name.clone());
-        groups.entry(own.filter(|name| !had.contains(name)).collect()).or_default().insert(node);
+        groups.entry(own.filter(|name| !had.contains(name) && wanted(name)).collect()).or_default().insert(node);
     }
     groups.retain(|values, _| !values.is_empty());
-    if groups.len() > GROUPS + 1 {
-        let nodes = groups.values().flat_map(|nodes| nodes.iter()).collect();
-        return vec![Change::Gain { nodes, values: Vec::new() }];
-    }
-    groups.into_iter().map(|(values, nodes)| Change::Gain { nodes, values }).collect()
+    groups
 }
 
 /// Returns the entries that have spread since `first` and are not committed, or the messages that running nodes lack.
@@ -277,7 +326,8 @@ fn still_open(first: &Snapshot, last: &Snapshot) -> Vec<Change> {
     let running = run::running(&last.world);
     match last.picture {
         Picture::Lists => {
-            let open = last.entries().filter(|(_, place, entry)| !entry.is_final && *place > last.world.frontier());
+            let committed = last.committed();
+            let open = last.entries().filter(|(_, place, entry)| !entry.is_final && *place > committed);
             let groups = grouped(open.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
             let has_spread = |(nodes, entries): &(NodeSet, Vec<Placed>)| {
                 let had = |node, (place, name): &Placed| first.entry(node, *place).is_some_and(|own| own.name == *name);
@@ -288,7 +338,9 @@ fn still_open(first: &Snapshot, last: &Snapshot) -> Vec<Change> {
                 let mut others = last.rows.iter().filter_map(|row| row.get(&place));
                 others.any(|other| other.is_final && other.name != entry.name)
             };
-            let stale = last.entries().filter(|(_, place, entry)| !entry.is_final && is_beaten(*place, entry));
+            let stale = last.entries().filter(|(node, place, entry)| {
+                !entry.is_final && is_beaten(*place, entry) && !last.world.lying().contains(*node)
+            });
             let stale = grouped(stale.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
             let stale = stale.into_iter().take(1).map(|(nodes, entries)| Change::Stale { nodes, entries });
             spread.map(|(nodes, entries)| Change::Open { nodes, entries }).chain(stale).collect()
@@ -296,7 +348,13 @@ fn still_open(first: &Snapshot, last: &Snapshot) -> Vec<Change> {
         Picture::Orders(_) => {
             let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&last.world, node)?));
             let own: Vec<_> = run::nodes(&last.world).map(|node| values(last, node)).collect();
-            let lacking = last.entries().flat_map(|(.., entry)| {
+            // A message that is still on its way is no news, unless a person has sent it or no other client sends any.
+            let (commands, is_quiet) = (last.own_commands(), last.world.scenario().clients.is_none());
+            let is_news = |entry: &Entry| {
+                let is_old = || first.entries().any(|(.., old)| old.name == entry.name);
+                is_quiet || last.stall.is_some() || last.cluster.divided() || commands.contains(&entry.name) || is_old()
+            };
+            let lacking = last.entries().filter(|(.., entry)| is_news(entry)).flat_map(|(.., entry)| {
                 let nodes = running.iter().filter(|node| !own[node.index()].contains(&entry.name));
                 nodes.map(|node| (entry.name.clone(), node))
             });

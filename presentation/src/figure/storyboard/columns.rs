@@ -1,7 +1,7 @@
 //! The columns that all panels share. Where the logs are too long for a panel, neighbouring positions that look alike in every
 //! panel become one column. If that is not enough, the columns that matter least give way to a marked gap.
 
-use super::change::Change;
+use super::change::{Change, NAMED};
 use super::snapshot::{DECISION, Entry, Snapshot};
 use super::{Storyboard, words};
 use crate::english::NO_OP;
@@ -18,6 +18,8 @@ pub const CELL: Font = Font(SMALL.0, true);
 pub const NODE: i32 = 26;
 const TEXT: (i32, f64) = (13, 62.0);
 pub const GAP: i32 = 3;
+/// The greatest width of rows whose columns do not merge. More room should not bring more detail.
+const UNMERGED: i32 = 340;
 /// The width of a gap in place of columns.
 const OMITTED: i32 = 9;
 
@@ -85,7 +87,7 @@ impl Columns {
         own.columns = places.iter().map(|place| own.column(board, *place..=*place)).collect();
         if is_log || matches!(first.picture, Picture::Orders(_)) {
             let named = named(board);
-            own.merge(board, &named, width);
+            own.merge(board, &named, width.min(UNMERGED));
             own.omit(board, &named, width);
         }
         own
@@ -134,7 +136,7 @@ impl Columns {
         let is_begun = |column: &Column| column.places.start() < column.places.end();
         while index + 1 < self.columns.len() && (self.width() > width || is_begun(&self.columns[index])) {
             let (first, next) = (*self.columns[index].places.start(), *self.columns[index + 1].places.start());
-            let has_name = !self.shows_epochs && (named.contains(&first) || named.contains(&next));
+            let has_name = named.contains(&first) || named.contains(&next);
             let is_adjacent = self.columns[index].places.end() + 1 == next;
             if is_adjacent
                 && !has_name
@@ -157,7 +159,7 @@ impl Columns {
             let is_disputed =
                 at(board, first).flatten().any(|own| own.differs) || replaced(board, first).any(|own| own);
             let is_named = named.range(column.places.clone()).next().is_some();
-            (is_disputed, ends.count() + 3 * usize::from(is_named), last)
+            (is_disputed, ends.count() + board.panels[0].snapshot.rows.len() * usize::from(is_named), last)
         };
         while self.width() > width {
             let shown = self.columns.iter().enumerate().filter(|(_, column)| !column.is_gap);
@@ -186,11 +188,13 @@ fn replaced(board: &Storyboard, place: u64) -> impl Iterator<Item = bool> {
     })
 }
 
-/// Returns the places whose entries a sentence names.
+/// Returns the places whose entries a sentence names, or a person has sent.
 fn named(board: &Storyboard) -> BTreeSet<u64> {
     let mut places = BTreeSet::new();
-    for panel in &board.panels {
-        let mut names: Vec<&Rc<str>> = Vec::new();
+    for (index, panel) in board.panels.iter().enumerate() {
+        let is_last = index + 1 == board.panels.len();
+        let own = panel.snapshot.own_commands();
+        let mut names: Vec<&Rc<str>> = own.iter().collect();
         for change in &panel.changes {
             match change {
                 Change::Lose { entries, .. } | Change::Open { entries, .. } | Change::Stale { entries, .. }
@@ -198,12 +202,12 @@ fn named(board: &Storyboard) -> BTreeSet<u64> {
                 {
                     places.insert(entries[0].0);
                 }
-                Change::Lack { values, .. } if values.len() <= words::NAMED => names.extend(values),
+                Change::Lack { values, .. } if values.len() <= NAMED => names.extend(values),
                 _ => {}
             }
         }
         if let Picture::Orders(orders) = &panel.snapshot.picture
-            && let Some(inversion) = &orders.inversion
+            && let Some(inversion) = orders.inversion.as_ref().filter(|_| is_last)
         {
             let is_inverted = |entry: &Entry| inversion.messages.iter().any(|label| label.text == entry.name);
             let inverted = panel

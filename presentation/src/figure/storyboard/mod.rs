@@ -24,8 +24,6 @@ pub use snapshot::{Entry, Row, Snapshot};
 
 use super::pixels;
 use super::sheet::{self, Sheet};
-use crate::protocols::broadcast;
-use crate::protocols::picture::Picture;
 use crate::state::run;
 use crate::state::violation::BrokenGuarantee;
 use columns::Columns;
@@ -127,15 +125,13 @@ impl Storyboard {
         fitting.find(|(_, columns)| columns.is_whole()).unwrap_or_else(|| with(fewest))
     }
 
-    /// Adds what needs more than a clause: the liars, a violation, the order of deliveries, and why the run stalls.
+    /// Adds what needs more than a clause: the liars, a violation, the outcome of a broadcast, and why the run stalls.
     fn conclude(&self, sheet: &mut Sheet) {
         let mut snapshots = self.panels.iter().map(|panel| &panel.snapshot);
         sheet.broken = snapshots.clone().rev().find_map(|snapshot| BrokenGuarantee::of(&snapshot.world));
         let Some(last) = snapshots.next_back() else { return };
         sheet.name_liars(&last.world);
-        if let Picture::Orders(orders) = &last.picture {
-            sheet.notes.extend(broadcast::words::order(orders));
-        }
+        sheet.notes.extend(words::outcome(last));
         let stalls = self.panels.iter().enumerate().rev();
         sheet.notes.extend(stalls.filter_map(|(index, panel)| words::stall(index, &panel.snapshot)).take(1));
     }

@@ -188,6 +188,7 @@ enum Sign {
     },
     Mark(Mark),
     Side,
+    Merged,
     Gap,
     /// The meaning stands alone.
     None,
@@ -212,6 +213,8 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
         }
     }
     used.extend((!columns.is_whole()).then_some(Sign::Gap));
+    let is_merged = |column: &Column| !column.is_gap && column.places.start() < column.places.end();
+    used.extend((!columns.shows_epochs && columns.columns.iter().any(is_merged)).then_some(Sign::Merged));
     let [open, settled] = words::looks(&first.picture);
     let statuses = [Status::Leads, Status::Asks, Status::Crashed, Status::Paused];
     let mut all: Vec<(Sign, &str)> = statuses.map(|status| (Sign::Node(status), words::status(first, status))).to_vec();
@@ -222,6 +225,7 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
         (Sign::Box { is_final: true, differs: true }, words::DIFFERS),
         (Sign::Mark(Mark::New), words::NEW),
         (Sign::Mark(Mark::Lost), words::LOST),
+        (Sign::Merged, words::MERGED),
         (Sign::Gap, words::OMITTED),
     ]);
     let all = all.into_iter().filter(|(sign, _)| used.contains(sign)).map(|(sign, meaning)| (sign, meaning.to_owned()));
@@ -243,11 +247,15 @@ pub fn key(drawing: &mut Drawing, board: &Storyboard, columns: &Columns, (width,
                 let node = Node { status, ..board.panels[0].snapshot.cluster.nodes[0].clone() };
                 draw_node(drawing, &node, (x + SIGN / 2, y), SIGN / 2 - 1, false);
             }
-            Sign::Box { is_final, differs } => draw_box(drawing, (x, y), SIGN, Ink::Soft, is_final, differs),
+            Sign::Box { is_final, differs } => draw_box(drawing, (x, y), SIGN, Ink::Command(0), is_final, differs),
             Sign::Mark(mark) => draw_mark(drawing, mark, (x + 5, y + if mark == Mark::New { 6 } else { 0 }), 8, true),
             Sign::Side => {
                 pixels::rect(drawing, (x, y - 7), (SIGN, 14), 0, Style::filled(Ink::Shade));
                 pixels::line(drawing, (x, y - 7), (x + SIGN, y - 7), Stroke::dashed(Ink::Alarm, 1.2));
+            }
+            Sign::Merged => {
+                draw_box(drawing, (x, y), SIGN, Ink::Soft, true, false);
+                pixels::centred(drawing, (x + SIGN / 2, y), words::SEVERAL, CELL, Ink::Text);
             }
             Sign::Gap => draw_gap(drawing, (x + 5, y)),
             Sign::None => {}

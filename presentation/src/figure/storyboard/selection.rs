@@ -23,6 +23,8 @@ const FAULTS: usize = 4;
 enum Fact {
     Leaders(NodeSet),
     Stalled,
+    /// Honest nodes hold different commands of a liar.
+    Equivocation,
     /// A value is accepted in this ballot.
     Accepted(u64),
     /// The newest round or ballot, and whether it has a value.
@@ -40,7 +42,7 @@ impl Fact {
     fn worth(&self) -> usize {
         match self {
             Fact::Leaders(_) => 10,
-            Fact::Stalled => 8,
+            Fact::Stalled | Fact::Equivocation => 8,
             Fact::Accepted(_) => 6,
             Fact::HoldsBack => 4,
             Fact::Absent(..) | Fact::Slow(_) | Fact::Network(..) => 3,
@@ -73,9 +75,13 @@ impl Shown {
         facts.extend((facts.is_empty() && has_entries).then_some(Fact::Calm));
         facts.extend(Some(snapshot.leaders()).filter(|nodes| !nodes.is_empty() && has_entries).map(Fact::Leaders));
         facts.extend(stall.as_ref().map(|_| Fact::Stalled));
+        facts.extend(snapshot.equivocation().map(|_| Fact::Equivocation));
         let mut commands = BTreeSet::new();
         match picture {
-            Picture::Lists => commands.extend(snapshot.entries().map(|(_, place, entry)| (place, entry.name.clone()))),
+            Picture::Lists => {
+                let honest = snapshot.entries().filter(|(node, ..)| !world.lying().contains(*node));
+                commands.extend(honest.map(|(_, place, entry)| (place, entry.name.clone())));
+            }
             Picture::Orders(_) => {
                 facts.extend(run::nodes(world).find_map(|node| held_back::note(world, node)).map(|_| Fact::HoldsBack));
             }
@@ -122,7 +128,7 @@ pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
         let Some((worth, at)) = least else { return kept };
         let room = match worth {
             0 => PANELS.2,
-            ..TURNING_POINT => PANELS.1,
+            1..TURNING_POINT => PANELS.1,
             _ => PANELS.0 - usize::from(fork.is_some()),
         };
         if kept.len() <= room {

@@ -1,7 +1,7 @@
 //! What each node holds at one moment, in the same form for every protocol.
 
 use super::MOST_ENTRIES;
-use crate::colour::Label;
+use crate::colour::{self, Label};
 use crate::perspective::Perspective;
 use crate::protocols::logs::{self, Logs, Look};
 use crate::protocols::past::Past;
@@ -12,13 +12,16 @@ use crate::state::run;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The place of a decision, which is the last one of a row.
 pub const DECISION: u64 = u64::MAX;
+
+/// The most commands of a person that keep a column of their own.
+const OWN_COMMANDS: usize = 3;
 
 /// The time without progress after which a run that could go on is called stalled, µs.
 const STALL_US: u64 = 1_000_000;
@@ -90,6 +93,33 @@ impl Snapshot {
             Picture::Lists => !entry.is_final && !self.world.scenario().protocol.is_leaderless_log(),
             _ => entry.epoch > 0,
         }
+    }
+
+    /// Returns the last position of the log that is committed.
+    pub(super) fn committed(&self) -> u64 {
+        let honest = self.entries().filter(|(node, _, entry)| entry.is_final && !self.world.lying().contains(*node));
+        honest.map(|(_, place, _)| place).fold(self.world.frontier(), u64::max)
+    }
+
+    /// Returns the first position at which a liar has given two honest nodes different commands in one epoch.
+    pub(super) fn equivocation(&self) -> Option<u64> {
+        let liars = Some(self.world.lying()).filter(|liars| !liars.is_empty() && self.picture == Picture::Lists)?;
+        let honest = || self.entries().filter(|(node, ..)| !liars.contains(*node));
+        let has_rival = |(_, place, entry): &(NodeId, u64, &Entry)| {
+            let mut others = run::nodes(&self.world)
+                .filter(|node| !liars.contains(*node))
+                .filter_map(|node| self.entry(node, *place));
+            others.any(|other| other.epoch == entry.epoch && other.name != entry.name)
+        };
+        honest().filter(has_rival).map(|(_, place, _)| place).min()
+    }
+
+    /// Returns the names of the last commands that a person or a script has sent beside those of the usual clients.
+    pub(super) fn own_commands(&self) -> Vec<Rc<str>> {
+        let history = self.world.clients().history().iter().rev();
+        let own = history.filter(|operation| operation.command.client.0 >= FIRST_ONE_SHOT);
+        let own = own.take(if self.world.scenario().clients.is_some() { OWN_COMMANDS } else { 0 });
+        own.map(|operation| colour::name(operation.command, self.world.values()).into()).collect()
     }
 
     pub(super) fn newest_epoch(&self) -> u64 {

@@ -30,6 +30,7 @@ pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let wants_middle = faults.is_empty() || deliveries.len() == 1;
     turns.extend(deliveries.get(deliveries.len() / 2).filter(|_| wants_middle).map(|mark| mark.event));
     turns.extend(new_epochs(session, from));
+    turns.extend(first_equivocation(session, from));
     let turns: Vec<u32> = turns.into_iter().filter(|turn| (from..world.events()).contains(turn)).collect();
     let some = turns.iter().copied().step_by(turns.len().div_ceil(MOST).max(1));
     let all: BTreeSet<u32> = some.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
@@ -58,6 +59,28 @@ fn new_epochs(session: &Session, from: u32) -> Vec<u32> {
         }
     }
     events
+}
+
+/// Returns the moment at which the most honest nodes hold one of a liar's first two commands for one position.
+fn first_equivocation(session: &Session, from: u32) -> Option<u32> {
+    Some(session.world().lying()).filter(|liars| !liars.is_empty())?;
+    // The position, the number of its holders, and the moment.
+    let mut found: Option<(u64, usize, u32)> = None;
+    let mut world = session.at(from);
+    while world.events() < session.world().events() && world.step() {
+        let actor = world.trace().events.last()?.node;
+        let last = world.cluster().summary(actor).map_or(0, |summary| summary.last);
+        let position = found.map_or(last, |(position, ..)| position);
+        let honest = world.up().difference(world.lying());
+        let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, position)).collect();
+        let differ = entries.iter().any(|own| own.epoch == entries[0].epoch && own.command != entries[0].command);
+        match found {
+            Some(_) if !differ => break,
+            Some((_, holders, _)) if holders >= entries.len() => {}
+            _ => found = differ.then_some((position, entries.len(), world.events())),
+        }
+    }
+    found.map(|(.., moment)| moment)
 }
 
 /// Returns the number of events that two runs have in common. An error is one sentence.

@@ -1,31 +1,36 @@
 //! The words of a storyboard.
 
-use super::change::{Change, Placed};
+use super::change::{Change, NAMED, Placed};
 use super::snapshot::{DECISION, Snapshot};
 use super::{Panel, Storyboard};
 use crate::english::{self, NO_OP, are, count, have, joined, number, short_seconds, thousands, upper};
+use crate::protocols::broadcast;
 use crate::protocols::picture::Picture;
 use crate::state::cluster::{Node, Status};
 use crate::state::names::name_commands;
 use crate::state::run;
 use crate::text::shortened;
+use consensus_engine::properties::{self, Property};
 use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{Event, EventKind, World};
 use indexmap::IndexSet;
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 pub const SEVERAL: &str = "…";
-pub const CUT_OFF: &str = "cut off";
+pub const CUT_OFF: &str = "other side of the partition";
 pub const DIFFERS: &str = "committed, but the nodes disagree";
 pub const NEW: &str = "new in this panel";
 pub const LOST: &str = "the earlier one is gone";
+pub const MERGED: &str = "several entries";
 pub const OMITTED: &str = "more, not drawn";
 
-/// The most values that a clause names, and the most clauses of a sentence.
-pub const NAMED: usize = 3;
-const CLAUSES: usize = 7;
+/// The most letters of a fault that serves as a title.
+const TITLE: usize = 48;
+/// The most clauses of a sentence with routine in it, and of any sentence.
+const CLAUSES: (usize, usize) = (4, 7);
 
 pub fn too_long(most: u64) -> String {
     format!("a storyboard shows up to {} entries; choose an earlier end", thousands(most as usize))
@@ -37,11 +42,18 @@ fn letter(index: usize) -> String {
 
 /// Says which moments the panels show. Under a manual scheduler, times say nothing.
 pub fn when(board: &Storyboard) -> String {
-    let moment = |panel: &Panel| short_seconds(panel.snapshot.world.now());
+    let moment = |panel: &Panel| short_seconds(settled_at(&panel.snapshot.world));
     if board.panels[0].snapshot.world.network().manual() {
         return format!("in {}", count(board.panels.len(), "moment", "moments"));
     }
     format!("at {}", joined(&board.panels.iter().map(moment).collect::<Vec<_>>()))
+}
+
+/// Returns the time of a moment, µs. After a decision, that is the time of the last decision or fault: the run idles on.
+fn settled_at(world: &World) -> u64 {
+    let deliveries = run::nodes(world).filter_map(|node| Some(world.application(node).delivered.last()?.event));
+    let last = deliveries.chain(run::faults(world).map(|(event, _)| event)).max().filter(|_| run::has_decided(world));
+    last.and_then(|event| world.trace().events.get(event as usize)).map_or(world.now(), |event| event.at)
 }
 
 pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
@@ -110,7 +122,7 @@ pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
     let (own, sides) = (&snapshot.cluster.nodes[node.index()], snapshot.sides());
     let side = sides.iter().position(|side| side.contains(node)).filter(|side| *side > 0 && sides.len() > 2);
     let remarks = [
-        snapshot.world.lying().contains(node).then(|| "lies".to_owned()),
+        snapshot.world.lying().contains(node).then(|| "Byzantine".to_owned()),
         (own.status == Status::Recovers).then(|| "recovers".to_owned()),
         (own.slow_ms > 0).then(|| "slow".to_owned()),
         own.reaches.map(|_| "link cut".to_owned()),
@@ -121,7 +133,23 @@ pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
 
 pub fn title(board: &Storyboard, index: usize) -> String {
     let panel = &board.panels[index];
-    let state = state(&panel.snapshot);
+    let own = state(&panel.snapshot);
+    let is_turn = |change: &&Change| matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_));
+    let fault = panel.changes.iter().rfind(is_turn).map(|change| upper(&clause(change, &panel.snapshot)));
+    // A title should not repeat the one before. Most states of a broadcast say less than its faults do.
+    let repeats = board.before(panel).is_some_and(|before| state(before) == own);
+    let is_weak = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
+    let state = match fault.filter(|fault| fault.len() <= TITLE) {
+        Some(fault) if (repeats || is_weak) && panel.follows.is_none_or(|before| before + 1 == index) => fault,
+        None if is_weak
+            && index == 0
+            && run::faults(&board.panels[board.panels.len() - 1].snapshot.world).next().is_some()
+            && run::faults(&panel.snapshot.world).next().is_none() =>
+        {
+            "Before the first fault".to_owned()
+        }
+        _ => own,
+    };
     match panel.follows.filter(|before| before + 1 < index) {
         Some(before) => format!("{} Or, after {}: {}", letter(index), letter(before), english::lower(&state)),
         None => format!("{} {state}", letter(index)),
@@ -140,6 +168,7 @@ fn state(snapshot: &Snapshot) -> String {
         _ if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) => {
             "The nodes disagree".to_owned()
         }
+        _ if let Some(place) = snapshot.equivocation() => format!("Two commands for entry\u{a0}{place}"),
         _ if decisions.len() == 1 => format!("The decision is {}", decisions[0]),
         (Some(stall), _) => format!("Stalled: {}", stall.cause),
         (_, Picture::Attempts(attempts)) => match attempts.chosen().and_then(|attempt| attempt.proposes.as_ref()) {
@@ -165,6 +194,35 @@ fn state(snapshot: &Snapshot) -> String {
     }
 }
 
+/// Says what a student should know about the last moment, beyond its panel: how a broadcast has turned out, and what liars do.
+pub fn outcome(snapshot: &Snapshot) -> Option<String> {
+    let Snapshot { world, picture, .. } = snapshot;
+    let mut sentences = Vec::new();
+    if let Picture::Orders(orders) = picture {
+        let is_kept = |name| snapshot.entries().any(|(node, _, own)| own.name == name && world.up().contains(node));
+        let lost = snapshot.entries().find(|(node, _, own)| !world.up().contains(*node) && !is_kept(own.name.clone()));
+        sentences.extend(lost.map(|(node, _, own)| {
+            format!("{node} delivered {} before it crashed, and no running node has.", quoted(&own.name))
+        }));
+        sentences.extend(broadcast::words::order(orders).filter(|_| orders.inversion.is_some() || lost.is_none()));
+        let is_missed =
+            |own: &Property| matches!(own.status, properties::Status::NotPromised { counterexample: Some(_) });
+        let missed: Vec<String> =
+            world.properties(None).into_iter().filter(is_missed).map(|own| own.name.to_owned()).collect();
+        sentences.extend(
+            (!missed.is_empty())
+                .then(|| format!("Violated here, but not promised by this protocol: {}.", joined(&missed))),
+        );
+    } else if !world.lying().is_empty() {
+        sentences.push("The row of a Byzantine node shows only one of its copies.".to_owned());
+        sentences.extend(
+            (world.monitor().violated().is_none() && snapshot.entries().all(|(.., entry)| !entry.differs))
+                .then(|| "No two honest nodes have committed different commands in one place.".to_owned()),
+        );
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
 /// Says why the run stalls in a panel.
 pub fn stall(index: usize, snapshot: &Snapshot) -> Option<String> {
     let why = name_commands(&snapshot.stall.as_ref()?.why, &snapshot.world);
@@ -174,24 +232,29 @@ pub fn stall(index: usize, snapshot: &Snapshot) -> Option<String> {
 /// Returns the sentence under a panel. If it would be too long, routine goes first, and then the middle, which is marked.
 pub fn sentence(panel: &Panel) -> String {
     let mut changes: Vec<&Change> = panel.changes.iter().collect();
-    // The marks in the panel show the same.
-    let is_routine = |change: &&Change| {
-        matches!(
-            change,
-            Change::Committed(_)
-                | Change::CatchUp(_)
-                | Change::Gain { .. }
-                | Change::StepDown(_)
-                | Change::Round(_)
-                | Change::Toss(_)
-        )
-    };
-    while let Some(first) = changes.iter().position(is_routine).filter(|_| changes.len() > CLAUSES) {
-        changes.remove(first);
+    // The panel shows these by itself. They go kind by kind, since half of a kind would mislead.
+    let is_first = panel.follows.is_none();
+    let routine: [&dyn Fn(&Change) -> bool; 4] = [
+        &|change| {
+            matches!(change, Change::Round(_) | Change::StepDown(_))
+                || is_first && matches!(change, Change::NoWinner(_))
+        },
+        &|change| matches!(change, Change::CatchUp(_)),
+        &|change| {
+            matches!(change, Change::Gain { .. })
+                && !panel.changes.iter().any(|own| matches!(own, Change::Among { .. }))
+        },
+        &|change| matches!(change, Change::Committed(own) if among(own, &panel.snapshot).is_empty()),
+    ];
+    for (kind, is_routine) in routine.iter().enumerate() {
+        // Whether the log grows is worth one more clause.
+        if changes.len() > CLAUSES.0 + kind / 2 * 2 {
+            changes.retain(|change| !is_routine(change));
+        }
     }
     let mut clauses: Vec<String> = changes.iter().map(|change| clause(change, &panel.snapshot)).collect();
-    if clauses.len() > CLAUSES {
-        let middle = CLAUSES / 2..clauses.len() - CLAUSES / 2;
+    if clauses.len() > CLAUSES.1 {
+        let middle = CLAUSES.1 / 2..clauses.len() - CLAUSES.1 / 2;
         let more = format!("{} follow", count(middle.len(), "change", "other changes"));
         clauses.splice(middle, [more]);
     }
@@ -203,7 +266,7 @@ pub fn sentence(panel: &Panel) -> String {
 }
 
 fn name(name: &str) -> String {
-    if name.is_empty() { NO_OP.to_owned() } else { shortened(name) }
+    if name.is_empty() { NO_OP.to_owned() } else { shortened(name).replace(' ', "\u{a0}") }
 }
 
 fn nodes(nodes: NodeSet, world: &World) -> String {
@@ -249,6 +312,16 @@ fn values(values: &[Rc<str>], noun: &str) -> String {
     }
 }
 
+/// Returns the commands of a person that are committed at these positions.
+fn among(positions: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<String> {
+    let own = snapshot.own_commands();
+    let found = snapshot
+        .entries()
+        .filter(|(_, place, entry)| positions.contains(place) && entry.is_final && own.contains(&entry.name));
+    let found: BTreeMap<u64, &Rc<str>> = found.map(|(_, place, entry)| (place, &entry.name)).collect();
+    found.into_iter().map(|(place, own)| format!("{} as entry\u{a0}{place}", quoted(own))).collect()
+}
+
 fn clause(change: &Change, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, .. } = snapshot;
     let protocol = world.scenario().protocol;
@@ -258,10 +331,10 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Faults(events) => faults(events, world),
         Change::Partitioned(sides) => match sides[..] {
             [_] => "the network is whole".to_owned(),
-            [_, smaller] => format!("{} {} cut off", english::nodes(smaller), are(smaller)),
+            [_, smaller] => format!("{} {} cut off from the rest", english::nodes(smaller), are(smaller)),
             _ => format!("the network splits into {} sides", number(sides.len())),
         },
-        Change::Lie(liars) => doing(liars, ["begins to lie", "begin to lie"]),
+        Change::Lie(liars) => doing(liars, ["turns Byzantine", "turn Byzantine"]),
         Change::Leads { node, .. } if cluster.epoch_word.is_empty() => {
             format!("{node} becomes {}", protocol.leader_word())
         }
@@ -274,6 +347,18 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
             [one, other] => format!("nobody wins {}s {one} and\u{a0}{other}", cluster.epoch_word),
             _ => format!("{} elections fail", number(epochs.len())),
         },
+        Change::Skipped { epoch, primary } => {
+            format!(
+                "{}\u{a0}{epoch} fails, because its {} {primary} is down",
+                cluster.epoch_word,
+                protocol.leader_word()
+            )
+        }
+        Change::Silenced { node, to } => format!("{node}’s last messages do not reach {}", english::nodes(*to)),
+        Change::Among { nodes, values: own } => {
+            let own: Vec<String> = own.iter().map(|own| quoted(own)).collect();
+            format!("among them, {} {}", doing(nodes, ["delivers", "deliver"]), own.join(" before "))
+        }
         Change::Round(round) => format!("{}\u{a0}{round} begins", cluster.epoch_word),
         Change::Toss(nodes) => doing(nodes, ["tosses a coin", "toss coins"]),
         Change::Stale { nodes, entries: own } => {
@@ -281,7 +366,9 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
         }
         Change::Undelivered(own) => format!("no node has delivered {}", values(own, "waiting messages")),
         Change::Committed(own) => {
-            format!("{} {} committed", span(*own.start(), *own.end()), is_or_are(own.start() < own.end()))
+            let named = Some(among(own, snapshot)).filter(|named| !named.is_empty());
+            let named = named.map_or_else(String::new, |named| format!(", with {}", joined(&named)));
+            format!("{} {} committed{named}", span(*own.start(), *own.end()), is_or_are(own.start() < own.end()))
         }
         Change::Lose { nodes, .. } if nodes.iter().all(|node| is_wiped(node, snapshot)) => {
             doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
@@ -317,7 +404,9 @@ fn clause(change: &Change, snapshot: &Snapshot) -> String {
                 _ => (["gets", "get"], "values"),
             };
             let what = match picture {
-                _ if own.is_empty() => format!("new {noun}"),
+                _ if own.is_empty() => {
+                    format!("{} {noun}", if matches!(picture, Picture::Orders(_)) { "several" } else { "new" })
+                }
                 Picture::Votes(_) => format!("the estimate {}", own.join(", then ")),
                 _ => values(own, noun),
             };
