@@ -79,7 +79,8 @@ fn printed(session: &Session, shown: u64) -> (f64, String, String) {
 fn mentions(text: &str, scenario: &Scenario, evidence: &Evidence, seen: &mut BTreeSet<&str>) -> Checked {
     let has_clocks = scenario.network.model != Model::Asynchronous;
     let has_leases = scenario.settings.contains(&("lease_reads", SettingValue::Flag(true)));
-    let phrases: [(&str, bool, fn(&Fact) -> bool); 7] = [
+    type IsMeant = fn(&Fact) -> bool;
+    let phrases: [(&str, bool, IsMeant); 7] = [
         ("{} will time out", has_clocks, |fact| matches!(fact, Fact::Timeout { is_first: true, .. })),
         ("{} lacks the last entries, and will time out", has_clocks, |fact| {
             matches!(fact, Fact::Timeout { is_first: true, .. })
@@ -137,7 +138,8 @@ fn is_on_stage(player: &mut Player, text: &str) -> Checked {
 /// Checks that each fact is in the figure, in its description and in the name of its node.
 fn is_printed_and_spoken(player: &Player, view: &View, evidence: &Evidence) -> Checked {
     let (width, words, description) = printed(player.session(), player.shown());
-    ensure!(width <= LEGIBLE_WIDTH, "the figure is {width} px wide");
+    let is_legible = width <= LEGIBLE_WIDTH;
+    ensure!(is_legible, "the figure is {width} px wide");
     for node in &view.cluster.nodes {
         let name = evidence.describe(node, |_| true);
         ensure!(description.contains(&name), "“{name}” is not in “{description}”");

@@ -85,7 +85,7 @@ impl Actions {
     }
 
     /// Shows a step of a lesson, with its run. A run that is to be changed plays.
-    fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
+    pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
         let activity = Activity::lesson(lesson.clone(), step);
         let goes_on =
             self.state().lesson().is_some_and(|before| before.lesson.id == lesson.id && before.step + 1 == step);
