@@ -42,6 +42,14 @@ fn whole_scenario(session: &Session) -> Option<Session> {
 }
 
 impl Figure<'_> {
+    /// Returns the title of the storyboard, unless the run or the request has one.
+    pub(super) fn title_of_storyboard(&self) -> Option<String> {
+        self.storyboard
+            .as_ref()
+            .filter(|_| self.request.title.is_none() && self.title().is_empty())
+            .map(Storyboard::title)
+    }
+
     /// Adds the storyboard, if the options ask for one. An error is one sentence.
     pub(super) fn with_storyboard(mut self) -> Result<Self, String> {
         let Options { storyboard, otherwise, messages, episode, bare, rounds, whole_point, .. } = &self.options;

@@ -277,7 +277,10 @@ impl<'a> Figure<'a> {
             });
             let title = match self.opening_elsewhere() {
                 Some(_) => words::moment_of(session.world(), self.shown, self.title()),
-                None => self.title_of_episode().unwrap_or_else(|| self.title().to_owned()),
+                None => self
+                    .title_of_storyboard()
+                    .or_else(|| self.title_of_episode())
+                    .unwrap_or_else(|| self.title().to_owned()),
             };
             self.finish(drafts, &title).expect("every figure has a draft")
         })

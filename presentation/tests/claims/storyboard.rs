@@ -3,7 +3,7 @@
 use super::Checked;
 use super::visitor::{self, Moment};
 use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Recording, library};
+use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_presentation::colour;
@@ -131,7 +131,7 @@ fn check(session: &Session) -> Checked {
         // No fault and no leader is passed over, and none is told in another panel.
         let marks = || after.trace().milestones.iter().filter(|mark| mark.event >= before.events());
         let told = panel.changes.iter().map(|change| match change {
-            Change::Faults(events) => events.len(),
+            Change::Faults(events) => events.iter().filter(|event| event.kind != EventKind::Drop).count(),
             Change::Partitioned(_) => 1,
             _ => 0,
         });
@@ -208,4 +208,19 @@ fn another_ending_must_part_from_the_run() {
     assert!(
         error(Recording::new(library::find("paxos-two-phases").unwrap().scenario().unwrap())).contains("begins like")
     );
+}
+
+#[test]
+fn a_dropped_message_is_told_and_a_rewritten_command_is_another_entry() {
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "asynchronous", "scheduler": "manual", "links": "any-order"},
+        "settings": {"pre_vote": false, "check_quorum": false, "no_op": false}, "stop": {"quiescent": true, "at_ms": 300}, "script": [
+        {"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"},
+        {"do": "propose", "node": 0, "value": "red"}, {"do": "drop", "match": {"from": 0, "to": 1}}, {"do": "partition", "groups": [[0]]}, {"do": "settle"},
+        {"do": "fire", "node": 1, "timer": "Election"}, {"do": "settle"},
+        {"do": "propose", "node": 1, "value": "red"}, {"do": "settle"},
+        {"do": "heal"}, {"do": "fire", "node": 1, "timer": "Heartbeat"}, {"do": "settle"}]}"#;
+    let session = Session::open(Recording::new(Scenario::from_json(json).unwrap())).unwrap();
+    let figure = svg(&session, &mut Options::default()).replace('\u{a0}', " ");
+    assert!(figure.contains("AppendEntries from n0 to n1 is dropped"), "{figure}");
+    assert!(figure.contains("n0 drops the uncommitted entry 1 (red)"), "{figure}");
 }

@@ -68,7 +68,8 @@ impl Columns {
             let names: BTreeSet<_> =
                 at(board, *place).flatten().map(|own| &own.name).filter(|name| !name.is_empty()).collect();
             at(board, *place).flatten().all(|own| *entries[&own.epoch] == own.name)
-                && entries.values().filter(|name| !name.is_empty()).count() == names.len()
+                && (first.has_lasting_epochs()
+                    || entries.values().filter(|name| !name.is_empty()).count() == names.len())
         };
         let has_leaders = !first.world.scenario().protocol.is_leaderless_log();
         let is_log = first.picture == Picture::Lists;
@@ -111,7 +112,14 @@ impl Columns {
             "" => NO_OP.to_owned(),
             name => truncated(name, CELL.0.into(), CELL.1, TEXT.1),
         };
-        (text, if self.has_corners && snapshot.numbers(entry) { entry.epoch.to_string() } else { String::new() })
+        (
+            text,
+            if self.has_corners && snapshot.numbers(entry) {
+                words::corner(snapshot, entry.epoch)
+            } else {
+                String::new()
+            },
+        )
     }
 
     fn column(&self, board: &Storyboard, places: RangeInclusive<u64>) -> Column {
@@ -153,13 +161,15 @@ impl Columns {
 
     /// Leaves out columns until the rest fits. Those go first in which no panel's logs end, and of which no sentence speaks.
     fn omit(&mut self, board: &Storyboard, named: &BTreeSet<u64>, width: i32) {
+        let own: Vec<Rc<str>> = snapshots(board).flat_map(Snapshot::own_commands).collect();
         let worth = |column: &Column| {
             let (first, last) = (*column.places.start(), *column.places.end());
             let ends = snapshots(board).flat_map(|own| &own.rows).filter(|row| row.keys().next_back() == Some(&last));
             let is_disputed =
                 at(board, first).flatten().any(|own| own.differs) || replaced(board, first).any(|own| own);
             let is_named = named.range(column.places.clone()).next().is_some();
-            (is_disputed, ends.count() + board.panels[0].snapshot.rows.len() * usize::from(is_named), last)
+            let is_own = at(board, first).flatten().any(|entry| own.contains(&entry.name));
+            (is_own, is_disputed, ends.count() + board.panels[0].snapshot.rows.len() * usize::from(is_named), last)
         };
         while self.width() > width {
             let shown = self.columns.iter().enumerate().filter(|(_, column)| !column.is_gap);
@@ -183,7 +193,7 @@ fn replaced(board: &Storyboard, place: u64) -> impl Iterator<Item = bool> {
         let before = board.before(panel);
         run::nodes(&panel.snapshot.world).map(move |node| {
             let old = before.and_then(|before| before.entry(node, place));
-            old.is_some_and(|old| panel.snapshot.entry(node, place).is_none_or(|new| new.name != old.name))
+            old.is_some_and(|old| !panel.snapshot.has(node, place, old))
         })
     })
 }
@@ -202,6 +212,7 @@ fn named(board: &Storyboard) -> BTreeSet<u64> {
                 {
                     places.insert(entries[0].0);
                 }
+                Change::Equivocation { position, .. } => _ = places.insert(*position),
                 Change::Lack { values, .. } if values.len() <= NAMED => names.extend(values),
                 _ => {}
             }

@@ -25,7 +25,6 @@ pub use snapshot::{Entry, Row, Snapshot};
 use super::pixels;
 use super::sheet::{self, Sheet};
 use crate::state::run;
-use crate::state::violation::BrokenGuarantee;
 use columns::Columns;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -74,14 +73,14 @@ impl Storyboard {
         let starts = [0].into_iter().chain(kept.iter().copied());
         let panel = |(index, (start, end)): (usize, (usize, &usize))| Panel {
             snapshot: snapshots[*end].clone(),
-            changes: change::along(&snapshots[start..=*end]),
+            changes: change::along(&snapshots[start..=*end], index + 1 == kept.len()),
             follows: index.checked_sub(1),
         };
         let mut panels: Vec<Panel> = starts.zip(&kept).enumerate().map(panel).collect();
         if let Some((other, fork)) = otherwise.zip(fork) {
             let ending = reader.read(other, &turns::between(other, fork, None));
             let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
-            let changes = change::along(&ending);
+            let changes = change::along(&ending, true);
             panels.extend(ending.into_iter().last().map(|snapshot| Panel { snapshot, changes, follows }));
         }
         Ok(Storyboard { panels })
@@ -110,7 +109,7 @@ impl Storyboard {
             }
         }
         sheet.height += panel::key(&mut sheet.drawing, self, &columns, (width, sheet.height));
-        self.conclude(&mut sheet);
+        sheet.notes = words::notes(self);
         sheet
     }
 
@@ -125,15 +124,9 @@ impl Storyboard {
         fitting.find(|(_, columns)| columns.is_whole()).unwrap_or_else(|| with(fewest))
     }
 
-    /// Adds what needs more than a clause: the liars, a violation, the outcome of a broadcast, and why the run stalls.
-    fn conclude(&self, sheet: &mut Sheet) {
-        let mut snapshots = self.panels.iter().map(|panel| &panel.snapshot);
-        sheet.broken = snapshots.clone().rev().find_map(|snapshot| BrokenGuarantee::of(&snapshot.world));
-        let Some(last) = snapshots.next_back() else { return };
-        sheet.name_liars(&last.world);
-        sheet.notes.extend(words::outcome(last));
-        let stalls = self.panels.iter().enumerate().rev();
-        sheet.notes.extend(stalls.filter_map(|(index, panel)| words::stall(index, &panel.snapshot)).take(1));
+    /// Returns the title for a run that has none.
+    pub(super) fn title(&self) -> String {
+        words::title_of_run(self)
     }
 }
 

@@ -31,7 +31,7 @@ enum Mark {
 fn mark(before: Option<&Snapshot>, now: &Snapshot, node: NodeId, place: u64) -> Option<Mark> {
     match (before?.entry(node, place), now.entry(node, place)) {
         (None, None) => None,
-        (Some(old), Some(new)) if old.name == new.name => {
+        (Some(old), Some(new)) if now.has(node, place, old) => {
             (old.epoch != new.epoch && now.numbers(new)).then_some(Mark::New)
         }
         // An estimate or an accepted value is meant to change.
@@ -128,6 +128,14 @@ fn draw_sides(drawing: &mut Drawing, snapshot: &Snapshot, (width, top): At) {
     }
 }
 
+fn ink(entry: &Entry, columns: &Columns, column: &Column) -> Ink {
+    match entry.colour {
+        // The last colour is grey.
+        _ if columns.shows_epochs => Ink::Command(((entry.epoch - 1) % u64::from(COLOURS - 1)) as u8),
+        own => Ink::of_command(own.filter(|_| column.places.start() == column.places.end())),
+    }
+}
+
 fn draw_entry(
     drawing: &mut Drawing,
     snapshot: &Snapshot,
@@ -136,16 +144,11 @@ fn draw_entry(
     column: &Column,
     (x, y): At,
 ) {
-    let colour = match entry.colour {
-        // The last colour is grey.
-        _ if columns.shows_epochs => Some(((entry.epoch - 1) % u64::from(COLOURS - 1)) as u8),
-        own => own.filter(|_| column.places.start() == column.places.end()),
-    };
-    draw_box(drawing, (x, y), column.width, Ink::of_command(colour), entry.is_final, entry.differs);
+    draw_box(drawing, (x, y), column.width, ink(entry, columns, column), entry.is_final, entry.differs);
     let (text, corner) = columns.texts(snapshot, entry, &column.places);
     let corner_width = SMALL.width(&corner);
     pixels::centred(drawing, (x + (column.width - corner_width) / 2, y), &text, CELL, Ink::Text);
-    pixels::text(drawing, (x + column.width - corner_width - 2, y - 3), &corner, SMALL, Ink::Text);
+    pixels::text(drawing, (x + column.width - corner_width - 2, y + 2), &corner, SMALL, Ink::Soft);
 }
 
 fn draw_box(drawing: &mut Drawing, (x, y): At, width: i32, ink: Ink, is_final: bool, differs: bool) {
@@ -233,6 +236,16 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
         .collect()
 }
 
+/// Returns the ink of the last cell that is drawn with this look, so that the key has no colour of its own.
+fn sample_ink(board: &Storyboard, columns: &Columns, is_final: bool) -> Ink {
+    let rows = || board.panels.iter().flat_map(|panel| &panel.snapshot.rows);
+    let inks = columns.columns.iter().filter(|column| !column.is_gap).filter_map(|column| {
+        let entry = rows().filter_map(|row| row.get(column.places.start())).find(|entry| entry.is_final == is_final)?;
+        Some(ink(entry, columns, column))
+    });
+    inks.rev().find(|ink| *ink != Ink::Soft).unwrap_or(Ink::Soft)
+}
+
 /// Draws the key below the height `top`, and returns its height.
 pub fn key(drawing: &mut Drawing, board: &Storyboard, columns: &Columns, (width, top): At) -> i32 {
     const SIGN: i32 = 18;
@@ -247,7 +260,9 @@ pub fn key(drawing: &mut Drawing, board: &Storyboard, columns: &Columns, (width,
                 let node = Node { status, ..board.panels[0].snapshot.cluster.nodes[0].clone() };
                 draw_node(drawing, &node, (x + SIGN / 2, y), SIGN / 2 - 1, false);
             }
-            Sign::Box { is_final, differs } => draw_box(drawing, (x, y), SIGN, Ink::Command(0), is_final, differs),
+            Sign::Box { is_final, differs } => {
+                draw_box(drawing, (x, y), SIGN, sample_ink(board, columns, is_final), is_final, differs)
+            }
             Sign::Mark(mark) => draw_mark(drawing, mark, (x + 5, y + if mark == Mark::New { 6 } else { 0 }), 8, true),
             Sign::Side => {
                 pixels::rect(drawing, (x, y - 7), (SIGN, 14), 0, Style::filled(Ink::Shade));

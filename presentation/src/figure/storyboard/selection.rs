@@ -1,7 +1,7 @@
 //! The snapshots that become panels. A snapshot is worth what it shows and its two neighbours do not; the one that is worth
 //! least goes first.
 
-use super::snapshot::Snapshot;
+use super::snapshot::{Row, Snapshot};
 use super::turns;
 use crate::protocols::broadcast::held_back;
 use crate::protocols::picture::Picture;
@@ -27,8 +27,10 @@ enum Fact {
     Equivocation,
     /// A value is accepted in this ballot.
     Accepted(u64),
-    /// The newest round or ballot, and whether it has a value.
-    Round(u64, bool),
+    /// The newest ballot, and whether it has a value.
+    Ballot(u64, bool),
+    /// The values or the estimates of all nodes.
+    Values(Vec<Row>),
     HoldsBack,
     Absent(NodeId, Status),
     Slow(NodeId),
@@ -46,7 +48,7 @@ impl Fact {
             Fact::Accepted(_) => 6,
             Fact::HoldsBack => 4,
             Fact::Absent(..) | Fact::Slow(_) | Fact::Network(..) => 3,
-            Fact::Round(..) | Fact::Calm => 2,
+            Fact::Ballot(..) | Fact::Values(_) | Fact::Calm => 2,
         }
     }
 }
@@ -89,10 +91,10 @@ impl Shown {
                 let ballot = snapshot.entries().map(|(.., entry)| entry.epoch).max();
                 facts.extend(ballot.map(Fact::Accepted));
                 let newest = snapshot.newest_epoch();
-                facts.extend((newest > 0).then_some(Fact::Round(newest, ballot == Some(newest))));
+                facts.extend((newest > 0).then_some(Fact::Ballot(newest, ballot == Some(newest))));
             }
             Picture::Knowledge(_) | Picture::Votes(_) => {
-                facts.extend(has_entries.then(|| Fact::Round(snapshot.newest_epoch(), true)));
+                facts.extend(has_entries.then(|| Fact::Values(snapshot.rows.clone())));
             }
         }
         Shown { facts, commands, faults: run::faults(world).count() }

@@ -1,8 +1,10 @@
 //! What each node holds at one moment, in the same form for every protocol.
 
 use super::MOST_ENTRIES;
+use crate::claims::log::Election;
 use crate::colour::{self, Label};
 use crate::perspective::Perspective;
+use crate::protocols;
 use crate::protocols::logs::{self, Logs, Look};
 use crate::protocols::past::Past;
 use crate::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
@@ -93,6 +95,23 @@ impl Snapshot {
             Picture::Lists => !entry.is_final && !self.world.scenario().protocol.is_leaderless_log(),
             _ => entry.epoch > 0,
         }
+    }
+
+    /// Returns how the log finds its leader.
+    pub(super) fn election(&self) -> Option<Election> {
+        (protocols::view(self.world.scenario().protocol).election_rule)(self.world.scenario())
+    }
+
+    /// Returns whether an entry keeps its epoch for ever, so that the same command in another epoch is another entry.
+    pub(super) fn has_lasting_epochs(&self) -> bool {
+        matches!(self.election(), Some(Election::Votes { .. } | Election::NewestHistory))
+    }
+
+    /// Returns whether a node has this entry at this place. A node may no longer know the epoch of an old entry.
+    pub(super) fn has(&self, node: NodeId, place: u64, entry: &Entry) -> bool {
+        let is_rewritten =
+            |own: &Entry| own.epoch != entry.epoch && own.epoch.min(entry.epoch) > 0 && self.has_lasting_epochs();
+        self.entry(node, place).is_some_and(|own| own.name == entry.name && !is_rewritten(own))
     }
 
     /// Returns the last position of the log that is committed.

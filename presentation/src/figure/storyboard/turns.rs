@@ -1,7 +1,7 @@
 //! The moments at which a panel could stand. Each is given as a number of events.
 
 use crate::figure::words;
-use crate::state::run;
+use crate::state::{requests, run};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 use std::collections::BTreeSet;
@@ -14,13 +14,23 @@ pub fn is_shown(fault: &Event) -> bool {
     !matches!(fault.kind, EventKind::Rule | EventKind::TakeOver)
 }
 
+/// Returns the events in which a person or a script drops, delays or duplicates a message. Its release is no second delay.
+pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
+    let mut delayed = BTreeSet::new();
+    let is_fault = |(_, event): &(u32, Event)| match event.kind {
+        EventKind::Delay => delayed.insert(event.data),
+        kind => matches!(kind, EventKind::Drop | EventKind::Duplicate),
+    };
+    (0..).zip(world.trace().events.iter().copied()).filter(is_fault).collect()
+}
+
 /// Returns the moments from `from` to the cursor in ascending order, with both ends and with `fork`.
 pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let world = session.world();
     let marks = || world.trace().milestones.iter();
     let mut turns = BTreeSet::from([u32::from(world.scenario().nodes)]);
     // Faults at one stroke are one turn.
-    let faults: BTreeSet<u32> = run::faults(world).map(|(event, _)| event).collect();
+    let faults: BTreeSet<u32> = run::faults(world).chain(message_faults(world)).map(|(event, _)| event).collect();
     let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);
     let follows_fault = |event: u32| event > 0 && faults.contains(&(event - 1)) && time(event - 1) == time(event);
     turns.extend(faults.iter().filter(|event| !follows_fault(**event)));
@@ -30,7 +40,8 @@ pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let wants_middle = faults.is_empty() || deliveries.len() == 1;
     turns.extend(deliveries.get(deliveries.len() / 2).filter(|_| wants_middle).map(|mark| mark.event));
     turns.extend(new_epochs(session, from));
-    turns.extend(first_equivocation(session, from));
+    turns.extend(first_lies(session, from));
+    turns.extend(requests::sent(world).map(|(event, _)| event).filter(|_| !run::is_log(world)));
     let turns: Vec<u32> = turns.into_iter().filter(|turn| (from..world.events()).contains(turn)).collect();
     let some = turns.iter().copied().step_by(turns.len().div_ceil(MOST).max(1));
     let all: BTreeSet<u32> = some.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
@@ -61,15 +72,21 @@ fn new_epochs(session: &Session, from: u32) -> Vec<u32> {
     events
 }
 
-/// Returns the moment at which the most honest nodes hold one of a liar's first two commands for one position.
-fn first_equivocation(session: &Session, from: u32) -> Option<u32> {
-    Some(session.world().lying()).filter(|liars| !liars.is_empty())?;
+/// Returns the moment before the first node lies, and the one at which the most honest nodes hold one of a liar's first two
+/// commands for one position.
+fn first_lies(session: &Session, from: u32) -> Vec<u32> {
+    let mut world = session.at(from);
+    while world.lying().is_empty() {
+        if session.world().lying().is_empty() || !world.step() {
+            return Vec::new();
+        }
+    }
+    let start = world.events().saturating_sub(1);
     // The position, the number of its holders, and the moment.
     let mut found: Option<(u64, usize, u32)> = None;
-    let mut world = session.at(from);
     while world.events() < session.world().events() && world.step() {
-        let actor = world.trace().events.last()?.node;
-        let last = world.cluster().summary(actor).map_or(0, |summary| summary.last);
+        let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
+        let last = actor.map_or(0, |summary| summary.last);
         let position = found.map_or(last, |(position, ..)| position);
         let honest = world.up().difference(world.lying());
         let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, position)).collect();
@@ -80,7 +97,7 @@ fn first_equivocation(session: &Session, from: u32) -> Option<u32> {
             _ => found = differ.then_some((position, entries.len(), world.events())),
         }
     }
-    found.map(|(.., moment)| moment)
+    [start].into_iter().chain(found.map(|(.., moment)| moment)).collect()
 }
 
 /// Returns the number of events that two runs have in common. An error is one sentence.

@@ -1,17 +1,15 @@
 //! What has happened from one snapshot to the next. The comment on each change says exactly when it is true.
 
-use super::snapshot::{DECISION, Entry, Snapshot};
+mod open;
+
+use super::snapshot::{DECISION, Snapshot};
 use super::turns;
 use crate::claims::log::Election;
-use crate::colour;
-use crate::protocols;
 use crate::protocols::ben_or::votes::Reason;
-use crate::protocols::broadcast::held_back;
 use crate::protocols::paxos::attempts::{Attempt, Attempts};
 use crate::protocols::picture::Picture;
 use crate::state::cluster::Status;
-use crate::state::run;
-use crate::state::waiting::is_committed;
+use crate::state::{requests, run};
 use consensus_engine::protocol::{Effect, NodeId, NodeSet};
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind};
 use indexmap::IndexMap;
@@ -45,8 +43,13 @@ pub enum Change {
     NoWinner(Vec<u64>),
     /// It was the turn of `primary` in this epoch, and that node was down when the next one began.
     Skipped { epoch: u64, primary: NodeId },
-    /// The node has just crashed, and messages of it to each of these nodes are lost or were never sent.
-    Silenced { node: NodeId, to: NodeSet },
+    /// The node has just crashed. Messages that it had sent still arrive at the `reached` nodes. For each `missed` node, one is
+    /// lost or was never sent.
+    LastMessages { node: NodeId, reached: NodeSet, missed: NodeSet },
+    /// A person has sent the value to the node.
+    Asked { node: NodeId, value: Rc<str> },
+    /// At the end, these honest nodes have these commands of one epoch at the position.
+    Equivocation { position: u64, versions: Vec<(Rc<str>, NodeSet)> },
     /// The first node has entered this round.
     Round(u64),
     /// Each of the nodes has tossed a coin for its next estimate.
@@ -85,7 +88,8 @@ pub enum Change {
 }
 
 /// Returns the changes from the first snapshot to the last one in their order, and then what is open in the last one.
-pub fn along(snapshots: &[Snapshot]) -> Vec<Change> {
+/// `is_end`: no panel follows.
+pub fn along(snapshots: &[Snapshot], is_end: bool) -> Vec<Change> {
     let mut changes = Vec::new();
     for change in snapshots.windows(2).flat_map(|pair| between(&pair[0], &pair[1])) {
         // Between two faults or leaders, the order of these changes tells nothing.
@@ -100,12 +104,11 @@ pub fn along(snapshots: &[Snapshot]) -> Vec<Change> {
     }
     if let [first, .., last] = snapshots {
         let grown = last.nodes(|node| last.rows[node.id.index()].len() > first.rows[node.id.index()].len());
-        let open = still_open(first, last);
+        let open = open::at_end(first, last, is_end);
         if changes.is_empty() && open.is_empty() && !grown.is_empty() {
             changes.push(Change::Gain { nodes: grown, values: Vec::new() });
         }
         changes.extend(open);
-        changes.extend(undelivered(last));
     }
     changes
 }
@@ -155,12 +158,14 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let has_led = world.leaderships().iter().any(|leadership| leadership.epoch == newest);
     if has_leaders && after.newest_epoch() > newest && newest > 0 && !was_contested.is_empty() && !has_led {
         let primary = NodeId((newest % u64::from(world.scenario().nodes)) as u8);
-        let takes_turns =
-            (protocols::view(world.scenario().protocol).election_rule)(world.scenario()) == Some(Election::Turns);
+        let takes_turns = after.election() == Some(Election::Turns);
         let is_down = takes_turns && !before.world.up().contains(primary) && !world.up().contains(primary);
         changes.push(if is_down { Change::Skipped { epoch: newest, primary } } else { Change::NoWinner(vec![newest]) });
     }
     let (mut struck, mut violations) = (NodeSet::default(), Vec::new());
+    // Each of these is a turn, so it comes first.
+    let struck_messages = turns::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
+    changes.extend(struck_messages.map(|(_, event)| Change::Faults(vec![event])));
     for mark in world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)) {
         let event = world.trace().events[mark.event as usize];
         match mark.kind {
@@ -178,7 +183,13 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
             _ => {}
         }
     }
-    changes.extend(silenced(before, after));
+    changes.extend(last_messages(before, after));
+    // The commit of a command tells its story in a log.
+    let requests = requests::sent(world).filter(|(event, _)| events.contains(event) && after.picture != Picture::Lists);
+    let asked = |(event, value): (u32, &str)| {
+        Some(Change::Asked { node: world.trace().events.get(event as usize)?.node, value: value.into() })
+    };
+    changes.extend(requests.filter_map(asked));
     let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
     let deposed = world.up().difference(struck).iter().filter(|node| has_leaders && is_deposed(node));
     changes.extend(Some(deposed.collect::<NodeSet>()).filter(|nodes| !nodes.is_empty()).map(Change::StepDown));
@@ -204,18 +215,24 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     changes
 }
 
-/// Returns the messages that a crash right after `before` has taken with it. A log repairs such losses, so they are not told.
-fn silenced(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+/// Returns the fate of the messages of a node that crashes right after `before`, where no retry makes up for them.
+fn last_messages(before: &Snapshot, after: &Snapshot) -> Option<Change> {
     let (world, trace) = (&before.world, after.world.trace());
-    let crash = trace.events.get(world.events() as usize).filter(|event| event.kind == EventKind::Crash)?;
-    let is_lost = |id: u32| trace.messages.get(id as usize).is_some_and(|own| own.status == MessageStatus::Lost);
-    let lost = world.in_flight().filter(|(_, flight)| flight.from == crash.node && is_lost(flight.id));
-    let unsent = world.outbox(crash.node).filter_map(|effect| match effect {
+    let matters = matches!(after.picture, Picture::Orders(_) | Picture::Knowledge(_));
+    let node =
+        trace.events.get(world.events() as usize).filter(|event| matters && event.kind == EventKind::Crash)?.node;
+    let receivers = |status: MessageStatus| {
+        let is_so = |id: u32| trace.messages.get(id as usize).is_some_and(|own| own.status == status);
+        let own = world.in_flight().filter(|(_, flight)| flight.from == node && is_so(flight.id));
+        own.map(|(_, flight)| flight.to).collect::<NodeSet>()
+    };
+    let unsent = world.outbox(node).filter_map(|effect| match effect {
         Effect::Send { to, .. } => Some(*to),
         _ => None,
     });
-    let to = lost.map(|(_, flight)| flight.to).chain(unsent).collect::<NodeSet>().intersection(after.world.up());
-    (!to.is_empty() && after.picture != Picture::Lists).then_some(Change::Silenced { node: crash.node, to })
+    let missed = receivers(MessageStatus::Lost).union(unsent.collect()).intersection(after.world.up());
+    let reached = receivers(MessageStatus::Arrived).difference(missed);
+    (!missed.union(reached).is_empty()).then_some(Change::LastMessages { node, reached, missed })
 }
 
 /// Returns the things that have the same nodes, by those nodes.
@@ -231,14 +248,10 @@ fn grouped<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) ->
     groups
 }
 
-fn has(snapshot: &Snapshot, node: NodeId, place: u64, entry: &Entry) -> bool {
-    snapshot.entry(node, place).is_some_and(|own| own.name == entry.name)
-}
-
 fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // What a liar holds means nothing.
     let is_honest = |node: NodeId| !after.world.lying().contains(node);
-    let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !has(after, *node, *place, entry));
+    let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !after.has(*node, *place, entry));
     let lost = grouped(gone().map(|(node, place, entry)| ((place, entry.name.clone()), node)));
     let lose = |(nodes, entries): (NodeSet, Vec<Placed>)| {
         let is_among = |node, place| nodes.contains(node) && entries.iter().any(|(own, _)| *own == place);
@@ -319,60 +332,4 @@ fn gained(before: &Snapshot, after: &Snapshot, wanted: &dyn Fn(&Rc<str>) -> bool
     }
     groups.retain(|values, _| !values.is_empty());
     groups
-}
-
-/// Returns the entries that have spread since `first` and are not committed, or the messages that running nodes lack.
-fn still_open(first: &Snapshot, last: &Snapshot) -> Vec<Change> {
-    let running = run::running(&last.world);
-    match last.picture {
-        Picture::Lists => {
-            let committed = last.committed();
-            let open = last.entries().filter(|(_, place, entry)| !entry.is_final && *place > committed);
-            let groups = grouped(open.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
-            let has_spread = |(nodes, entries): &(NodeSet, Vec<Placed>)| {
-                let had = |node, (place, name): &Placed| first.entry(node, *place).is_some_and(|own| own.name == *name);
-                entries.iter().any(|entry| nodes.iter().any(|node| !had(node, entry)))
-            };
-            let spread = groups.into_iter().filter(has_spread).take(GROUPS);
-            let is_beaten = |place: u64, entry: &Entry| {
-                let mut others = last.rows.iter().filter_map(|row| row.get(&place));
-                others.any(|other| other.is_final && other.name != entry.name)
-            };
-            let stale = last.entries().filter(|(node, place, entry)| {
-                !entry.is_final && is_beaten(*place, entry) && !last.world.lying().contains(*node)
-            });
-            let stale = grouped(stale.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
-            let stale = stale.into_iter().take(1).map(|(nodes, entries)| Change::Stale { nodes, entries });
-            spread.map(|(nodes, entries)| Change::Open { nodes, entries }).chain(stale).collect()
-        }
-        Picture::Orders(_) => {
-            let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&last.world, node)?));
-            let own: Vec<_> = run::nodes(&last.world).map(|node| values(last, node)).collect();
-            // A message that is still on its way is no news, unless a person has sent it or no other client sends any.
-            let (commands, is_quiet) = (last.own_commands(), last.world.scenario().clients.is_none());
-            let is_news = |entry: &Entry| {
-                let is_old = || first.entries().any(|(.., old)| old.name == entry.name);
-                is_quiet || last.stall.is_some() || last.cluster.divided() || commands.contains(&entry.name) || is_old()
-            };
-            let lacking = last.entries().filter(|(.., entry)| is_news(entry)).flat_map(|(.., entry)| {
-                let nodes = running.iter().filter(|node| !own[node.index()].contains(&entry.name));
-                nodes.map(|node| (entry.name.clone(), node))
-            });
-            let mut groups: Vec<_> = grouped(lacking).into_iter().collect();
-            groups.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
-            let lacks = groups.into_iter().take(GROUPS).map(|(nodes, values)| Change::Lack { nodes, values });
-            lacks.chain(running.iter().find_map(holds_back)).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-fn undelivered(last: &Snapshot) -> Option<Change> {
-    let world = &last.world;
-    let is_over = last.stall.is_some() || world.ended().is_some();
-    let waiting = run::pending_operations(world).filter(|operation| !is_committed(world, operation.command));
-    let mut names: Vec<Rc<str>> =
-        waiting.map(|operation| colour::name(operation.command, world.values()).into()).collect();
-    names.reverse();
-    (is_over && !names.is_empty() && matches!(last.picture, Picture::Orders(_))).then_some(Change::Undelivered(names))
 }
