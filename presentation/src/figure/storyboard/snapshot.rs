@@ -120,7 +120,8 @@ impl Snapshot {
         honest.map(|(_, place, _)| place).fold(self.world.frontier(), u64::max)
     }
 
-    /// Returns the first position at which a liar has given two honest nodes different commands in one epoch.
+    /// Returns the first position at which a liar has given two honest nodes different commands in one epoch, as long
+    /// as they have not committed both.
     pub(super) fn equivocation(&self) -> Option<u64> {
         let liars = Some(self.world.lying()).filter(|liars| !liars.is_empty() && self.picture == Picture::Lists)?;
         let honest = || self.entries().filter(|(node, ..)| !liars.contains(*node));
@@ -130,7 +131,11 @@ impl Snapshot {
                 .filter_map(|node| self.entry(node, *place));
             others.any(|other| other.epoch == entry.epoch && other.name != entry.name)
         };
-        honest().filter(has_rival).map(|(_, place, _)| place).min()
+        honest()
+            .filter(has_rival)
+            .map(|(_, place, _)| place)
+            .min()
+            .filter(|_| honest().all(|(.., entry)| !entry.differs))
     }
 
     /// Returns the names of the last commands that a person or a script has sent beside those of the usual clients.

@@ -77,7 +77,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             let version =
                 |(command, nodes): &(Rc<str>, NodeSet)| format!("{} to {}", quoted(command), english::nodes(*nodes));
             format!(
-                "as entry\u{a0}{position}, the Byzantine leader gives {}",
+                "as entry\u{a0}{position}, a Byzantine node gives {}",
                 versions.iter().map(version).collect::<Vec<_>>().join(", but ")
             )
         }

@@ -13,6 +13,7 @@ use indexmap::{IndexMap, IndexSet};
 
 /// The most letters of a fault that serves as a title.
 const TITLE: usize = 48;
+const STALLED: &str = "Stalled";
 
 /// Names the protocol and the kinds of its faults, as in "Raft with two crashes and a partition".
 pub fn title_of_run(board: &Storyboard) -> String {
@@ -49,10 +50,18 @@ pub fn title(board: &Storyboard, index: usize) -> String {
     let own = state(&panel.snapshot);
     let is_turn = |change: &&Change| matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_));
     let fault = panel.changes.iter().rfind(is_turn).map(|change| upper(&clause(change, &panel.snapshot)));
+    let equivocation = |change: &Change| match change {
+        Change::Equivocation { position, .. } => Some(*position),
+        _ => None,
+    };
     // A title should not repeat the one before. Most states of a broadcast say less than its faults do.
     let repeats = board.before(panel).is_some_and(|before| state(before) == own);
     let is_weak = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
     let state = match fault.filter(|fault| fault.len() <= TITLE) {
+        _ if repeats && own.starts_with(STALLED) => format!("Still {}", english::lower(&own)),
+        _ if let Some(position) = panel.changes.iter().find_map(equivocation) => {
+            format!("Two commands for entry\u{a0}{position}")
+        }
         Some(fault) if (repeats || is_weak) && panel.follows.is_none_or(|before| before + 1 == index) => fault,
         None if is_weak
             && index == 0
@@ -81,9 +90,8 @@ fn state(snapshot: &Snapshot) -> String {
         _ if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) => {
             "The nodes disagree".to_owned()
         }
-        _ if let Some(place) = snapshot.equivocation() => format!("Two commands for entry\u{a0}{place}"),
         _ if decisions.len() == 1 => format!("The decision is {}", decisions[0]),
-        (Some(stall), _) => format!("Stalled: {}", stall.cause),
+        (Some(stall), _) => format!("{STALLED}: {}", stall.cause),
         (_, Picture::Attempts(attempts)) => match attempts.chosen().and_then(|attempt| attempt.proposes.as_ref()) {
             Some(value) => format!("The value {} is chosen", name(&value.text)),
             None if newest == 0 => "No ballot yet".to_owned(),
