@@ -41,6 +41,11 @@ fn print(route: &Route, context: &Context) -> String {
     if course().is_some() { route.print_in_course(context) } else { route.print(context) }
 }
 
+/// Returns whether this frame belongs to an element, which keeps the reader's place for it.
+pub fn in_element() -> bool {
+    window().name().is_ok_and(|name| name == "consensus-playground")
+}
+
 /// Returns whether the address names a step of a lesson.
 pub fn names_step() -> bool {
     text().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))

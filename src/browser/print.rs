@@ -15,6 +15,7 @@ pub fn best_figure(player: &Player, title: Option<String>) -> Result<String, Str
     if player.perspective().is_some() {
         return figure(player, Request { title, ..Request::default() });
     }
-    let (request, options) = Options::best(player.session());
-    Ok(Figure::with(player.session(), player.shown(), &Request { title, ..request }, &options)?.svg())
+    let mut options = Options::default();
+    options.best = true;
+    Ok(Figure::with(player.session(), player.shown(), &Request { title, ..Request::default() }, &options)?.svg())
 }

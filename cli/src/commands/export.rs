@@ -143,7 +143,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut session = crate::input::session(recording)?;
     let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
     match arguments.figure {
-        Some(FigureName::Best) => options.choose_best(&session),
+        Some(FigureName::Best) => options.best = true,
         Some(name) => options.storyboard = matches!(name, FigureName::Storyboard),
         None => options.storyboard = arguments.otherwise.is_some(),
     }

@@ -8,7 +8,7 @@ use crate::progress::StatusLine;
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{ClassList, Handout};
 
-/// Print the file that students get: a challenge or a collection without its solutions
+/// Print the students' copy: a challenge or a collection without its solutions
 #[derive(clap::Args)]
 pub struct Arguments {
     /// A challenge, a collection or a practice set, or - for standard input

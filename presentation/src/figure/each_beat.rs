@@ -39,6 +39,7 @@ impl Slides {
             || request.steps.is_some()
             || options.ask_for_spacetime()
             || options.storyboard
+            || options.best
         {
             return Err(words::BEATS_SHOW_ROWS.to_owned());
         }

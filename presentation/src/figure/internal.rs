@@ -1,5 +1,6 @@
-//! Finished figures as plain data, for the command line, which writes them as PDF. They are not offered to programs.
+//! What the page and the command line need of figures, such as the plain data for a PDF. It is not offered to programs.
 
+pub use super::best::has_storyboard;
 pub use super::document::{Document, Size};
 pub use super::palette::{FAINT, SHADE, colour, fill};
 pub use crate::text::printable;

@@ -181,7 +181,7 @@ impl<'a> Figure<'a> {
 
     /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
     pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
-        let kind = options.storyboard.then_some(Kind::Spacetime).or(request.kind);
+        let kind = (options.storyboard || options.best).then_some(Kind::Spacetime).or(request.kind);
         let kind = kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
         let script_end = end_of_script(session.world(), request);
         let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
@@ -209,7 +209,8 @@ impl<'a> Figure<'a> {
         }
         let world = session.world();
         let untraced = world.trace().events.len() < world.events() as usize;
-        let (Request { from, to, .. }, options) = (request.clone(), options.clone());
+        let (Request { from, to, .. }, options) =
+            (request.clone(), Options { whole_point: options.whole_point || options.best, ..options.clone() });
         let (range, episodes, drawn) = Default::default();
         let mut figure = Figure {
             given: session,
@@ -365,7 +366,7 @@ impl<'a> Figure<'a> {
 
     /// Returns the range as a sequence diagram in Mermaid's syntax. An error is one sentence.
     pub fn mermaid(&self) -> Result<String, String> {
-        if self.request.kind == Some(Kind::Rows) || self.storyboard.is_some() {
+        if self.request.kind == Some(Kind::Rows) || self.options.storyboard {
             return Err(words::ROWS_HAVE_NO_MERMAID.to_owned());
         }
         let heartbeats = self.request.from.is_some();

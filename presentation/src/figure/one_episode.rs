@@ -37,7 +37,7 @@ impl Figure<'_> {
     /// Returns the name of the episode, unless the figure has another title or must not tell the outcome.
     pub(super) fn title_of_episode(&self) -> Option<String> {
         let is_open = self.request.kind() == Kind::Spacetime && self.request.title.is_none() && !self.options.bare;
-        let index = (is_open && !self.options.storyboard).then(|| self.episode())??;
+        let index = (is_open && self.storyboard.is_none()).then(|| self.episode())??;
         let episode = &self.episodes().all[index];
         match (self.title(), episode.topic) {
             (_, Topic::Script) => None,

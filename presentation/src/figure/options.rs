@@ -20,13 +20,17 @@ pub struct Options {
     pub width_mm: Option<u64>,
     /// Whether to leave out all that reveals the outcome, as for an exam.
     pub bare: bool,
-    /// Whether a scenario's point is the default range even while the cursor is in the middle of it.
+    /// Whether a scenario's point is the default range even while the cursor is in the middle of it. At the opening of a
+    /// scenario, a storyboard then tells it whole.
     pub whole_point: bool,
     /// Whether each column is one round of messages. By default it is, unless a beginning is given or the rounds do not fit.
     pub rounds: bool,
     /// Whether the figure is a storyboard, whatever the request's kind: the logs at two to six turning points. Of the other
     /// choices, it has only the width and `whole_point`.
     pub storyboard: bool,
+    /// Whether the figure is the one that tells the run best, whatever the request's kind: a storyboard if the run has faults and
+    /// no other choice needs a diagram, and otherwise the space–time diagram. It implies `whole_point`.
+    pub best: bool,
     /// For a storyboard: a run with the same beginning, whose end becomes the last panel.
     pub otherwise: Option<Recording>,
     /// Whether the figure fills a slide of 16:9, with type of at least 1/40 of its height. The advice says what was shortened

@@ -48,9 +48,10 @@ pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG inst
 pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a start time";
 pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
     "only the space–time diagram has a width, a choice of messages and a bare form";
-pub(super) const ROWS_HAVE_NO_MERMAID: &str = "Mermaid draws the messages of an interval, and not the rows";
+pub(super) const ROWS_HAVE_NO_MERMAID: &str =
+    "Mermaid draws the messages of an interval, and not the rows or a storyboard";
 pub(super) const STORYBOARD_HAS_NO_MESSAGES: &str =
-    "a storyboard shows logs, so it has no messages, no episodes, no axis and no bare form";
+    "a storyboard shows logs in columns of its own choice, so it has no messages, episodes, axis or bare form";
 pub(super) const ONLY_STORYBOARDS_PART: &str = "only a storyboard can show another ending";
 pub(super) const NO_COMMON_BEGINNING: &str = "the other ending must belong to a run that begins like this one";
 pub(super) const NO_OTHER_ENDING: &str = "the two runs do not part, so there is no other ending";

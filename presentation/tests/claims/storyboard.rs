@@ -2,13 +2,14 @@
 
 use super::Checked;
 use super::visitor::{self, Moment};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Recording, Scenario, library};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_engine::scenario::{Recording, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_presentation::colour;
-use consensus_presentation::figure::{Figure, Options, Request};
+use consensus_presentation::figure::{self, Figure, Options, Request};
 use consensus_presentation::internal::storyboard::{Change, Panel, Row, Storyboard};
+use std::collections::BTreeMap;
 
 fn nodes(world: &World) -> impl Iterator<Item = NodeId> + use<> {
     NodeId::all(world.scenario().nodes.into())
@@ -99,20 +100,39 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
                 && nodes(after).any(|node| has_delivered(after, node, name))
         }),
         Change::Lose { was_final, nodes, .. } => {
-            // A correct protocol loses a committed entry only with the memory of a node.
+            // A correct protocol loses a committed entry only with the memory of a node. In a view change, PBFT takes those
+            // out of its log that the node does not know to be committed, and the new view brings them back.
             let crashed =
                 |node| after.trace().events.iter().any(|own| own.kind == EventKind::Crash && own.node == node);
-            !was_final || nodes.iter().any(crashed) || after.monitor().violated().is_some() || !after.lying().is_empty()
+            !was_final
+                || after.scenario().protocol.tolerates_liars()
+                || nodes.iter().any(crashed)
+                || after.monitor().violated().is_some()
+                || !after.lying().is_empty()
         }
         Change::Decide { nodes, value } => nodes.iter().filter(|node| after.up().contains(*node)).all(|node| {
             let variables = after.cluster().variables(node, &|value| after.values().show(value));
             let was_restarted = marks().any(|mark| mark.node == node && mark.kind == MilestoneKind::Fault);
             was_restarted || variables.iter().any(|own| own.name == "decided" && own.value == **value)
         }),
-        Change::Accepted { nodes, chosen, .. } => *chosen == (nodes.len() >= after.quorum()),
         Change::Violated(property) => marks().any(|mark| mark.kind == MilestoneKind::Violated { property }),
         _ => true,
     }
+}
+
+/// Checks that each acceptance is told once, and that a value is chosen by the one that completes a quorum.
+fn check_ballots(panels: &[Panel]) -> Checked {
+    let mut told: BTreeMap<u64, NodeSet> = BTreeMap::new();
+    for change in panels.iter().flat_map(|panel| &panel.changes) {
+        let Change::Accepted { ballot, nodes, chosen, .. } = change else { continue };
+        let (before, quorum) = (told.entry(*ballot).or_default(), panels[0].snapshot.world.quorum());
+        let all = before.union(*nodes);
+        if all.len() < before.len() + nodes.len() || *chosen != (before.len() < quorum && all.len() >= quorum) {
+            return Err(format!("{change:?} follows the acceptances of {before:?}"));
+        }
+        *before = all;
+    }
+    Ok(())
 }
 
 fn check(session: &Session) -> Checked {
@@ -121,6 +141,7 @@ fn check(session: &Session) -> Checked {
     {
         return Err(format!("{} panels do not tell the whole run", panels.len()));
     }
+    check_ballots(&panels)?;
     let mut before = session.at(0);
     for panel in &panels {
         let after = &panel.snapshot.world;
@@ -191,10 +212,17 @@ fn figure_8_has_the_panels_of_the_paper() {
 fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
     let mut early = figure_8();
     early.seek(20);
-    let (request, options) = Options::best(&early);
-    assert_eq!(Figure::with(&early, 0, &request, &options).unwrap().svg(), svg(&figure_8(), &mut Options::default()));
-    let calm = Session::new(library::find("paxos-two-phases").unwrap().scenario().unwrap()).unwrap();
-    assert!(!Options::best(&calm).1.storyboard);
+    let mut best = Options::default();
+    best.best = true;
+    let draw = |session: &Session, request: Request, options: &Options| {
+        Figure::with(session, 0, &request, options).unwrap().svg()
+    };
+    assert_eq!(draw(&early, Request::default(), &best), svg(&figure_8(), &mut Options::default()));
+    // Without a fault, or with a choice that only a diagram has, it is the diagram.
+    let before_faults = Request { to: Some(figure::Moment::Event(20)), ..Request::default() };
+    assert!(draw(&figure_8(), before_faults, &best).contains("A space–time diagram"));
+    best.bare = true;
+    assert!(draw(&figure_8(), Request::default(), &best).contains("A space–time diagram"));
 }
 
 #[test]
@@ -223,4 +251,18 @@ fn a_dropped_message_is_told_and_a_rewritten_command_is_another_entry() {
     let figure = svg(&session, &mut Options::default()).replace('\u{a0}', " ");
     assert!(figure.contains("AppendEntries from n0 to n1 is dropped"), "{figure}");
     assert!(figure.contains("n0 drops the uncommitted entry 1 (red)"), "{figure}");
+}
+
+#[test]
+fn a_late_acceptance_is_told_without_the_earlier_ones() {
+    let mut session = Session::new(library::find("paxos-two-phases").unwrap().scenario().unwrap()).unwrap();
+    let accepted = |world: &World| {
+        let has =
+            |node| world.cluster().data(node).iter().any(|(name, own)| *name == "maxVal" && own.value().is_some());
+        nodes(world).filter(|node| has(*node)).count()
+    };
+    assert!(session.step_until(1000, |world| accepted(world) == 2));
+    assert!(session.perform(Verb::Cut { from: NodeId(1), to: NodeId(2) }));
+    session.run();
+    check(&session).unwrap();
 }

@@ -59,7 +59,7 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
                 { words::place(place.slide, place.deck.slides.len()) }
                 // A run announces its slide itself.
                 if let Some(slide) = place.plain() {
-                    <span class="hidden">{ ": " }{ &slide.caption }</span>
+                    <span class="hidden" lang={place.deck.language.clone()}>{ ": " }{ &slide.caption }{ " " }{ &slide.text }</span>
                 }
             </span>
             { turn(words::NEXT, "›", actions.turned(place, 1, Entry::Beginning)) }

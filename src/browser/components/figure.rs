@@ -9,6 +9,7 @@ use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::scenario::bounds;
 use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
+use consensus_presentation::figure::internal::has_storyboard;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
 use consensus_presentation::internal::{axis, episodes};
 use consensus_presentation::player::Player;
@@ -67,7 +68,7 @@ impl Product {
             Kind::Spacetime => Product::Spacetime,
             // Only the rows can show what one node knows.
             Kind::Rows if request.kind.is_some() || player.perspective().is_some() => Product::Rows,
-            Kind::Rows if Options::best(player.session()).1.storyboard => Product::Storyboard,
+            Kind::Rows if has_storyboard(player.session()) => Product::Storyboard,
             Kind::Rows => Product::Spacetime,
         }
     }

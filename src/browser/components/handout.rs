@@ -233,7 +233,7 @@ async fn save_as(form: Form, material: &Material, text: &str, hints: bool) -> Re
     while whole.advance() {}
     let (text, stem) = (whole.text(hints), course.file_name());
     let stem = id.unwrap_or(stem.trim_end_matches(".json"));
-    let name = format!("{stem}-{}", if form == Form::Package { "scorm.zip" } else { "handout.json" });
+    let name = format!("{stem}-{}", if form == Form::Package { "scorm.zip" } else { "for-students.json" });
     if form == Form::Package {
         save_package(&name, &text).await.map_err(files::sentence)?;
     } else {

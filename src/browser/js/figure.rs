@@ -2,7 +2,6 @@
 
 use super::{Run, error, event_count};
 use consensus_engine::scenario::bounds;
-use consensus_engine::session::Session;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides};
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
@@ -70,7 +69,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<String, JsError> {
-        let (request, choices, mermaid) = read(&options, &self.session)?;
+        let (request, choices, mermaid) = read(&options)?;
         let figure = Figure::with(&self.session, 0, &request, &choices).map_err(error)?;
         if mermaid { figure.mermaid().map_err(error) } else { Ok(figure.svg()) }
     }
@@ -81,7 +80,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<Vec<String>, JsError> {
-        let (request, choices, _) = read(&options, &self.session)?;
+        let (request, choices, _) = read(&options)?;
         Ok(Figure::with(&self.session, 0, &request, &choices).map_err(error)?.advice().to_vec())
     }
 
@@ -91,7 +90,7 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "EachBeatOptions")] options: JsValue,
     ) -> Result<JsValue, JsError> {
-        let (request, choices, mermaid) = read(&options, &self.session)?;
+        let (request, choices, mermaid) = read(&options)?;
         if mermaid {
             return Err(JsError::new("exportEachBeat makes SVG only"));
         }
@@ -101,7 +100,7 @@ impl Run {
 }
 
 /// Returns the choices in `options`, and whether they ask for Mermaid.
-fn read(options: &JsValue, session: &Session) -> Result<(Request, Options, bool), JsError> {
+fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
     let (mut request, mut choices, mut mermaid) = (Request::default(), Options::default(), false);
     if options.is_undefined() {
         return Ok((request, choices, mermaid));
@@ -130,10 +129,7 @@ fn read(options: &JsValue, session: &Session) -> Result<(Request, Options, bool)
             ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
             ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
             ("figure", Some("storyboard")) => choices.storyboard = true,
-            ("figure", Some("best")) => {
-                request.kind = Some(Kind::Spacetime);
-                choices.choose_best(session);
-            }
+            ("figure", Some("best")) => choices.best = true,
             ("figure", _) => return Err(wrong("\"rows\", \"spacetime\", \"storyboard\" or \"best\"")),
             ("format", Some(format @ ("svg" | "mermaid"))) => mermaid = format == "mermaid",
             ("format", _) => return Err(wrong("\"svg\" or \"mermaid\"")),

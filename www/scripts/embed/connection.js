@@ -30,6 +30,8 @@ export class Connection {
    */
   constructor({ address, sandbox }, listener) {
     if (sandbox) this.frame.setAttribute("sandbox", SANDBOX);
+    // By this name, the playground knows that an element keeps the reader's place.
+    this.frame.name = "consensus-playground";
     this.frame.allow = "clipboard-write";
     this.frame.src = address.href;
     /** @param {MessageEvent} message */

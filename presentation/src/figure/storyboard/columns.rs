@@ -39,6 +39,8 @@ pub struct Columns {
     /// Whether a cell shows the epoch of its entry in place of the name, as in the Raft paper. It does if the logs have several
     /// epochs, and these tell the entries of each position apart.
     pub shows_epochs: bool,
+    /// The epochs of all entries, in ascending order.
+    pub epochs: Vec<u64>,
     /// Whether the epoch of some entry stands beside its name.
     pub has_corners: bool,
     /// The width of the nodes' own epochs, and that of the remarks behind the rows. Each is 0 if there are none.
@@ -84,7 +86,14 @@ impl Columns {
         };
         let remarks = snapshots(board).flat_map(|own| run::nodes(&own.world).map(move |node| words::remark(own, node)));
         let remark_width = remarks.map(|remark| SMALL.width(&remark)).max().unwrap_or(0);
-        let mut own = Columns { columns: Vec::new(), shows_epochs, has_corners, epoch_width, remark_width };
+        let mut own = Columns {
+            columns: Vec::new(),
+            epochs: Vec::from_iter(epochs),
+            shows_epochs,
+            has_corners,
+            epoch_width,
+            remark_width,
+        };
         own.columns = places.iter().map(|place| own.column(board, *place..=*place)).collect();
         if is_log || matches!(first.picture, Picture::Orders(_)) {
             let named = named(board);

@@ -93,7 +93,9 @@ pub fn draw(board: &Storyboard, index: usize, columns: &Columns, (width, title_h
 fn as_drawn(snapshot: &Snapshot, node: &Node) -> Node {
     let has_role = matches!(node.status, Status::Leads | Status::Asks);
     let has_roles = matches!(snapshot.picture, Picture::Lists | Picture::Orders(_));
-    Node { status: if has_role && !has_roles { Status::Follows } else { node.status }, ..node.clone() }
+    // The remark behind its row says that a node recovers.
+    let is_plain = has_role && !has_roles || node.status == Status::Recovers;
+    Node { status: if is_plain { Status::Follows } else { node.status }, ..node.clone() }
 }
 
 /// Draws a node with a smaller name than the rows give it.
@@ -131,7 +133,9 @@ fn draw_sides(drawing: &mut Drawing, snapshot: &Snapshot, (width, top): At) {
 fn ink(entry: &Entry, columns: &Columns, column: &Column) -> Ink {
     match entry.colour {
         // The last colour is grey.
-        _ if columns.shows_epochs => Ink::Command(((entry.epoch - 1) % u64::from(COLOURS - 1)) as u8),
+        _ if columns.shows_epochs => {
+            Ink::Command((columns.epochs.partition_point(|epoch| *epoch < entry.epoch) % (COLOURS as usize - 1)) as u8)
+        }
         own => Ink::of_command(own.filter(|_| column.places.start() == column.places.end())),
     }
 }

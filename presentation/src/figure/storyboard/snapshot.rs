@@ -162,6 +162,8 @@ impl Snapshot {
 #[derive(Default)]
 pub struct Reader {
     values: IndexSet<Rc<str>>,
+    /// The rows of the snapshot before.
+    earlier: Vec<Row>,
 }
 
 impl Reader {
@@ -169,6 +171,7 @@ impl Reader {
     pub fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
         let mut past = Past::default();
         past.follow(session);
+        self.earlier.clear();
         moments.iter().map(|events| self.snapshot(session.at(*events), &past)).collect()
     }
 
@@ -205,8 +208,13 @@ impl Reader {
                         let (place, _) = self.values.insert_full(label.text.clone());
                         row.insert(place as u64 + 1, Entry::of_value(label, false));
                     }
+                    // The picture has a crashed node's set only as of its last whole round.
+                    if cluster.nodes[node].status == Status::Crashed {
+                        row.extend(self.earlier.get(node).cloned().unwrap_or_default());
+                    }
                     row.extend(decision(&knowledge.decisions[node]));
                 }
+                self.earlier.clone_from(&rows);
             }
             Picture::Votes(votes) => {
                 for (node, row) in rows.iter_mut().enumerate() {

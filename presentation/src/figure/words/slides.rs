@@ -14,8 +14,7 @@ pub fn slide_of(number: usize, count: usize) -> String {
 }
 
 pub(crate) const SLIDE_HAS_NO_WIDTH: &str = "a slide has its own width; choose a slide or a width";
-pub(crate) const BEATS_SHOW_ROWS: &str =
-    "the slides of the beats show the rows, so they have no axis, width, choice of messages or bare form";
+pub(crate) const BEATS_SHOW_ROWS: &str = "the slides of the beats show the rows, so they take no other figure, episode, axis, width, choice of messages or bare form";
 pub(crate) const NODE_HAS_NO_BEATS: &str = "the view of one node has no beats";
 pub(crate) const NO_BEATS: &str = "the interval has no beat; choose a longer one";
 pub(crate) const SHORTENED: &str = "Each number has only its first sentence, because the slide has no room for more.";

@@ -60,11 +60,11 @@ pub enum Change {
     Lose { nodes: NodeSet, entries: Vec<Placed>, was_final: bool },
     /// Each of the nodes lacked several committed entries, and has them now.
     CatchUp(NodeSet),
-    /// A proposer has begun the ballot, or has gone on with it. These acceptors have promised it so far.
+    /// A proposer has begun the ballot, or has gone on with it. These further acceptors have promised it.
     Promised { proposer: NodeId, ballot: u64, nodes: NodeSet },
     /// The ballot has got its value, in place of the `wanted` one because a promise reported it.
     Adopts { proposer: NodeId, value: Rc<str>, wanted: Rc<str> },
-    /// These acceptors have accepted the value in the ballot so far. `chosen`: they are a quorum.
+    /// These further acceptors have accepted the value in the ballot. `chosen`: they complete a quorum.
     Accepted { proposer: NodeId, ballot: u64, nodes: NodeSet, value: Rc<str>, chosen: bool },
     /// Each of the nodes has got the values, in this order: as a delivery, in its set, or as its estimate. Without values, the nodes
     /// have got different ones.
@@ -126,11 +126,14 @@ fn absorbs(change: &mut Change, next: &Change) -> bool {
         }
         (Round(own), Round(later)) => *own = *later,
         (Committed(own), Committed(more)) => *own = *own.start()..=*more.end(),
-        (
-            Promised { ballot, .. } | Accepted { ballot, .. },
-            Promised { ballot: same, .. } | Accepted { ballot: same, .. },
-        ) if ballot == same => {
-            *change = next.clone();
+        (Promised { ballot, nodes, .. }, Promised { ballot: same, nodes: more, .. }) if ballot == same => {
+            *nodes = nodes.union(*more)
+        }
+        (Promised { ballot, .. }, Accepted { ballot: same, .. }) if ballot == same => *change = next.clone(),
+        (Accepted { ballot, nodes, chosen, .. }, Accepted { ballot: same, nodes: more, chosen: now, .. })
+            if ballot == same =>
+        {
+            (*nodes, *chosen) = (nodes.union(*more), *chosen || *now);
         }
         (Gain { nodes, values }, Gain { nodes: same, values: more })
             if nodes == same && !values.is_empty() && !more.is_empty() =>
@@ -278,9 +281,11 @@ fn of_ballot(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
         let promised: NodeSet = acceptors().filter(|(_, own)| own.promised).map(|(node, _)| node).collect();
         (promised, acceptors().filter(|(_, own)| own.accepted.is_some()).map(|(node, _)| node).collect::<NodeSet>())
     };
-    let ((promised, accepted), was) = (answers(attempt), earlier.map(answers));
+    let (now, was) = (answers(attempt), earlier.map(answers).unwrap_or_default());
+    let (promised, accepted) = (now.0.difference(was.0), now.1.difference(was.1));
     let mut changes = Vec::new();
-    if was.is_none_or(|(was, _)| was != promised) && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
+    // A promise that comes after the proposal changes nothing, and a proposer's own one is part of its beginning.
+    if earlier.is_none_or(|earlier| earlier.proposes.is_none() && promised.iter().any(|node| node != proposer)) {
         changes.push(Change::Promised { proposer, ballot, nodes: promised });
     }
     let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
@@ -288,7 +293,8 @@ fn of_ballot(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
         let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
         changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));
     }
-    if !accepted.is_empty() && was.is_none_or(|(_, was)| was != accepted) {
+    if !accepted.is_empty() {
+        let chosen = chosen && earlier.is_none_or(|earlier| !earlier.chosen);
         changes.push(Change::Accepted { proposer, ballot, nodes: accepted, value, chosen });
     }
     changes

@@ -5,6 +5,7 @@ use crate::english::{self, are, count, have, joined, number};
 use crate::figure::storyboard::change::{Change, NAMED, Placed};
 use crate::figure::storyboard::snapshot::Snapshot;
 use crate::protocols::picture::Picture;
+use crate::state::run;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
 use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
 use consensus_engine::session::describe;
@@ -143,7 +144,11 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Decide { nodes, value } => format!("{} {}", doing(nodes, ["decides", "decide"]), name(value)),
         Change::Violated(property) => match BrokenGuarantee::of(world).and_then(|broken| broken.disagreement) {
             Some(Disagreement { place, sides: [(one, first), (other, second)], .. }) if *picture == Picture::Lists => {
-                format!("{one} has committed {} as entry\u{a0}{place}, but {other} {}", quoted(&first), quoted(&second))
+                format!(
+                    "{one} has committed {} as entry\u{a0}{place}, but {other} has committed {}",
+                    quoted(&first),
+                    quoted(&second)
+                )
             }
             _ => format!("{property} is violated"),
         },
@@ -187,6 +192,16 @@ fn faults(events: &[Event], world: &World) -> String {
         (EventKind::Heal, _) => "the network heals".to_owned(),
         (EventKind::Cut, [one, back]) if (one.node, one.peer) == (back.peer, back.node) => {
             format!("the link between {} is cut", english::nodes(struck))
+        }
+        (EventKind::Drop, [first, _, ..])
+            if events.iter().all(|own| (own.peer, own.aux) == (first.peer, first.aux)) =>
+        {
+            format!(
+                "{}’s {} to {} is dropped",
+                first.peer,
+                run::message_kind(world, first.aux).name,
+                english::nodes(struck)
+            )
         }
         (EventKind::Drop, [_, _, _, ..]) => messages("dropped"),
         (EventKind::Delay, [_, _, _, ..]) => messages("delayed"),

@@ -126,7 +126,7 @@ pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
     let side = sides.iter().position(|side| side.contains(node)).filter(|side| *side > 0 && sides.len() > 2);
     let remarks = [
         snapshot.world.lying().contains(node).then(|| "Byzantine".to_owned()),
-        (own.status == Status::Recovers).then(|| "recovers".to_owned()),
+        (own.status == Status::Recovers).then(|| "recovering".to_owned()),
         (own.slow_ms > 0).then(|| "slow".to_owned()),
         own.reaches.map(|_| "link cut".to_owned()),
         side.map(|side| format!("side {}", side + 1)),
