@@ -15,7 +15,7 @@ const openPaused = (options = {}) => open(stage, { reducedMotion: "reduce", ...o
 const dialog = (page) => page.getByRole("dialog", { name: "Check all runs within bounds" });
 const verdict = (page, pattern) => says(page.locator("#check-verdict"), pattern);
 /** The sentence that names the promise that is broken. */
-const broken = (page) => page.getByText(/^(A guarantee is broken|Broken): /).first();
+const broken = (page) => page.getByText(/^(A guarantee is broken|Broken): /).and(page.locator(":not(#announcements *)")).first();
 const violated = (page) => broken(page).waitFor();
 
 test("a search shows its progress, can be stopped, and finds what a missing rule leads to", async () => {

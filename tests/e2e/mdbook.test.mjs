@@ -36,7 +36,7 @@ test("a chapter starts only the runs near the window, prints all ten, and follow
 
   const paper = await print(page, "chapter.pdf");
   assert.deepEqual(paper.match(new RegExp(TITLES.join("|").replaceAll("+", "\\+"), "g")), TITLES);
-  assert.match(paper, /Tea or coffee Paxos, three nodes.*coffee/, "the figure shows the run of its element");
+  assert.match(paper, /Tea or coffee”\) Paxos, three nodes.*decides coffee/, "the figure shows the run of its element");
   assert.doesNotMatch(paper, /Loading|Five nodes/);
 
   assert.equal(await scheme(frame), "light");

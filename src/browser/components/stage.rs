@@ -148,8 +148,11 @@ pub fn Stage(props: &StageProps) -> Html {
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
     // On a phone, the words of a result push the last rows behind the player.
     use_effect_with(board.sizes.compact && (props.solved || !props.right.is_empty()), |has_result| {
-        if *has_result {
+        // A frame must not scroll its host.
+        if *has_result && dom::may_take_focus() {
             dom::reveal(".board".to_owned(), false);
+            // If both do not fit, the verdict stays in sight.
+            dom::reveal("h1".to_owned(), false);
         }
     });
 
