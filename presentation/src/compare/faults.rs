@@ -3,7 +3,8 @@
 use super::{Fault, words};
 use crate::setup::timed;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Lateness, Model, Network, Scenario, Step, Verb};
+use consensus_engine::scenario::{LEADER, Lateness, Model, Network, Scenario, Step, Verb};
+use consensus_engine::simulation::{EventKind, World};
 
 /// The end of a fault that is never mended.
 pub(super) const NEVER: u64 = u64::MAX;
@@ -58,6 +59,19 @@ pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
         Some(Fault { from, to, verb: verb.clone() })
     };
     steps.iter().enumerate().filter_map(fault).collect()
+}
+
+/// Returns whether a traced run has passed over a crash or a pause of its leader.
+pub(super) fn is_missed(fault: &Fault, world: &World) -> bool {
+    let kind = match fault.verb {
+        Verb::Crash { node: LEADER } => EventKind::Crash,
+        Verb::Pause { node: LEADER } => EventKind::Pause,
+        _ => return false,
+    };
+    // A protocol without a leader has another node in this step.
+    world.scenario().script.iter().any(|step| step.verb == fault.verb)
+        && world.now() > fault.from
+        && !world.trace().events.iter().any(|event| event.kind == kind && event.at == fault.from)
 }
 
 /// Returns whether a later step ends a fault, or takes its place.

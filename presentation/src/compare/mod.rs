@@ -15,7 +15,14 @@ pub use stalls::{Reason, Spell, Stall};
 /// What only the page uses. It is not offered to programs.
 #[doc(hidden)]
 pub mod internal {
-    use super::{Comparing, Kind};
+    use super::{Comparing, Fault, Kind};
+
+    pub use super::words::missed_fault;
+
+    /// Returns the faults of the leader that do not happen in the run of a bar, because no node leads at their time.
+    pub fn missed_faults(comparing: &Comparing, bar: usize) -> Vec<Fault> {
+        comparing.missed.get(bar).cloned().unwrap_or_default()
+    }
 
     /// Returns what a comparison shows, and what that means. It tells a lasting stall from one in which a run merely ends.
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
@@ -129,6 +136,8 @@ pub struct Comparing {
     stalls: Vec<Vec<Stall>>,
     /// By bar: the time of its first violation, µs.
     violations: Vec<Option<u64>>,
+    /// By bar: the faults that found no leader.
+    missed: Vec<Vec<Fault>>,
     /// The leader of the given run, if it lies. In each other run, the leader of that run takes its place.
     lying_leader: Option<NodeId>,
     left_out: Vec<&'static AnyProtocol>,
@@ -192,7 +201,8 @@ impl Comparing {
         waiting.reverse();
         let comparison = Comparison { bars: scenarios.iter().map(bar).collect(), faults, span };
         let (stalls, violations) = (vec![Vec::new(); scenarios.len()], vec![None; scenarios.len()]);
-        Ok(Comparing { comparison, waiting, running: None, stalls, violations, lying_leader, left_out })
+        let missed = vec![Vec::new(); scenarios.len()];
+        Ok(Comparing { comparison, waiting, running: None, stalls, violations, missed, lying_leader, left_out })
     }
 
     /// Returns the protocols that have no bar, because the run has liars and their nodes cannot be made to lie.
@@ -261,6 +271,8 @@ impl Comparing {
                 if own.still.len() == 1 {
                     own.violated = world.monitor().violated().map(|violation| violation.name);
                     (own.begins, own.gaps, own.confirmed) = (begins.unwrap_or(span), gaps, confirmed);
+                    let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
+                    self.missed[bar] = shown.filter(|fault| faults::is_missed(fault, &world)).cloned().collect();
                 }
                 return true;
             }

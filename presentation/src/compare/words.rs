@@ -1,6 +1,6 @@
 //! Several runs with the same faults.
 
-use crate::compare::{Bar, Comparison, FaultChoice, Kind, Reason, Stall, liars};
+use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, liars};
 use crate::details::words::guarantee;
 use crate::english::{are, count, joined, nodes, number, upper};
 use crate::state::origin::missing_rule;
@@ -17,7 +17,7 @@ pub const SOLID: (&str, &str) = ("Solid:", "entries are committed.");
 pub const DOTTED: (&str, &str) = ("Dotted:", "none are.");
 pub const STILL: &str = "Time stalled:";
 pub const DOTS: &str = "each dot is a run with different random delays. The ring is the run drawn on the left.";
-pub const FAULTS: &str = "The faults, in every run";
+pub const FAULTS: &str = "The faults, scheduled in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run.";
 /// The note of a protocol that has no run.
@@ -225,6 +225,14 @@ pub fn violation(bar: &Bar, at: u64) -> Option<(String, String)> {
     Some((format!("{}:", upper(&period(at, at, u64::MAX))), format!("{} is violated.", guarantee(bar.violated?))))
 }
 
+/// Returns when a fault of the leader was due, and why it did not happen.
+#[doc(hidden)]
+pub fn missed_fault(fault: &Fault) -> (String, String) {
+    let happens = if matches!(fault.verb, Verb::Crash { .. }) { "crashes" } else { "is paused" };
+    let when = upper(&period(fault.from, fault.from, u64::MAX));
+    (format!("{when}:"), format!("No running node leads at this moment, so none {happens}."))
+}
+
 /// A fault, in a few words.
 pub fn fault(verb: &Verb) -> String {
     match *verb {
@@ -291,7 +299,7 @@ pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
             times.entry(reason(&spell.reason)).or_default().push(when + cut);
         }
     }
-    times.into_iter().map(|(reason, times)| (format!("Stalled {}:", joined(&times)), reason)).collect()
+    times.into_iter().map(|(reason, times)| (format!("{}:", upper(&joined(&times))), reason)).collect()
 }
 
 fn reason(reason: &Reason) -> String {

@@ -139,11 +139,28 @@ fn a_reason_begins_after_its_cause_and_a_run_that_ends_in_a_stall_has_not_stalle
     let comparing = compared(crash, Kind::Networks);
     let span = comparing.comparison.span;
     let (when, reason) = words::stalls(comparing.stalls(0), span).remove(0);
-    assert_eq!((when.as_str(), reason.as_str()), ("Stalled from 2.2 to 2.5 s:", "No running node leads."));
+    assert_eq!((when.as_str(), reason.as_str()), ("From 2.2 to 2.5 s:", "No running node leads."));
     let last = comparing.stalls(2).last().unwrap();
     assert!(last.to == span && !last.is_lasting, "{last:?}");
     let title = internal::headline(&comparing, Kind::Networks).0;
     assert!(title.ends_with("stalls repeatedly in the asynchronous network."), "{title}");
+}
+
+#[test]
+fn a_run_says_so_if_its_crash_finds_no_leader() {
+    let crash = FaultChoice::Crash.applied_to(Recording::new(setup::opening())).unwrap();
+    let networks = compared(crash.clone(), Kind::Networks);
+    let [missed] = &internal::missed_faults(&networks, 2)[..] else { panic!("the asynchronous run has no leader") };
+    let (when, why) = internal::missed_fault(missed);
+    assert_eq!(format!("{when} {why}"), "At 2.2 s: No running node leads at this moment, so none crashes.");
+    for comparing in [networks, compared(crash, Kind::Protocols)] {
+        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
+            let mut session = Session::new((*bar.scenario).clone()).unwrap();
+            session.advance(2_500_000);
+            let crashes = session.world().trace().events.iter().any(|event| event.kind == EventKind::Crash);
+            assert_eq!(internal::missed_faults(&comparing, place).is_empty(), crashes, "{}", bar.scenario.protocol.id);
+        }
+    }
 }
 
 #[test]

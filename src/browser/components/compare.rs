@@ -4,7 +4,7 @@ use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
-use consensus_presentation::compare::internal::headline;
+use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults};
 use consensus_presentation::compare::words;
 use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, Kind, Mark};
 use consensus_presentation::internal::command;
@@ -35,7 +35,7 @@ pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html
     };
     html! {
         <section class="compare" aria-labelledby="compare-title">
-            { kinds(actions, Pane::Compare(kind)) }
+            { kinds(actions, Pane::Compare(kind), Some(fault)) }
             <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
             // Its key makes the runs start again.
             <>{ for [html! { <Runs key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
@@ -45,15 +45,23 @@ pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html
 
 /// Returns the screen with the cost of a command.
 pub fn costs(actions: &Actions) -> Html {
-    html! { <section class="compare">{ kinds(actions, Pane::Costs) }<CostChart />{ back(actions) }</section> }
+    html! { <section class="compare">{ kinds(actions, Pane::Costs, None) }<CostChart />{ back(actions) }</section> }
 }
 
-/// Returns the tabs of all that can be compared.
-fn kinds(actions: &Actions, shown: Pane) -> Html {
+/// Returns the tabs of all that can be compared. `fault` is the one that is shown.
+fn kinds(actions: &Actions, shown: Pane, fault: Option<FaultChoice>) -> Html {
     let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
     let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
-    let tabs = tabs.map(|(name, pane)| tab(name, pane == shown, actions.on_with(pane, Actions::show)));
+    let tabs = tabs.map(|(name, pane)| tab(name, pane == shown, actions.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
+}
+
+/// Shows another comparison. That of the networks has another default fault, so it is given the one that was shown.
+fn switch(actions: &Actions, (pane, fault): (Pane, Option<FaultChoice>)) {
+    if pane == Pane::Compare(Kind::Networks) {
+        actions.update(|state| state.layout.fault = fault);
+    }
+    actions.show(pane);
 }
 
 fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
@@ -105,7 +113,9 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
         let stalls =
             comparing.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(place), comparison.span));
         let violated_at = comparing.borrow().as_ref().ok().and_then(|runs| runs.violated_at(place));
-        let stalls: Vec<_> = violated_at.and_then(|at| words::violation(bar, at)).into_iter().chain(stalls).collect();
+        let missed = comparing.borrow().as_ref().map_or(Vec::new(), |runs| missed_faults(runs, place));
+        let violation = violated_at.and_then(|at| words::violation(bar, at));
+        let stalls: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
         let (name, note) = words::bar(bar, kind);
         html! {
             <li key={name.clone()}>
@@ -114,7 +124,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
                     <p class="soft">{ note }</p>
                 </div>
                 <div>
-                    { run(comparison, bar, violated_at, width) }
+                    { run(comparison, bar, &missed, violated_at, width) }
                     for (when, reason) in stalls {
                         <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
                     }
@@ -181,8 +191,8 @@ fn faults(comparison: &Comparison, width: f64) -> Html {
 }
 
 /// The drawing of a run: when commands were committed, when the faults began, when its network made messages late, and when
-/// it violated a guarantee.
-fn run(comparison: &Comparison, bar: &Bar, violated_at: Option<u64>, axis: f64) -> Html {
+/// it violated a guarantee. The `missed` faults did not happen in it.
+fn run(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: Option<u64>, axis: f64) -> Html {
     let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis);
     let width = |from: u64, to: u64| x(to - from);
     let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
@@ -207,7 +217,7 @@ fn run(comparison: &Comparison, bar: &Bar, violated_at: Option<u64>, axis: f64) 
     html! {
         <svg class="bar" viewBox={format!("0 0 {axis} {HEIGHT}")} aria-hidden="true">
             { for bar.network_faults(comparison.span).iter().map(late) }
-            { for comparison.faults.iter().filter(|fault| fault.from < comparison.span).map(onset) }
+            { for comparison.faults.iter().filter(|fault| fault.from < comparison.span && !missed.contains(fault)).map(onset) }
             { for going.map(|(from, to)| html! {
                 <rect class="going" x={x(from)} y={BAR.0.to_string()} width={width(from, to)} height={BAR.1.to_string()} rx="3" />
             }) }
