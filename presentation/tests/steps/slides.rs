@@ -11,7 +11,7 @@ use consensus_presentation::authoring::internal::{Extent, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline};
 use consensus_presentation::authoring::steps::texts;
 use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::deck::internal::under_title;
+use consensus_presentation::deck::internal::{on_slide, under_title};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use serde_json::{Value, json};
@@ -194,6 +194,23 @@ fn the_name_of_a_beat_stands_below_the_title_unless_the_author_has_words_for_it(
     let (name, first) = next();
     assert_eq!((first.title.as_str(), first.lead.0), ("Title", name));
     assert_eq!(next().1.lead, (String::new(), "Mine.".to_owned()));
+}
+
+#[test]
+fn a_violation_is_named_after_the_words_of_the_author() {
+    let scenario = library::find("paxos-decide-on-one").unwrap().scenario().unwrap();
+    let page = player(&scenario);
+    let slide = slide::new(page.session(), page.shown()).unwrap();
+    let mut slide = Outline::of(&slide).unwrap().ending_after(&slide, usize::MAX);
+    for stop in slide["stops"].as_array_mut().unwrap() {
+        stop["text"] = json!("No.");
+    }
+    let mut shown = projector(&slide);
+    while !shown.view().headline.title.ends_with("is violated.") {
+        assert!(shown.next_stop());
+    }
+    let (stress, text) = on_slide("Title", &shown.view().headline, &shown).lead;
+    assert!(stress.is_empty() && text.starts_with("No. ") && text.ends_with("is violated."), "{stress} {text}");
 }
 
 #[test]

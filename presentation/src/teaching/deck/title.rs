@@ -20,3 +20,13 @@ pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headlin
     }
     titled
 }
+
+/// Returns the headline as a slide shows it. The author's words come before the name of a violation, because they may answer a
+/// question of the stop before.
+pub fn on_slide(title: &str, headline: &Headline, player: &Player) -> Headline {
+    let mut titled = under_title(title, headline, player);
+    if shows_own_words(player) && titled.lead.0 == headline.title {
+        titled.lead = (String::new(), format!("{} {}", titled.lead.1, headline.title));
+    }
+    titled
+}
