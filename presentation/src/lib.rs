@@ -75,6 +75,11 @@ pub mod internal {
         crate::figure::episode_names(figure)
     }
 
+    /// Returns the advice on a diagram for a dialog whose menu lists the episodes.
+    pub fn advice_beside_menu(figure: &crate::figure::Figure<'_>) -> String {
+        figure.advice_beside_menu()
+    }
+
     pub mod message_log {
         pub use crate::message_log::*;
     }

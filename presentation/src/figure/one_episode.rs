@@ -75,6 +75,16 @@ impl Figure<'_> {
         (sheet, advice)
     }
 
+    /// Returns the advice on a diagram without the list of other episodes.
+    pub(crate) fn advice_beside_menu(&self) -> String {
+        let advice = self.advice().join(" ");
+        let Some((shown, list)) = self.episode().and_then(|shown| Some((shown, self.advice_on_episodes(shown)?)))
+        else {
+            return advice;
+        };
+        advice.replace(&list, &words::this_episode(shown + 1, self.episodes().all.len()))
+    }
+
     /// Lists other episodes: elections first, then those that are near the one that is `shown`.
     fn advice_on_episodes(&self, shown: usize) -> Option<String> {
         let all = &self.episodes().all;

@@ -196,7 +196,11 @@ pub(super) fn no_such_episode(episodes: usize) -> String {
 pub(super) fn other_episodes(shown: usize, all: usize, others: &[(usize, &str)]) -> String {
     let others = Vec::from_iter(others.iter().map(|(number, name)| format!("{number} ({name})")));
     let some = if others.len() + 1 < all { "Among the others are" } else { "You can also choose" };
-    format!("This is episode {shown} of {all}. {some} {}.", joined(&others))
+    format!("{} {some} {}.", this_episode(shown, all), joined(&others))
+}
+
+pub(super) fn this_episode(shown: usize, all: usize) -> String {
+    format!("This is episode {shown} of {all}.")
 }
 
 pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {

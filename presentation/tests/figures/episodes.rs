@@ -5,7 +5,7 @@ use super::{spacetime, texts, words};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::figure::{Figure, Moment, Options, Request};
-use consensus_presentation::internal::episodes;
+use consensus_presentation::internal::{advice_beside_menu, episodes};
 use serde_json::{Value, json};
 
 /// Returns a run with three clients and one fault, at the time `until_ms`.
@@ -93,6 +93,8 @@ fn each_episode_can_be_chosen_on_each_axis() {
             assert!(advice.concat().contains(&format!("This is episode {number} of {}.", names.len())), "{advice:?}");
         }
     }
+    let beside_menu = advice_beside_menu(&Figure::with(&session, 0, &spacetime(), &choose(2)).unwrap());
+    assert!(beside_menu.ends_with(&format!("This is episode 2 of {}.", names.len())), "{beside_menu}");
     let refusal = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
     assert!([0, names.len() + 1].iter().all(|number| refusal(&spacetime(), *number).contains("numbers 1 to")));
     assert!(refusal(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));

@@ -11,7 +11,7 @@ use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
 use consensus_presentation::figure::internal::has_storyboard;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
-use consensus_presentation::internal::{axis, episodes};
+use consensus_presentation::internal::{advice_beside_menu, axis, episodes};
 use consensus_presentation::player::Player;
 use yew::prelude::*;
 
@@ -235,7 +235,9 @@ impl Choices {
                 return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
             }
             let figure = Figure::with(session, shown, request, options)?;
-            Ok(Pictures { svgs: vec![figure.svg()], advice: figure.advice().join(" ") })
+            let is_diagram = self.product == Product::Spacetime;
+            let advice = if is_diagram { advice_beside_menu(&figure) } else { figure.advice().join(" ") };
+            Ok(Pictures { svgs: vec![figure.svg()], advice })
         })
     }
 
@@ -292,7 +294,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         })
     };
     let save = |&format: &Format| {
-        let disabled = figure.is_err();
+        let disabled = figure.is_err() || *is_saving;
         let shared = (actions.clone(), (*choices).clone(), figure.clone(), preview.clone());
         let (is_saving, refusal) = (is_saving.clone(), refusal.setter());
         let onclick = move |_| {
