@@ -162,6 +162,24 @@ fn each_beat(session: &Session, request: &Request) -> Slides {
 }
 
 #[test]
+fn the_note_of_a_side_says_that_it_leaves_out_a_crashed_node() {
+    let script = json!([
+        { "at_ms": 500, "do": "partition", "groups": [[0]] },
+        { "at_ms": 510, "do": "crash", "node": 1 },
+    ]);
+    let last = words(each_beat(&scripted("raft", script, 520), &from(500)).svgs().last().unwrap());
+    assert!(last.contains("n0: one of five") && last.contains("n4: three of them take part"), "{last}");
+}
+
+#[test]
+fn two_short_changes_at_once_are_named_in_the_heading() {
+    let script = json!([{ "at_ms": 500, "do": "crash", "node": 1 }, { "at_ms": 500, "do": "pause", "node": 2 }]);
+    let svgs = each_beat(&scripted("raft", script, 510), &from(499)).svgs();
+    let svg = svgs.iter().find(|svg| words(svg).contains("Two changes at once: n1")).unwrap();
+    assert!(texts(svg, "title")[0].starts_with("n1 crashes and n2"), "{}", words(svg));
+}
+
+#[test]
 fn sides_that_cannot_be_adjacent_get_letters_in_place_of_a_false_wall() {
     // In no order are all three pairs at an end of the rows.
     let partition = |ms: u64, pair: [u8; 2]| json!({ "at_ms": ms, "do": "partition", "groups": [pair] });

@@ -12,6 +12,9 @@ use consensus_engine::session::describe;
 use consensus_engine::simulation::EventKind;
 use indexmap::{IndexMap, IndexSet};
 
+/// The most characters of a list of changes that serves as the name of their beat.
+const LONGEST_NAME: usize = 60;
+
 impl Words<'_> {
     pub(super) fn faults(&self, faults: &[Fault]) -> (String, String) {
         let leader = self.protocol.leader_word();
@@ -101,6 +104,11 @@ impl Words<'_> {
             [fault] => {
                 let detail = run::detail(self.world, fault.number);
                 (listed.clone(), format!("{listed}{detail}."))
+            }
+            _ if clauses.len() == 1 => (listed.clone(), format!("{listed}.")),
+            _ if listed.chars().count() <= LONGEST_NAME => {
+                let sentence = format!("{} changes at once: {listed}.", upper(&number(clauses.len())));
+                (listed, sentence)
             }
             _ => (format!("{} changes at once", number(clauses.len())), format!("{listed}.")),
         }

@@ -226,7 +226,7 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
     let statuses = [Status::Leads, Status::Asks, Status::Crashed, Status::Paused];
     let mut all: Vec<(Sign, &str)> = statuses.map(|status| (Sign::Node(status), words::status(first, status))).to_vec();
     all.extend([
-        (Sign::Side, words::CUT_OFF),
+        (Sign::Side, words::cut_off(board.panels.iter().any(|panel| panel.snapshot.has_equal_sides()))),
         (Sign::Box { is_final: true, differs: false }, settled),
         (Sign::Box { is_final: false, differs: false }, open),
         (Sign::Box { is_final: true, differs: true }, words::DIFFERS),

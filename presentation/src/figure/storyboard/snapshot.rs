@@ -156,6 +156,11 @@ impl Snapshot {
         sides.sort_by_key(|side| std::cmp::Reverse(side.len()));
         sides
     }
+
+    /// Returns whether a partition has no single largest side.
+    pub(super) fn has_equal_sides(&self) -> bool {
+        matches!(self.sides()[..], [first, second, ..] if first.len() == second.len())
+    }
 }
 
 /// Reads snapshots, and gives each value the same place in all of them.

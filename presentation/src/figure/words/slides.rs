@@ -36,10 +36,16 @@ pub(crate) fn side(index: usize) -> String {
     format!("side {}", char::from(b'A' + index as u8))
 }
 
-/// Returns the note of a side, which is named by its `letter` or else by its nodes.
-pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, title: &str, text: &str) -> String {
+/// Returns the note of a side, which is named by its `letter` or else by its nodes. `up` of them take part.
+pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, up: usize, title: &str, text: &str) -> String {
     let name = letter.map_or_else(|| nodes(members), |index| upper(&side(index)));
-    format!("{name}: {}, {text}.", title.to_lowercase())
+    let size = match up {
+        _ if up == members.len() => title.to_lowercase(),
+        0 => "no node takes part".to_owned(),
+        1 => "one of them takes part".to_owned(),
+        _ => format!("{} of them take part", crate::english::number(up)),
+    };
+    format!("{name}: {size}, {text}.")
 }
 
 /// Says that only some messages of a beat are drawn. They go to these `receivers`.

@@ -99,7 +99,7 @@ impl Still {
         for (index, side) in cluster.sides.iter().enumerate() {
             let Some((title, text)) = SideNote::of(cluster, side, problem).map(SideNote::words) else { continue };
             sentences.push(match cluster.divided() {
-                true => words::of_side(is_lettered.then_some(index), side.nodes, &title, text),
+                true => words::of_side(is_lettered.then_some(index), side.nodes, side.up, &title, text),
                 false => format!("{title}: {text}."),
             });
         }

@@ -23,7 +23,6 @@ use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 pub const SEVERAL: &str = "…";
-pub const CUT_OFF: &str = "other side of the partition";
 pub const DIFFERS: &str = "committed, but the nodes disagree";
 pub const NEW: &str = "new in this panel";
 pub const LOST: &str = "the earlier one is gone";
@@ -134,6 +133,11 @@ pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
     remarks.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
+/// Names the shaded rows: all but the largest side of a partition.
+pub fn cut_off(has_equal_sides: bool) -> &'static str {
+    if has_equal_sides { "other side of the partition" } else { "smaller side of the partition" }
+}
+
 /// Returns a panel in words, for screen readers.
 pub fn description(board: &Storyboard, index: usize) -> String {
     /// The most entries at the end of a row that are read out.
@@ -145,7 +149,7 @@ pub fn description(board: &Storyboard, index: usize) -> String {
         let (heading, is_cut_off) = (epoch_heading(snapshot), !snapshot.sides()[0].contains(node.id));
         let mut parts = vec![node.id.to_string(), status(snapshot, node.status).to_owned(), remark(snapshot, node.id)];
         parts.extend((!heading.is_empty() && node.epoch > 0).then(|| format!("{heading} {}", node.epoch)));
-        parts.extend(is_cut_off.then(|| format!("on the {CUT_OFF}")));
+        parts.extend(is_cut_off.then(|| format!("on the {}", cut_off(snapshot.has_equal_sides()))));
         parts.extend((row.len() > READ).then(|| count(row.len() - READ, "earlier entry", "earlier entries")));
         for (place, entry) in row.iter().skip(row.len().saturating_sub(READ)) {
             let epoch = if entry.epoch > 0 {
