@@ -88,8 +88,9 @@ fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
             assert_eq!(player.session().world().events(), stop.event, "{caption}");
             let own = player.view().headline;
             let Headline { title, lead, .. } = under_title(caption, &own, &player);
-            assert_eq!((&title, &lead.1), (caption, &stop.text));
-            assert_eq!(lead.0.contains("is violated"), own.title.contains("is violated"), "{caption}");
+            assert_eq!(&title, caption);
+            let after = lead.1.strip_prefix(&stop.text).expect(caption);
+            assert_eq!(after.trim(), if own.title.contains("is violated") { &own.title } else { "" }, "{caption}");
         }
         assert!(!player.next_stop(), "{caption}");
     }

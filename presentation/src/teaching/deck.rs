@@ -51,7 +51,7 @@ pub mod internal {
     use std::rc::Rc;
 
     pub use super::paper::PrintedSlide;
-    pub use super::title::{on_slide, shows_own_words, under_title};
+    pub use super::title::{shows_own_words, under_title};
 
     /// Returns whether a narrated slide has yet to reach its last stop, or has none.
     pub fn may_still_ask(player: &Player) -> bool {

@@ -11,7 +11,7 @@ use consensus_presentation::authoring::internal::{Extent, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline};
 use consensus_presentation::authoring::steps::texts;
 use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::deck::internal::{on_slide, under_title};
+use consensus_presentation::deck::internal::under_title;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use serde_json::{Value, json};
@@ -209,7 +209,7 @@ fn a_violation_is_named_after_the_words_of_the_author() {
     while !shown.view().headline.title.ends_with("is violated.") {
         assert!(shown.next_stop());
     }
-    let (stress, text) = on_slide("Title", &shown.view().headline, &shown).lead;
+    let (stress, text) = under_title("Title", &shown.view().headline, &shown).lead;
     assert!(stress.is_empty() && text.starts_with("No. ") && text.ends_with("is violated."), "{stress} {text}");
 }
 

@@ -2,7 +2,7 @@
 
 use crate::actions::Actions;
 use crate::state::{Bench, Screen, State};
-use consensus_presentation::deck::internal::{Deck, Place, on_slide, shows_own_words};
+use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
 use consensus_presentation::headline::Headline;
 use consensus_presentation::player::Player;
@@ -24,7 +24,7 @@ fn title(state: &State) -> Option<&str> {
 pub fn headline(actions: &Actions, state: &State) -> Rc<Headline> {
     let own = &state.view.headline;
     title(state)
-        .map_or_else(|| own.clone(), |title| Rc::new(actions.playback.query(|player| on_slide(title, own, player))))
+        .map_or_else(|| own.clone(), |title| Rc::new(actions.playback.query(|player| under_title(title, own, player))))
 }
 
 /// Returns the name and the text of a beat, for a screen that has no headline. A slide keeps its title.

@@ -10,23 +10,15 @@ pub fn shows_own_words(player: &Player) -> bool {
 }
 
 /// Returns the headline under the title of a slide. Its own title begins the text, unless the author has words for this
-/// moment. A violated guarantee is always named.
+/// moment. A violated guarantee is always named, but after those words, which may answer a question of the stop before.
 pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headline {
     let names_violation = player.told().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
-    let mut titled = Headline { title: title.to_owned(), ..headline.clone() };
-    if headline.title != title && (names_violation || !shows_own_words(player)) {
-        let (stress, body) = &headline.lead;
-        titled.lead = (headline.title.clone(), format!("{stress} {body}").trim().to_owned());
-    }
-    titled
-}
-
-/// Returns the headline as a slide shows it. The author's words come before the name of a violation, because they may answer a
-/// question of the stop before.
-pub fn on_slide(title: &str, headline: &Headline, player: &Player) -> Headline {
-    let mut titled = under_title(title, headline, player);
-    if shows_own_words(player) && titled.lead.0 == headline.title {
-        titled.lead = (String::new(), format!("{} {}", titled.lead.1, headline.title));
-    }
-    titled
+    let text = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
+    let lead = match (shows_own_words(player), names_violation) {
+        _ if headline.title == title => headline.lead.clone(),
+        (false, _) => (headline.title.clone(), text),
+        (true, true) => (String::new(), format!("{text} {}", headline.title)),
+        (true, false) => headline.lead.clone(),
+    };
+    Headline { title: title.to_owned(), lead, ..headline.clone() }
 }
