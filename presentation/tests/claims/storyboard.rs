@@ -221,6 +221,8 @@ fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
     // Without a fault, or with a choice that only a diagram has, it is the diagram.
     let before_faults = Request { to: Some(figure::Moment::Event(20)), ..Request::default() };
     assert!(draw(&figure_8(), before_faults, &best).contains("A space–time diagram"));
+    let crashed_from_the_start = Session::new(library::find("pbft-normal-case").unwrap().scenario().unwrap()).unwrap();
+    assert!(draw(&crashed_from_the_start, Request::default(), &best).contains("A space–time diagram"));
     best.bare = true;
     assert!(draw(&figure_8(), Request::default(), &best).contains("A space–time diagram"));
 }

@@ -55,7 +55,11 @@ pub struct Storyboard {
 
 /// Returns whether a storyboard is the best figure of a run: it has had a fault or a liar, and is not too large.
 pub fn suits(world: &World) -> bool {
-    let has_faults = !world.lying().is_empty() || run::faults(world).any(|(_, fault)| turns::is_shown(&fault));
+    // What a script does to a log before its first message is the setting, and no turning point.
+    let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
+    let start = world.trace().messages.get(0).filter(|_| is_scripted_log).map_or(0, |first| first.sent);
+    let has_faults =
+        !world.lying().is_empty() || run::faults(world).any(|(event, fault)| event >= start && turns::is_shown(&fault));
     has_faults && world.scenario().nodes <= MOST_NODES && world.frontier() <= MOST_ENTRIES
 }
 
