@@ -76,6 +76,12 @@ const PICTURES = {
     },
     only: "svg",
   },
+  storyboard: {
+    address: () => "",
+    height: 760,
+    arrange: (page) => page.goto(`data:image/svg+xml,${encodeURIComponent(headless("export", "raft-figure-8", "--figure", "storyboard"))}`),
+    only: "svg",
+  },
   plan: { address: () => "?page=plan&plan=total-order", height: 750, arrange: (page) => anchor(page, "Present the slides").waitFor() },
   slide: { address: () => "?deck=courses/paxos-and-raft.json&slide=9", width: 1280, height: 720, arrange: (page) => headline(page, /chosen value/) },
   "challenge-editor": { address: () => "?page=course", height: 880, arrange: makeChallenge },
