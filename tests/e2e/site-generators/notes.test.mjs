@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { anchor, button, eventually, node, open, says, setUp } from "../lib.mjs";
+import { anchor, button, drawn, eventually, node, open, says, setUp } from "../lib.mjs";
 import { call, elements, frameOf, layoutShift, noteLayoutShifts, print, visit } from "../notes.mjs";
 import { DIST } from "../server.mjs";
 
@@ -47,6 +47,7 @@ const GENERATORS = {
     }),
     build: [process.env.PYTHON ?? "python3", "-m", "mkdocs", "build", "--quiet"],
     keepsScripts: true,
+    reloadsStyles: true,
   },
   VitePress: {
     pages: ".",
@@ -71,6 +72,15 @@ async function openNotes(t, { pages, playground, files, build: [program, ...word
   symlinkSync(PACKAGES, join(folder, "node_modules"), "junction");
   execFileSync(program, words, { cwd: folder, stdio: "pipe" });
   return open(stage, { url: stage.host.url, first: noteLayoutShifts });
+}
+
+/** Material loads its style sheets again as it starts, which can shift any page. This counts only the shifts after that. */
+async function openWithLateScript(page, url) {
+  await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }), { times: 1 });
+  await page.goto(url, { waitUntil: "networkidle" });
+  await drawn(page);
+  await page.evaluate(() => (window.shifted = 0));
+  await page.addScriptTag({ url: new URL(`${BASE}playground/embed.js`, url).href });
 }
 
 for (const [name, generator] of Object.entries(GENERATORS)) {
@@ -111,7 +121,7 @@ for (const [name, generator] of Object.entries(GENERATORS)) {
     await isAsLeft();
 
     const direct = await page.context().newPage();
-    await direct.goto(page.url());
+    await (generator.reloadsStyles ? openWithLateScript(direct, page.url()) : direct.goto(page.url()));
     await frameOf(elements(direct).first());
     assert((await layoutShift(direct)) < 0.02, `the page shifts by ${await layoutShift(direct)}`);
     // A frame that is removed cancels its requests, and the generators' pages have no icon.
