@@ -52,6 +52,32 @@ fn an_entry_that_all_electable_nodes_have_can_still_be_lost() {
 }
 
 #[test]
+fn a_safe_entry_without_a_majority_is_neither_chosen_nor_committed() {
+    let answer = ask("1 1 | 1");
+    assert_eq!(answer.facts, Facts::Raft { electable: Some(vec![0]), safe: Some(2) });
+    assert_says(&answer, "Entry 2 is safe, but neither chosen nor committed: no majority has it.");
+    assert!(!answer.assumptions.contains("committed"), "{}", answer.assumptions);
+
+    let answer = ask("1 1 | 1 1 | (empty) | (empty)");
+    assert_says(&answer, "Entries 1 and 2 are safe, but neither chosen nor committed");
+    assert!(!answer.why().contains("Raft paper"));
+}
+
+#[test]
+fn a_safe_entry_is_chosen_only_if_a_majority_stored_it_in_its_own_term() {
+    let certain = "Entries 1 and 2 are chosen, which the Raft paper calls committed: a majority has stored entry 2";
+    for text in ["1 2 | 1 2 | 1\nleader n0 in term 2", "1 2 | 1 2 | ?\nleader n0 in term 2"] {
+        assert_says(&ask(text), certain);
+    }
+    // In these positions, n1 may have got entry 2 from the leader of a later term.
+    for text in ["1 2 | 1 2 | 1", "1 2 | 1 2 | 1\nleader n0 in term 3"] {
+        let answer = ask(text);
+        assert_says(&answer, "if a majority stored entry 2 during term 2.");
+        assert!(!answer.why().contains(certain), "{text}");
+    }
+}
+
+#[test]
 fn a_loss_that_needs_a_restart_says_so() {
     let logs = "1 | 1 2 | 1 2 | 1 | (empty)";
     assert_says(
@@ -83,7 +109,7 @@ fn a_search_that_gives_up_does_not_say_impossible() {
 #[test]
 fn a_named_leader_commits_by_its_own_rule_and_repairs_the_others() {
     let answer = ask("1 2 4 | 1 2 | 1 2 | 1 | 1 3\nleader n0 in term 4");
-    assert_says(&answer, "n0 cannot commit an entry by counting copies yet");
+    assert_says(&answer, "n0 cannot advance its commitIndex yet");
     assert_says(&answer, "the leader n0 can overwrite it");
     let repairs: Vec<&str> = answer.details[0].findings.iter().map(|finding| finding.text.as_str()).collect();
     assert_eq!(repairs.len(), 4);

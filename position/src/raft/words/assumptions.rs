@@ -20,7 +20,7 @@ pub fn assumptions(board: Board<'_>, is_possible: bool) -> String {
         count(cluster.size(), "node", "nodes")
     );
     if is_possible && cluster.size() > 1 {
-        text += " Safe is what exams call committed; commitIndex may be lower. No deposed leader still appends or sends entries";
+        text += " A safe entry need not be chosen yet, and commitIndex can be lower still. No deposed leader still appends or sends entries";
         text += match cluster.leader {
             Some((_, term)) if term < cluster.latest() => ", except that the named one may append.",
             _ => ".",

@@ -1,12 +1,11 @@
 //! What the named leader can commit, and how it repairs the other logs.
 
-use super::{Board, a_log, last_entry};
+use super::{Board, a_log, entries, last_entry};
 use crate::answer::{Answer, Cell, Detail, Finding};
 use crate::position::Term;
 use crate::raft::cluster::before;
 use crate::raft::future::Future;
 use crate::raft::history::{Leadership, shared};
-use std::ops::Range;
 
 /// Adds what the leader does next, if one is named and its log is known.
 pub fn tell_leader(board: Board<'_>, now: &Future, answer: &mut Answer) {
@@ -47,16 +46,16 @@ fn commit_rule(board: Board<'_>, leader: usize, term: Term) -> Option<String> {
     let (cluster, name, log) = (board.cluster, board.name(leader), board.log(leader));
     let unknown = cluster.size() - cluster.known().count();
     let own = || (before(log, term).len() + 1..=log.len()).map(|length| &log[..length]);
-    let last_with = |more: usize| own().rfind(|entries| board.holders(entries).len() + more >= cluster.majority());
+    let last_with = |more: usize| own().rfind(|prefix| board.holders(prefix).len() + more >= cluster.majority());
     let last = Some(last_with(0)).filter(|last| *last == last_with(unknown) && !log.is_empty())?;
     Some(match last {
-        Some(entries) => format!(
-            "{name} can commit up to index {} once it has the replies, because {} is from its own term and on a majority.",
-            entries.len(),
-            last_entry(entries)
+        Some(prefix) => format!(
+            "{name} can commit up to index {} once a majority has acknowledged {}, because that entry is from its own term.",
+            prefix.len(),
+            last_entry(prefix)
         ),
         None => format!(
-            "{name} cannot commit an entry by counting copies yet: that takes an entry of its own term {term} on a majority."
+            "{name} cannot advance its commitIndex yet: that takes an entry of its own term {term} on a majority. Copies of older entries do not count."
         ),
     })
 }
@@ -82,13 +81,4 @@ fn repair(board: Board<'_>, log: &[Term], own: &[Term], nodes: &[usize]) -> Find
     };
     let cells = nodes.iter().flat_map(|&row| (kept..own.len()).map(move |column| Cell { row, column })).collect();
     Finding { cells, ..Finding::says(format!("{}: {what}", board.names(nodes))) }
-}
-
-/// Returns columns as in "entries 3 to 5".
-fn entries(columns: Range<usize>) -> String {
-    match columns.len() {
-        0 | 1 => format!("entry {}", columns.end),
-        2 => format!("entries {} and {}", columns.start + 1, columns.end),
-        _ => format!("entries {} to {}", columns.start + 1, columns.end),
-    }
 }

@@ -1,6 +1,7 @@
 //! The sentences about logs.
 
 mod assumptions;
+mod chosen;
 mod election;
 mod leader;
 mod rules;
@@ -20,6 +21,7 @@ use super::script::Script;
 use crate::answer::{Cell, Proof};
 use crate::english::{and, number};
 use crate::position::{Logs, Term};
+use std::ops::Range;
 
 /// A position under its assumptions, with the names of its rows.
 #[derive(Clone, Copy)]
@@ -83,4 +85,13 @@ fn a_log(log: &[Term]) -> String {
 /// Returns the last entry of a log as in "entry 3 (term 2)".
 fn last_entry(log: &[Term]) -> String {
     format!("entry {} (term {})", log.len(), log[log.len() - 1])
+}
+
+/// Returns columns as in "entries 3 to 5".
+fn entries(columns: Range<usize>) -> String {
+    match columns.len() {
+        0 | 1 => format!("entry {}", columns.end),
+        2 => format!("entries {} and {}", columns.start + 1, columns.end),
+        _ => format!("entries {} to {}", columns.start + 1, columns.end),
+    }
 }

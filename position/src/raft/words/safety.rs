@@ -1,5 +1,6 @@
 //! Which entries are safe, and how the others can be lost.
 
+use super::chosen::describe_chosen;
 use super::{Board, last_entry};
 use crate::answer::{Answer, Cell, Finding};
 use crate::english::{and, form, upper};
@@ -29,6 +30,7 @@ pub fn tell_losses(board: Board<'_>, leaders: &Leaders, answer: &mut Answer) {
             why_safe(board, safe)
         );
         answer.findings.push(Finding { cells: board.cells(safe), ..Finding::says(text) });
+        answer.findings.push(describe_chosen(board, safe));
     } else if !firsts.is_empty() {
         answer.findings.push(Finding::says("No entry is safe."));
     }
@@ -113,6 +115,7 @@ pub fn tell_safe_despite_unknown_logs(board: Board<'_>, answer: &mut Answer) -> 
         last_entry(safe)
     );
     answer.findings.push(Finding { cells: board.cells(safe), ..Finding::says(text) });
+    answer.findings.push(describe_chosen(board, safe));
     // A majority that ends with the safe entries elects one of its own.
     let is_all = cluster.known().filter(|(_, log)| end(log) <= end(safe)).count() >= cluster.majority();
     let is_all = is_all && cluster.known().any(|(_, log)| log == safe);
@@ -177,7 +180,7 @@ fn loss(board: Board<'_>, entries: &[&[Term]], is_doomed: bool, leader: usize, b
     let trap = match is_on_majority {
         true => " A majority does not protect an entry from a log that ends in a later term.".to_owned(),
         false => {
-            format!(" No majority has {them}, so {} not committed.", if them == "it" { "it is" } else { "they are" })
+            format!(" No majority has {them}, so {} not chosen.", if them == "it" { "it is" } else { "they are" })
         }
     };
 

@@ -244,7 +244,7 @@ fn safe(random: &mut Random, case: Safe) -> Option<Posed> {
     let findings = || answer.findings.iter().filter(tells);
     let loss = findings().find_map(|finding| finding.proof.as_ref()).map(|proof| &proof.run);
     let rule = match case {
-        Safe::OwnTerm => format!("Entry {held} is from {name}’s own term, so a majority is enough to commit it."),
+        Safe::OwnTerm => format!("Entry {held} is from {name}’s own term and on a majority, so it is chosen."),
         Safe::Replaceable => "This is why a leader counts copies only for entries of its own term.".to_owned(),
         Safe::NoRival => {
             format!(

@@ -1,0 +1,47 @@
+//! Which of the safe entries are chosen.
+//!
+//! An entry is chosen once a majority has stored it, or a later entry of the same log, while in that entry's own term. Every
+//! chosen entry is safe and stays on a majority. The converse fails in two ways: a safe entry may not be on a majority,
+//! or it may have reached its majority in a later term.
+
+use super::{Board, entries};
+use crate::answer::Finding;
+use crate::english::{form, upper};
+use crate::position::Term;
+
+/// Describes which entries of `safe` are chosen, as far as the position shows it.
+pub fn describe_chosen(board: Board<'_>, safe: &[Term]) -> Finding {
+    let is_on_majority = |length: &usize| board.holders(&safe[..*length]).len() >= board.cluster.majority();
+    let on_majority = (1..=safe.len()).take_while(is_on_majority).count();
+    let mut sentences = Vec::new();
+    if on_majority < safe.len() {
+        let count = safe.len() - on_majority;
+        sentences.push(format!(
+            "{} {} safe, but neither chosen nor committed: no majority has {}.",
+            upper(&entries(on_majority..safe.len())),
+            form(count, "is", "are"),
+            form(count, "it", "them")
+        ));
+    }
+    if on_majority > 0 {
+        sentences.push(describe_majority(board, &safe[..on_majority]));
+    }
+    Finding::says(sentences.join(" "))
+}
+
+/// Describes whether a log that a majority has is chosen. The log must not be empty.
+fn describe_majority(board: Board<'_>, log: &[Term]) -> String {
+    let term = log[log.len() - 1];
+    let chosen = format!(
+        "{} {} chosen, which the Raft paper calls committed",
+        upper(&entries(0..log.len())),
+        form(log.len(), "is", "are")
+    );
+    // A node that has seen no later term cannot have got the entry from a later leader.
+    let holders_in_term = board.holders(log).into_iter().filter(|&node| board.cluster.bounds[node] <= term).count();
+    if holders_in_term >= board.cluster.majority() {
+        format!("{chosen}: a majority has stored entry {} during term {term}.", log.len())
+    } else {
+        format!("{chosen}, if a majority stored entry {} during term {term}. Later copies do not count.", log.len())
+    }
+}
