@@ -6,6 +6,9 @@ use super::Section::{Broadcast, Logs, Networks, OneValue, Properties, Protocols,
 /// Words that show that a sentence speaks of Paxos.
 const PAXOS: &[&str] = &["paxos", "ballot", "proposer", "acceptor", "accepted"];
 
+/// The part of the manual that maps "chosen" and "committed" to the terms of each paper.
+const STATUS_TABLE: &str = "glossary.md#stored-chosen-committed";
+
 /// All entries, section by section, and then the techniques that are not simulated.
 pub const ENTRIES: &[Entry] = &[
     Entry::new(
@@ -313,7 +316,7 @@ pub const ENTRIES: &[Entry] = &[
         "view",
         "View",
         "The word for an epoch in Viewstamped Replication and PBFT. The primary of view v is node v mod n. A view \
-         change replaces the primary and carries every committed entry into the new view.",
+         change replaces the primary and carries every chosen entry into the new view.",
     )
     .forms(&["view", "views"])
     .near(&["viewstamped", "primary", "replica", "backup", "view change", "view number"]),
@@ -353,8 +356,8 @@ pub const ENTRIES: &[Entry] = &[
         Logs,
         "entry",
         "Entry",
-        "One element of a log: a command, together with the epoch in which it was written. An entry that is not \
-         committed may still be replaced.",
+        "One element of a log: a command, together with the epoch in which it was written. It is first stored, then \
+         chosen, then committed. Different entries can hold the same command, because clients retry.",
     )
     .forms(&["entry", "entries"])
     .near(&["log", "commit", "leader", "follower", "term", "primary", "index"]),
@@ -368,13 +371,32 @@ pub const ENTRIES: &[Entry] = &[
     .forms(&["index", "slot", "slots", "op-number"]),
     Entry::new(
         Logs,
+        "stored",
+        "Stored",
+        "An entry is merely stored while it is in some logs but not chosen. In general, a later leader can still \
+         replace it. In Raft, that can happen even if a majority has it.",
+    ),
+    Entry::new(
+        Logs,
+        "chosen",
+        "Chosen",
+        "An entry or a value is chosen once it meets its protocol's quorum condition. It can then no longer be lost, \
+         even if no node knows this yet. In Paxos, a quorum must accept it in the same ballot. In Raft, a majority \
+         must store it, or a later entry, in that entry's own term.",
+    )
+    .forms(&["chosen"])
+    .near(&["paxos", "ballot", "proposer", "acceptor", "accepted", "commit", "entry", "entries", "slot", "majority"])
+    .page("Each paper's condition and terms", STATUS_TABLE),
+    Entry::new(
+        Logs,
         "committed",
         "Committed",
-        "An entry is committed when the protocol guarantees that it keeps its position, whichever node leads later. \
-         Only then may nodes execute it. A copy on a majority is not always enough: a Raft leader counts copies only \
-         for entries of its own term.",
+        "An entry is committed once some node knows that it is chosen: that node's commit index covers it. The other \
+         nodes learn this later, and each may execute the entry only when it knows. Some papers use this word for \
+         what is called chosen here.",
     )
-    .forms(&["committed", "commit", "commits", "uncommitted"]),
+    .forms(&["committed", "commit", "commits", "uncommitted"])
+    .page("Each paper's condition and terms", STATUS_TABLE),
     Entry::new(
         Logs,
         "no-op",
@@ -503,15 +525,6 @@ pub const ENTRIES: &[Entry] = &[
     )
     .forms(&["accepted", "acceptance", "acceptances"])
     .near(&["paxos", "ballot", "proposer", "acceptor", "chosen", "promise"]),
-    Entry::new(
-        OneValue,
-        "chosen",
-        "Chosen",
-        "In Paxos, a value is chosen once a quorum has accepted it in the same ballot, even if no node knows this \
-         yet. Every higher ballot then proposes the same value.",
-    )
-    .forms(&["chosen"])
-    .near(PAXOS),
     Entry::new(
         OneValue,
         "livelock",
