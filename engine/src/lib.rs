@@ -84,6 +84,16 @@ pub mod internal {
         world.failed_step()
     }
 
+    /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
+    pub fn chosen_entry(world: &crate::simulation::World, index: u64) -> Option<crate::protocol::LogEntry> {
+        world.chosen_entry(index)
+    }
+
+    /// Returns the highest index at which an entry is chosen, or 0.
+    pub fn last_chosen(world: &crate::simulation::World) -> u64 {
+        world.last_chosen()
+    }
+
     /// Returns whether an action can still change a run.
     pub fn accepts_actions(world: &crate::simulation::World) -> bool {
         world.accepts_actions()

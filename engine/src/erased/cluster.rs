@@ -1,9 +1,10 @@
 //! The cluster of a simulated run, without the type of its protocol: the simulator is compiled once for all protocols.
 
 use crate::fingerprint::Digest;
+use crate::protocol::acceptance::Acceptances;
 use crate::protocol::pseudocode::AppliedRule;
 use crate::protocol::*;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The input of a handler.
 #[derive(Clone, Copy, Debug)]
@@ -99,6 +100,11 @@ pub trait Cluster {
     }
     /// Returns the entries after `position` that a crashed node has on its disk. It will know them when it restarts.
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry>;
+    /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also those after an empty slot or a snapshot.
+    #[doc(hidden)]
+    fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
+        (after + 1..).zip(self.on_disk(node, after)).collect()
+    }
     /// Returns the epoch in which a crashed node would restart, and its [vote](Inspect::voted_for) in that epoch.
     fn epoch_on_disk(&self, _node: NodeId) -> Option<(u64, Option<NodeId>)> {
         None
@@ -121,6 +127,21 @@ pub trait Cluster {
     fn waits(&self, node: NodeId) -> Vec<Wait>;
     /// See [`Inspect::holders`].
     fn holders(&self, node: NodeId, position: u64) -> Option<Quorum>;
+    /// See [`Inspect::counted_index`].
+    #[doc(hidden)]
+    fn counted_index(&self, _node: NodeId, index: u64) -> u64 {
+        index
+    }
+    /// See [`Inspect::acceptances`].
+    #[doc(hidden)]
+    fn acceptances(&self, _node: NodeId) -> Option<Acceptances> {
+        None
+    }
+    /// See [`Inspect::accepted_entry`].
+    #[doc(hidden)]
+    fn accepted_entry(&self, _node: NodeId, _index: u64) -> Option<LogEntry> {
+        None
+    }
     /// See [`Inspect::recovering`].
     fn recovering(&self, node: NodeId) -> bool;
     /// Returns how a handler has failed. Only the handlers of a [program](super::program) can fail. `value` returns the text
@@ -344,6 +365,12 @@ impl<P: Inspect> Cluster for Nodes<P> {
         (position + 1..=last).map_while(|position| state.log_entry(position)).collect()
     }
 
+    fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
+        let state = self.restarted(node);
+        let last = state.summary(&self.config).last;
+        (after + 1..=last).filter_map(|index| Some((index, state.log_entry(index)?))).collect()
+    }
+
     fn epoch_on_disk(&self, node: NodeId) -> Option<(u64, Option<NodeId>)> {
         let state = self.restarted(node);
         Some((state.summary(&self.config).epoch, state.voted_for()))
@@ -376,6 +403,18 @@ impl<P: Inspect> Cluster for Nodes<P> {
 
     fn holders(&self, node: NodeId, position: u64) -> Option<Quorum> {
         self.state(node)?.holders(&self.config, position)
+    }
+
+    fn counted_index(&self, node: NodeId, index: u64) -> u64 {
+        self.state(node).map_or(index, |state| state.counted_index(&self.config, index))
+    }
+
+    fn acceptances(&self, node: NodeId) -> Option<Acceptances> {
+        self.state(node)?.acceptances(&self.config, &self.members[node.index()].disk)
+    }
+
+    fn accepted_entry(&self, node: NodeId, index: u64) -> Option<LogEntry> {
+        self.state(node)?.accepted_entry(&self.members[node.index()].disk, index)
     }
 
     fn recovering(&self, node: NodeId) -> bool {

@@ -1,6 +1,7 @@
 //! What a protocol shows of its state: to the inspector on the page, the report and the diagnosis of a run that makes no
 //! progress. None of it ever influences a run.
 
+use super::acceptance::Acceptances;
 use super::{Command, Contents, Datum, Message, NodeId, NodeRole, NodeSet, Protocol, TimerPurpose, Value};
 
 /// Shows the state of a node. Every method has a default, so that `impl Inspect for Mine {}` is enough to begin with.
@@ -67,6 +68,22 @@ pub trait Inspect: Protocol {
     /// [`Inspect::waits`] has the same numbers for a node that wants to lead: who has voted for it, or promised.
     fn holders(&self, _config: &Self::Config, _position: u64) -> Option<Quorum> {
         None
+    }
+    /// Returns the index whose holders this leader counts to commit the entry at `index`.
+    #[doc(hidden)]
+    fn counted_index(&self, _config: &Self::Config, index: u64) -> u64 {
+        index
+    }
+    /// Returns what the node has accepted, by the condition for "chosen" of the protocol's paper. An acceptance that must survive
+    /// a crash counts only once it is on the `disk`.
+    #[doc(hidden)]
+    fn acceptances(&self, _config: &Self::Config, _disk: &Self::Stable) -> Option<Acceptances> {
+        None
+    }
+    /// Returns the entry at `index` among the [acceptances](Inspect::acceptances).
+    #[doc(hidden)]
+    fn accepted_entry(&self, _disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        self.log_entry(index)
     }
     /// Returns the contents of a message that this node has sent. Example: a message of Zab names a transaction by its
     /// zxid, and its sender knows the position.

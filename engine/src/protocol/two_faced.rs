@@ -4,6 +4,7 @@
 //! liars. Every second client talks to the second face. The faces share the node's timers, and only the first one writes to its
 //! disk. Neither delivers or answers a client: the properties speak of honest nodes.
 
+use super::acceptance::Acceptances;
 use super::liars::Liars;
 use super::*;
 use std::hash::Hasher;
@@ -258,6 +259,19 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
 
     fn holders(&self, config: &Self::Config, position: u64) -> Option<Quorum> {
         if self.second.is_some() { None } else { self.first.holders(&config.inner, position) }
+    }
+
+    fn counted_index(&self, config: &Self::Config, index: u64) -> u64 {
+        self.first.counted_index(&config.inner, index)
+    }
+
+    /// The acceptances of a liar never count, because it can deny them later.
+    fn acceptances(&self, config: &Self::Config, disk: &Self::Stable) -> Option<Acceptances> {
+        if self.is_liar { None } else { self.first.acceptances(&config.inner, disk) }
+    }
+
+    fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        self.first.accepted_entry(disk, index)
     }
 
     fn contents_of(&self, message: &Self::Message) -> Contents {

@@ -7,6 +7,7 @@
 //! the [`Network`], the [`Clients`] and the script. A [`Timeline`] keeps checkpoints of a world, and so can go back.
 
 mod application;
+mod chosen;
 mod clients;
 mod clock;
 mod connections;

@@ -29,6 +29,7 @@ pub(crate) use obligations::Obligation;
 pub use timing::{TimingAssumption, TimingBreach};
 
 use super::application::Applications;
+use super::chosen::ChosenEntries;
 use super::clients::Clients;
 use super::disks::Disks;
 use super::network::Network;
@@ -99,6 +100,8 @@ pub struct World {
     // What is recorded and judged.
     trace: Trace,
     pub(crate) notes: StepNotes,
+    /// Recorded only together with the trace.
+    chosen: ChosenEntries,
     monitor: Monitor,
     /// Whether a promised property was violated.
     violated: bool,
@@ -339,6 +342,14 @@ impl World {
         }
     }
 
+    /// Counts what `node` has accepted. Call it whenever its state or its disk has changed.
+    #[inline]
+    fn count_acceptances(&mut self, node: NodeId) {
+        if self.options.trace {
+            self.chosen.count_acceptances(&*self.cluster, node, self.progress.frontier);
+        }
+    }
+
     /// Starts `node` with the state on its disk.
     fn boot(&mut self, node: NodeId, again: bool, cause: u32) {
         let event = self.event(EventKind::Start, node, node, u8::from(again), 0, cause);
@@ -370,6 +381,7 @@ impl World {
         if matches!(input, Input::Start) && self.lying.contains(node) {
             self.cluster.begin_to_lie(node);
         }
+        self.count_acceptances(node);
         for effect in &effects {
             if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
                 continue;

@@ -1,13 +1,22 @@
 //! What a node shows of its state; see [`Inspect`].
 
+use super::log::Log;
 use super::message::listed;
 use super::variant::Broken;
 use super::{Ballot, Config, MultiPaxos, MultiPaxosTimer, Phase, Proposal, Slot};
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::pseudocode::Operand;
-use crate::protocol::{Datum, Inspect, LogEntry, NodeRole, NodeSummary, Quorum, TimerPurpose, Value, Variable, Wait};
+use crate::protocol::{
+    Datum, Inspect, LogEntry, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value, Variable, Wait,
+};
 
 /// The number of last slots that the inspector prints.
 const SHOWN: Slot = 8;
+
+fn entry_at(log: &Log, slot: Slot) -> Option<LogEntry> {
+    let Proposal { ballot, command } = log.get(slot)?;
+    Some(LogEntry { epoch: ballot.0, command })
+}
 
 impl Inspect for MultiPaxos {
     fn summary(&self, _: &Config) -> NodeSummary {
@@ -60,8 +69,17 @@ impl Inspect for MultiPaxos {
     }
 
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        let Proposal { ballot, command } = self.log.get(position)?;
-        Some(LogEntry { epoch: ballot.0, command })
+        entry_at(&self.log, position)
+    }
+
+    /// A value is chosen when a majority has accepted it in one ballot (§2.2).
+    fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
+        let voters = NodeSet::all(config.n.into());
+        Some(Acceptances { scope: AcceptanceScope::Slot, last: disk.log.last(), voters, need: config.quorum })
+    }
+
+    fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        entry_at(&disk.log, index)
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {

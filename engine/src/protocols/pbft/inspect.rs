@@ -1,6 +1,7 @@
 //! What a replica of PBFT shows of its state.
 
 use super::{Config, Pbft, Phase, Timer, Vote};
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
     Command, Datum, FieldValue, Inspect, LogEntry, NodeRole, NodeSet, NodeSummary, TimerPurpose, Value, Variable, Wait,
     braced,
@@ -66,6 +67,18 @@ impl Inspect for Pbft {
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
         let accepted = self.disk.accepted.get(&position).map(|&command| LogEntry { epoch: self.disk.view, command });
         self.disk.log.get(usize::try_from(position.checked_sub(1)?).ok()?).copied().or(accepted)
+    }
+
+    /// A command keeps its number once every quorum has an honest replica that is prepared for it. Among 3f + 1 replicas that
+    /// takes f + 1, which is the paper's predicate *committed* (§4.2).
+    fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
+        let (last, _) = disk.prepared.last_key_value()?;
+        let (voters, need) = (NodeSet::all(config.nodes), config.nodes - config.quorum + 1);
+        Some(Acceptances { scope: AcceptanceScope::Slot, last: *last, voters, need })
+    }
+
+    fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        disk.prepared.get(&index).map(|&(epoch, command)| LogEntry { epoch, command })
     }
 
     fn data(&self) -> Vec<(&'static str, Datum)> {

@@ -1,15 +1,22 @@
 //! What a node shows of its state; see [`Inspect`].
 
+use super::log::Log;
 use super::variant::Broken;
 use super::{Config, Index, Leadership, Raft, RaftTimer, Role};
 use crate::protocol::VOTES;
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
     Datum, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value,
-    Variable, Wait, joined,
+    Variable, Wait, joined, majority,
 };
 
 /// The number of last entries that the inspector prints.
 const SHOWN: Index = 12;
+
+fn entry_at(log: &Log, index: u64) -> Option<LogEntry> {
+    let entry = log.get(Index::try_from(index).ok()?)?;
+    Some(LogEntry { epoch: entry.term.into(), command: entry.command })
+}
 
 impl Inspect for Raft {
     fn summary(&self, _: &Config) -> NodeSummary {
@@ -76,8 +83,28 @@ impl Inspect for Raft {
     }
 
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        let entry = self.log.get(Index::try_from(position).ok()?)?;
-        Some(LogEntry { epoch: entry.term.into(), command: entry.command })
+        entry_at(&self.log, position)
+    }
+
+    /// Copies count only while the node is in the term of its last entry. That entry then chooses the earlier ones (§5.4.2).
+    fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
+        if disk.log.last_term() != disk.current_term {
+            return None;
+        }
+        let last = disk.log.last_index();
+        let voters = disk.log.members(config.initial, last);
+        let scope = AcceptanceScope::Prefix { epoch: disk.current_term.into() };
+        Some(Acceptances { scope, last: last.into(), voters, need: majority(voters.len()) })
+    }
+
+    fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        entry_at(&disk.log, index)
+    }
+
+    fn counted_index(&self, config: &Config, index: u64) -> u64 {
+        let (Role::Leader(leadership), Ok(own)) = (&self.role, Index::try_from(index)) else { return index };
+        let has_own_entry = leadership.term_start <= self.log.last_index();
+        if has_own_entry && !leadership.counts(config, own) { leadership.term_start.into() } else { index }
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {

@@ -1,6 +1,7 @@
 //! What a node shows of its state; see [`Inspect`].
 
 use super::{Config, OpNumber, Status, Vr, VrTimer, senders};
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
     ClientId, Datum, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value, Variable,
     Wait, joined,
@@ -60,6 +61,18 @@ impl Inspect for Vr {
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
         let entry = self.log.get(OpNumber::try_from(position).ok()?)?;
         Some(LogEntry { epoch: entry.view.into(), command: entry.command })
+    }
+
+    /// An operation survives every view change once f + 1 replicas have had it in one view (§8.1). The log is only in memory.
+    fn acceptances(&self, config: &Config, _: &Self::Stable) -> Option<Acceptances> {
+        let scope = AcceptanceScope::Prefix { epoch: self.view.into() };
+        let voters = NodeSet::all(config.nodes.into());
+        self.is_normal().then(|| Acceptances {
+            scope,
+            last: self.log.op_number().into(),
+            voters,
+            need: config.quorum(),
+        })
     }
 
     fn recovering(&self) -> bool {

@@ -1,7 +1,9 @@
 //! What a node shows of its state; see [`Inspect`].
 
+use super::history::History;
 use super::history::Txn;
 use super::{Body, Config, Index, Leadership, Mode, Phase, State, Zab, ZabMessage, ZabTimer, Zxid};
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
     Contents, Datum, Inspect, LogEntry, Message, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value,
     Variable, Wait, joined,
@@ -27,6 +29,11 @@ impl Zab {
         let index = self.history.place_of(zxid);
         if self.history.zxid(index) == zxid { index.into() } else { 0 }
     }
+}
+
+fn entry_at(history: &History, index: u64) -> Option<LogEntry> {
+    let txn = history.get(Index::try_from(index).ok()?)?;
+    Some(LogEntry { epoch: txn.zxid.epoch.into(), command: txn.command })
 }
 
 impl Inspect for Zab {
@@ -83,8 +90,18 @@ impl Inspect for Zab {
     }
 
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        let txn = self.history.get(Index::try_from(position).ok()?)?;
-        Some(LogEntry { epoch: txn.zxid.epoch.into(), command: txn.command })
+        entry_at(&self.history, position)
+    }
+
+    /// A node has accepted its whole history in the epoch f.a: as the initial history, or as proposals.
+    fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
+        let scope = AcceptanceScope::Prefix { epoch: disk.current_epoch.into() };
+        let voters = NodeSet::all(config.nodes.into());
+        Some(Acceptances { scope, last: disk.history.last().into(), voters, need: config.quorum() })
+    }
+
+    fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
+        entry_at(&disk.history, index)
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {

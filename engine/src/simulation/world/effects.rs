@@ -52,6 +52,7 @@ impl World {
     /// Completes the oldest write of `node`, which the handler of the event `handler` has asked for.
     fn make_durable(&mut self, node: NodeId, handler: u32) {
         self.cluster.written(node);
+        self.count_acceptances(node);
         self.notes.note_durable(handler);
     }
 
@@ -280,6 +281,9 @@ impl World {
         }
         if self.options.trace {
             self.trace.delivered(node, position, command.value.0);
+            if is_first && self.clients.problem == Problem::Replication {
+                self.chosen.note_delivery(&*self.cluster, node, position, command);
+            }
         }
         self.observe(&Observation::Delivered { node, position, command, repeat });
         self.answer(node, command, outcome);

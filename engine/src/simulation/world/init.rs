@@ -62,6 +62,7 @@ impl World {
             withholding: Default::default(),
             trace: Default::default(),
             notes: Default::default(),
+            chosen: Default::default(),
             monitor,
             violated: false,
             ledger: Default::default(),

@@ -295,4 +295,14 @@ impl World {
     pub fn frontier(&self) -> u64 {
         self.progress.frontier
     }
+
+    /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
+    pub(crate) fn chosen_entry(&self, index: u64) -> Option<LogEntry> {
+        self.chosen.get(index)
+    }
+
+    /// Returns the highest index at which an entry is chosen, or 0.
+    pub(crate) fn last_chosen(&self) -> u64 {
+        self.chosen.last()
+    }
 }

@@ -1,0 +1,26 @@
+//! What a node has accepted, in the form that decides when a log entry is chosen.
+//!
+//! An entry is *chosen* once enough nodes have accepted it in one epoch. No node can see that moment, so the simulation collects
+//! the acceptances for the views. They never influence a run.
+
+use super::NodeSet;
+
+/// The extent of a node's acceptances, and how many nodes must accept an entry to choose it.
+#[derive(Clone, Copy, Debug)]
+pub struct Acceptances {
+    pub(crate) scope: AcceptanceScope,
+    /// The highest index that the node has accepted.
+    pub(crate) last: u64,
+    /// The nodes whose acceptances count.
+    pub(crate) voters: NodeSet,
+    pub(crate) need: usize,
+}
+
+/// What one acceptance covers.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum AcceptanceScope {
+    /// The node has accepted a prefix of the log of this epoch's leader, including its entries of earlier epochs.
+    Prefix { epoch: u64 },
+    /// The node has accepted each entry by itself, in the epoch of that entry.
+    Slot,
+}

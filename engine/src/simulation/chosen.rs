@@ -1,0 +1,98 @@
+//! The entry that is chosen at each index of a replicated log.
+//!
+//! The present state of the nodes cannot always show this: an acceptor overwrites the ballot in which it accepted, and a crashed
+//! replica of Viewstamped Replication forgets its log. The acceptances are therefore counted when they happen.
+
+use crate::erased::cluster::Cluster;
+use crate::persistent_vec::PersistentVec;
+use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
+use crate::protocol::{Command, LogEntry, NodeId, NodeSet};
+use std::collections::BTreeMap;
+
+/// The chosen entries of a run, and the acceptances that may choose more.
+#[derive(Clone, Default)]
+pub(super) struct ChosenEntries {
+    /// By index, from 1. A protocol that decides each slot by itself can leave gaps.
+    entries: PersistentVec<Option<LogEntry>>,
+    /// By epoch and node: the longest prefix that the node has accepted in that epoch.
+    prefixes: BTreeMap<(u64, NodeId), u64>,
+    /// By index, epoch and command: the nodes that have accepted it. Delivered indexes are removed.
+    slots: BTreeMap<(u64, u64, Command), NodeSet>,
+}
+
+impl ChosenEntries {
+    pub fn get(&self, index: u64) -> Option<LogEntry> {
+        *self.entries.get(usize::try_from(index.checked_sub(1)?).ok()?)?
+    }
+
+    /// Returns the highest index at which an entry is chosen, or 0.
+    pub fn last(&self) -> u64 {
+        self.entries.len() as u64
+    }
+
+    /// Counts what `node` has accepted after the index `delivered`.
+    pub fn count_acceptances(&mut self, cluster: &dyn Cluster, node: NodeId, delivered: u64) {
+        let Some(acceptances) = cluster.acceptances(node) else { return };
+        let entry_at = |index| cluster.accepted_entry(node, index);
+        match acceptances.scope {
+            AcceptanceScope::Prefix { epoch } => {
+                for index in self.last() + 1..=self.count_prefix(node, epoch, acceptances) {
+                    self.set(index, entry_at(index));
+                }
+            }
+            AcceptanceScope::Slot => {
+                for index in delivered + 1..=acceptances.last {
+                    if let (None, Some(entry)) = (self.get(index), entry_at(index)) {
+                        self.count_slot(node, index, entry, acceptances);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Returns the index up to which the node's log is chosen by the acceptances of `epoch`; 0 if they choose nothing new.
+    fn count_prefix(&mut self, node: NodeId, epoch: u64, acceptances: Acceptances) -> u64 {
+        let Acceptances { last, voters, need, .. } = acceptances;
+        if last <= self.last() {
+            return 0;
+        }
+        let longest = self.prefixes.entry((epoch, node)).or_default();
+        if last <= *longest {
+            return 0;
+        }
+        *longest = last;
+        let mut lengths: Vec<u64> =
+            voters.iter().filter_map(|voter| self.prefixes.get(&(epoch, voter)).copied()).collect();
+        lengths.sort_unstable();
+        let quorum_length = lengths.iter().rev().nth(need.saturating_sub(1));
+        quorum_length.map_or(0, |length| last.min(*length))
+    }
+
+    fn count_slot(&mut self, node: NodeId, index: u64, entry: LogEntry, acceptances: Acceptances) {
+        let acceptors = self.slots.entry((index, entry.epoch, entry.command)).or_default();
+        acceptors.insert(node);
+        if acceptors.intersection(acceptances.voters).len() >= acceptances.need {
+            self.set(index, Some(entry));
+        }
+    }
+
+    /// Records the first delivery at `index`. It decides the entry where no quorum has chosen it: in a protocol that reports no
+    /// acceptances, and in a broken variant.
+    pub fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
+        if self.get(index).is_none_or(|chosen| chosen.command != command) {
+            let logged = cluster.log_entry(node, index).filter(|entry| entry.command == command);
+            self.set(index, Some(logged.unwrap_or(LogEntry { epoch: 0, command })));
+        }
+        while self.slots.first_key_value().is_some_and(|((slot, ..), _)| *slot <= index) {
+            self.slots.pop_first();
+        }
+        self.prefixes.retain(|_, longest| *longest > index);
+    }
+
+    fn set(&mut self, index: u64, entry: Option<LogEntry>) {
+        while self.last() < index {
+            self.entries.push(None);
+        }
+        self.entries[index as usize - 1] = entry;
+    }
+}
