@@ -58,6 +58,8 @@ pub mod internal {
     pub use crate::clients::incidents::Incident;
     pub use crate::headline::summary::Summary;
     pub use crate::network::subjects::{is_about_clocks, is_about_delays};
+    pub use crate::stage::entry_key::EntryKey;
+    pub use crate::state::entry_status::EntryStatus;
 
     pub mod axis {
         pub use crate::spacetime::axis::*;

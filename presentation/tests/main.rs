@@ -28,6 +28,7 @@ mod claims;
 mod command;
 mod course;
 mod durations;
+mod entries;
 mod evidence;
 mod example;
 mod figures;

@@ -156,8 +156,8 @@ impl LogClaim {
                 let rest = match (commands.len(), retried) {
                     (1, true) => "is in no log: its client sends it again",
                     (_, true) => "are in no log: their clients send them again",
-                    (1, false) => "is in no log now. It was never committed, so it could be replaced",
-                    (_, false) => "are in no log now. They were never committed, so they could be replaced",
+                    (1, false) => "is in no log now. It was never chosen, so it could be replaced",
+                    (_, false) => "are in no log now. They were never chosen, so they could be replaced",
                 };
                 upper(&format!("{} {rest}.", joined(commands)))
             }

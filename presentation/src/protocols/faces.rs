@@ -1,9 +1,10 @@
 //! The faces of liars: the row of each second face, and which face each honest node hears.
 
-use super::logs::{Cell, List, Logs, Look};
+use super::logs::{Cell, List, Logs};
 use crate::colour::Names;
+use crate::perspective::Perspective;
 use crate::state::cluster::{Cluster, Node, Status};
-use crate::state::deliveries::delivery;
+use crate::state::entry_status::{ClusterLogs, EntryStatus};
 use consensus_engine::protocol::{NodeId, NodeSet, NodeSummary};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -64,14 +65,13 @@ impl Faces {
 fn list(world: &World, liar: NodeId, face: &NodeSummary, logs: &Logs) -> List {
     let names = Names::new(world.values());
     let entry = |position| world.cluster().second_log_entry(liar, position);
+    let all_logs = ClusterLogs::of(&Perspective::everything(world), super::identity(world.scenario().protocol));
     let cell = |&position: &u64| {
         let entry = entry(position)?;
-        let mut deliveries = logs.lists.iter().filter_map(|list| delivery(world, list.node, position));
-        let unknown =
-            if deliveries.any(|delivery| delivery.command == entry.command) { Look::Unheard } else { Look::Waiting };
         // What a liar takes for committed counts only as far as an honest node has come.
-        let look = if position <= face.committed.min(world.frontier()) { Look::Confirmed } else { unknown };
-        Some(Cell::new(position, entry.epoch, entry.command, look, &names))
+        let is_known = position <= face.committed.min(world.frontier());
+        let status = if is_known { EntryStatus::Known } else { all_logs.status(position, entry) };
+        Some(Cell::new(position, entry, status, &names))
     };
     let cells: Vec<Option<Cell>> = logs.columns.iter().map(cell).collect();
     let stored = || {
@@ -87,6 +87,7 @@ fn list(world: &World, liar: NodeId, face: &NodeSummary, logs: &Logs) -> List {
 mod tests {
     use super::*;
     use crate::perspective::Perspective;
+    use crate::protocols::logs::Look;
     use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
 

@@ -1,13 +1,13 @@
-//! The states in which the stage shows a command, in a log or in a node's open work.
+//! The styles in which the stage shows a command, in a log or in a node's open work.
 
-/// What a node knows about a command in its log.
+/// The style of a command. In a log, it follows from the status of the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Look {
-    /// It is not committed, and never will be in this position: another command is.
+    /// It will never be committed at this index, because another entry is.
     Replaced,
-    /// It is not committed.
+    /// It is stored, and not chosen.
     Waiting,
-    /// It is committed, but this node has not heard of that yet.
+    /// It is chosen or committed, and this node does not know that yet.
     Unheard,
     /// It is committed, and this node knows.
     Confirmed,

@@ -37,6 +37,9 @@ pub(crate) use view::ProtocolView;
 use crate::claims::OrderClaim;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
+use crate::state::entry_status::Identity;
+use crate::state::origin::commits_all_to_all;
+use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{MessageKind, NodeId, ProtocolInfo};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -74,6 +77,15 @@ pub(crate) fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
 
 fn own_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
     VIEWS.iter().copied().find(|view| view.id == protocol.id)
+}
+
+/// Returns what identifies an entry in the log of a protocol.
+pub(crate) fn identity(protocol: &AnyProtocol) -> Identity {
+    if view(protocol).decides_by_position || commits_all_to_all(protocol) {
+        Identity::Command
+    } else {
+        Identity::EpochAndCommand
+    }
 }
 
 /// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has no view.

@@ -8,7 +8,7 @@ use crate::state::elections::timeouts;
 use crate::state::flights::flights;
 use crate::state::origin::may_be_leaderless;
 use crate::state::run;
-use consensus_engine::protocol::{LivenessCondition, NodeId, NodeRole, NodeSet, Purpose};
+use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Purpose};
 use consensus_engine::scenario::{Model, Scheduler, default_network};
 use consensus_engine::simulation::{EventKind, World};
 
@@ -96,6 +96,14 @@ impl Evidence {
         self.facts.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
+    /// Returns the epoch that a crashed node has on its disk.
+    pub(crate) fn epoch_on_disk(&self, node: &Node) -> Option<u64> {
+        self.facts(node.id).iter().find_map(|fact| match fact {
+            Fact::Epoch(epoch) if !node.up() => Some(*epoch),
+            _ => None,
+        })
+    }
+
     /// Returns a fact in the few words that have room beside a node.
     pub fn brief(&self, fact: Fact) -> String {
         match fact {
@@ -141,13 +149,10 @@ impl Evidence {
         let nodes = world.cluster();
         let committed_in = |node| Some(nodes.log_entry(node, nodes.summary(node)?.committed)?.epoch);
         let settled = world.up().iter().filter_map(committed_in).max().unwrap_or(0);
-        let has_disks = world.scenario().protocol.liveness_condition != LivenessCondition::RecoveredMajority;
         for node in &cluster.nodes {
-            let (mut epoch, mut vote) = (node.epoch, nodes.voted_for(node.id));
-            if node.status == Status::Crashed && has_disks {
-                (epoch, vote) = nodes.epoch_on_disk(node.id).unwrap_or_default();
-                self.add(node.id, (epoch > 0).then_some(Fact::Epoch(epoch)));
-            }
+            let on_disk = run::epoch_on_disk(world, node.id);
+            self.add(node.id, on_disk.map(|(epoch, _)| Fact::Epoch(epoch)));
+            let (epoch, vote) = on_disk.unwrap_or((node.epoch, nodes.voted_for(node.id)));
             self.add(node.id, vote.filter(|candidate| *candidate != node.id && epoch > settled).map(Fact::Vote));
         }
     }

@@ -1,5 +1,6 @@
 //! The stage: a row for each node, the logs, and the messages between the rows.
 
+pub(crate) mod entry_key;
 pub mod evidence;
 pub mod inboxes;
 pub mod layout;

@@ -3,13 +3,15 @@
 use crate::english;
 use crate::perspective::LastSeen;
 use crate::protocols::faces::Faces;
-use crate::protocols::logs::{Holders, Line, Look};
+use crate::protocols::logs::{Holders, Line, Logs};
 use crate::protocols::work::OpenWork;
 use crate::stage::signs::Glyph;
-use crate::state::cluster::{Node, Status};
+use crate::state::cluster::{Cluster, Node, Status};
 use crate::state::flights::News;
 use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
+
+pub use super::entry_key::{KEY, REPLACED};
 
 pub const LABEL: &str = "The nodes and their logs";
 /// Follows the key of the seats.
@@ -17,6 +19,8 @@ pub const ONE_RECEIVER: &str = "Only the arrows to one node are shown. Point at 
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
 /// In place of the second part, if no node of this side knows it yet.
 pub const BY_OTHERS: &str = "by the others up to here";
+/// In place of the second part, if another side has later committed entries.
+const MORE_ELSEWHERE: &str = "up to here; more elsewhere";
 /// In place of the second part, if no committed command is shown.
 pub const FURTHER_LEFT: &str = "further left";
 /// Among many nodes, messages are painted small.
@@ -48,38 +52,16 @@ pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: second command of client A";
 /// Explains two entries with one name, of which neither is committed.
 pub(crate) const RESENT: &str = "repeated name: the client retried";
-pub const REPLACED: &str = "will be replaced";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
 /// Before the numbers above the columns.
 pub(crate) const INDEX: &str = "index";
 pub(crate) const LATE: &str = "late";
-/// The looks of a command, what they mean, and the exact condition.
-pub const KEY: [(&str, &str, &str); 3] = [
-    ("confirmed", "committed", "The entry is committed, and this node knows that."),
-    (
-        "unheard",
-        "committed; this node does not know yet",
-        "The entry is committed, and this node’s commit index is lower.",
-    ),
-    ("waiting", "not committed", "The entry is in the log, and no node on this side knows that it is committed."),
-];
 
 /// What the look of a command means.
 pub fn look(look: &str) -> &'static str {
     KEY.iter().find(|(own, ..)| *own == look).map_or(REPLACED, |(_, meaning, _)| meaning)
-}
-
-/// Returns what a look means.
-pub(crate) fn meaning(look: Look) -> &'static str {
-    let [confirmed, unheard, waiting] = KEY.map(|(_, meaning, _)| meaning);
-    match look {
-        Look::Confirmed => confirmed,
-        Look::Unheard => unheard,
-        Look::Waiting => waiting,
-        Look::Replaced => REPLACED,
-    }
 }
 
 pub const BROKEN: &str = "Broken";
@@ -130,24 +112,37 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
     }
 }
 
-/// Returns the words after "Committed" at a commit line. `earlier`: there are earlier entries than those that are shown.
-pub(crate) fn committed_extent(line: &Line, earlier: bool) -> &'static str {
+/// Returns the words after "Committed" at a commit line.
+pub(crate) fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
+    let is_behind = logs.lines.len() > 1 && logs.lines.iter().any(|other| other.after > line.after);
     match line {
-        Line { after: 0, .. } if earlier => FURTHER_LEFT,
+        Line { after: 0, .. } if logs.earlier => FURTHER_LEFT,
+        _ if is_behind => MORE_ELSEWHERE,
         Line { known_elsewhere: true, stands_still: true, .. } => BY_OTHERS,
         _ => CONFIRMED.1,
     }
 }
 
 /// Returns what the entries after a commit line wait for, and whether their side can commit none of them.
-pub(crate) fn waits(line: &Line, holders: Option<&Holders>) -> Option<(String, bool)> {
-    match (line.stands_still, holders) {
-        (true, _) if line.waiting > 0 => Some((waiting(line.waiting), true)),
-        (true, _) => (line.confirmed_elsewhere > 0).then(|| (CONFIRMED_ELSEWHERE.to_owned(), false)),
-        (false, Some(Holders { suffices: false, .. })) => Some((NEEDS_NEWER.to_owned(), false)),
-        (false, Some(Holders { have, need, .. })) if have < need => Some((needs(need - have), false)),
-        (false, _) => None,
+pub(crate) fn waits(line: &Line, holders: Option<&Holders>, logs: &Logs, cluster: &Cluster) -> Option<(String, bool)> {
+    if line.stands_still && line.waiting > 0 {
+        return Some((waiting(line.waiting), true));
     }
+    if line.stands_still {
+        return (line.confirmed_elsewhere > 0).then(|| (CONFIRMED_ELSEWHERE.to_owned(), false));
+    }
+    let &Holders { leader, position, have, need, suffices } = holders?;
+    let counts_later_entry = logs.columns.get(line.after).is_some_and(|next| *next < position);
+    let label = if !suffices {
+        NEEDS_NEWER.to_owned()
+    } else if counts_later_entry {
+        format!("commits only with an entry of {}", epoch(cluster.epoch_word, cluster.nodes[leader.index()].epoch))
+    } else if have < need {
+        needs(need - have)
+    } else {
+        return None;
+    };
+    Some((label, false))
 }
 
 /// Returns what a sign means, for the protocol's word for "epoch". A command needs no explanation. Where a log or a

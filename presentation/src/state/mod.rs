@@ -3,8 +3,10 @@
 pub mod cluster;
 pub mod deliveries;
 pub mod elections;
+pub(crate) mod entry_status;
 pub mod flights;
 pub mod names;
+pub(crate) mod node_log;
 pub mod origin;
 pub(crate) mod requests;
 pub mod run;

@@ -25,6 +25,11 @@ pub fn commits_all_to_all(protocol: &AnyProtocol) -> bool {
     protocol.is_leaderless_log() || protocol.problem == Problem::Replication && protocol.model().all_to_all
 }
 
+/// Returns whether the entries of a log are chosen before a node commits them. A program does not state its condition for that.
+pub fn has_chosen_step(protocol: &AnyProtocol) -> bool {
+    protocol.problem == Problem::Replication && !protocol.is_leaderless_log() && !is_script(protocol)
+}
+
 /// Returns whether a protocol was written in JavaScript.
 pub fn is_script(protocol: &ProtocolInfo) -> bool {
     protocol.id == JAVASCRIPT

@@ -1,6 +1,6 @@
 //! Short questions about a run that many features ask.
 
-use consensus_engine::protocol::{MessageKind, NodeId, NodeSet, Problem};
+use consensus_engine::protocol::{LivenessCondition, MessageKind, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{ClientOperation, Event, LeadershipInterval, MilestoneKind, World};
 
 /// The number of last leaderships among which those that still last are found.
@@ -34,6 +34,15 @@ pub fn running(world: &World) -> NodeSet {
 /// Returns the running members that are not recovering.
 pub fn taking_part(world: &World) -> NodeSet {
     running(world).intersection(world.members()).intersection(world.recovered())
+}
+
+/// Returns the epoch and the vote that a crashed node has on its disk, if it keeps them there.
+pub fn epoch_on_disk(world: &World, node: NodeId) -> Option<(u64, Option<NodeId>)> {
+    let has_disk = world.scenario().protocol.liveness_condition != LivenessCondition::RecoveredMajority;
+    if !has_disk || !world.started(node) || world.up().contains(node) {
+        return None;
+    }
+    world.cluster().epoch_on_disk(node)
 }
 
 /// Returns the last few leaderships, the newest first.

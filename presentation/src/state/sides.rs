@@ -1,6 +1,6 @@
 //! The note beside each side of the network: how many of its nodes take part, and what they can do.
 
-use super::cluster::{Cluster, Side, Status};
+use super::cluster::{Cluster, Node, Side, Status};
 use crate::english::{number, upper};
 use consensus_engine::protocol::{NodeId, Problem};
 
@@ -56,6 +56,19 @@ impl SideNote {
             (None, None) => Ability::Apart,
         };
         Some(SideNote { have, of: cluster.members.len(), need, ability })
+    }
+
+    /// Returns the same as [`SideNote::words`], but does not call a recovering or paused node down.
+    pub(crate) fn label(self, cluster: &Cluster) -> (String, &'static str) {
+        let (title, text) = self.words();
+        let up: Vec<&Node> =
+            cluster.nodes.iter().filter(|node| node.up() && cluster.members.contains(node.id)).collect();
+        if self.ability != Ability::TooFew || up.len() == self.have {
+            return (title, text);
+        }
+        let recovering = up.iter().filter(|node| node.status == Status::Recovers).count();
+        let able = if self.have + recovering == up.len() { "with the log" } else { "taking part" };
+        (format!("{} up, {} {able}, {} needed", up.len(), self.have, self.of), text)
     }
 
     /// Returns its title and the words below it.

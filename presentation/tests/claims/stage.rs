@@ -53,11 +53,15 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
         // A node commits first, and delivers when its disk has written.
         let about_to =
             |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.committed >= cell.position);
+        let side = view.cluster.sides.iter().position(|side| side.nodes.contains(node)).unwrap();
+        let is_after_line = view.logs.columns[view.logs.lines[side].after..].contains(&cell.position);
         let right = match cell.look {
+            // The tests in `entries` check when an entry is chosen.
+            Look::Unheard if is_after_line => committed(cell.position).is_none_or(is_it),
             Look::Confirmed | Look::Unheard => committed(cell.position).map_or(witness.all.iter().any(about_to), is_it),
             Look::Replaced => committed(cell.position).is_some(),
-            // The two faces of a liar need not agree on what is committed.
-            Look::Waiting => !about_to(node) || world.lying().contains(node),
+            // The two faces of a liar need not agree on what is committed, and a lone leader counts its copy before it is durable.
+            Look::Waiting => !about_to(node) || world.lying().contains(node) || world.writing(node),
         };
         ensure!(right, "{node}: {cell:?}");
     }

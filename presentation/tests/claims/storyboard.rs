@@ -39,8 +39,9 @@ fn check_cells(panel: &Panel) -> Checked {
             Problem::Replication => (1..=row.keys().last().map_or(0, |last| last + 1)).all(|position| {
                 let entry = row.get(&position);
                 entry.map(|entry| entry.name.to_string()) == logged(world, node, position)
-                    && entry
-                        .is_none_or(|entry| !entry.is_final || position <= world.frontier() || knows(world, position))
+                    && entry.is_none_or(|entry| {
+                        !entry.is_committed() || position <= world.frontier() || knows(world, position)
+                    })
             }),
             Problem::Broadcast => {
                 row.len() == world.application(node).delivered.len()
@@ -91,7 +92,7 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
             after.leaderships().iter().all(|own| own.epoch != *epoch)
                 && *epoch % u64::from(after.scenario().nodes) == u64::from(primary.0)
         }
-        Change::Open { nodes: holders, entries } => entries.iter().all(|(position, name)| {
+        Change::Open { nodes: holders, entries, .. } => entries.iter().all(|(position, name)| {
             let has = |node| logged(after, node, *position).is_some_and(|own| own == **name);
             *position > after.frontier() && after.up().iter().all(|node| has(node) == holders.contains(node))
         }),

@@ -148,7 +148,11 @@ fn a_message_to_a_crashed_node_has_a_line() {
 #[test]
 fn each_family_has_its_picture() {
     let cases = [
-        ("raft-split-brain", 4500, &["old leader", "Two of five: no quorum", "no message passes", "not committed"][..]),
+        (
+            "raft-split-brain",
+            4500,
+            &["old leader", "Two of five: no quorum", "no message passes", "stored, not chosen"][..],
+        ),
         ("paxos-own-value", 100, &["n2 proposes blue", "had red", "Broken: Agreement", "The correct rule is"]),
         ("floodset-rounds", 1000, &["After round 3", "crashed", "Decides"]),
         ("ben-or-coin", 30_000, &["Round 2", "tosses a coin", "adopts 1"]),

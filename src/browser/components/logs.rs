@@ -4,6 +4,7 @@ use super::symbols::colour_class;
 use crate::actions::use_actions;
 use crate::dom;
 use consensus_engine::protocol::NodeId;
+use consensus_presentation::internal::EntryKey;
 use consensus_presentation::stage::logs::{Cell as CellModel, Holders, List as Model, Look};
 use consensus_presentation::stage::words;
 use std::rc::Rc;
@@ -17,6 +18,9 @@ pub struct ListProps {
     pub columns: Rc<[u64]>,
     /// The paper's word for "epoch", if each entry shows its epoch.
     pub terms: Option<&'static str>,
+    pub entry_key: EntryKey,
+    /// The number of columns before the commit line.
+    pub committed_columns: usize,
     /// For a leader: how many nodes have its first command that is not confirmed.
     pub holders: Option<Holders>,
     /// Whether the run is playing: then new commands slide from the node to their places.
@@ -32,7 +36,8 @@ pub struct ListProps {
 /// The list.
 #[component]
 pub fn List(properties: &ListProps) -> Html {
-    let ListProps { list, columns, terms, holders, moving, asked, second_face } = properties;
+    let ListProps { list, columns, terms, entry_key, committed_columns, holders, moving, asked, second_face } =
+        properties;
     let label = if *second_face { words::second_list(list.node) } else { words::list(list.node) };
     // What was there before does not arrive now.
     let known = use_mut_ref(|| None::<u64>);
@@ -46,7 +51,8 @@ pub fn List(properties: &ListProps) -> Html {
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
                 <Cell key={key(cell)} cell={cell.clone()} {arrives_in} {holders} asked={asked.then_some(list.node)} term={*terms}
-                    skips={skips(column)} />
+                    skips={skips(column)} meaning={entry_key.meaning(cell.look)}
+                    is_committed={column < *committed_columns && cell.look >= Look::Unheard} />
             }
         }
         None => {
@@ -84,6 +90,10 @@ struct CellProps {
     term: Option<&'static str>,
     /// Whether positions are skipped before it.
     skips: bool,
+    /// What its style means.
+    meaning: &'static str,
+    /// Whether a click can explain how it was committed.
+    is_committed: bool,
 }
 
 /// Returns the classes for the look of a command.
@@ -98,12 +108,11 @@ pub fn look(cell: &CellModel) -> &'static str {
 
 /// A command.
 #[component]
-fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps) -> Html {
+fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips, meaning, is_committed }: &CellProps) -> Html {
     let (actions, node) = (use_actions(), use_node_ref());
     use_arrival(&node, *arrives_in);
     let position = cell.position;
     let look = look(cell);
-    let meaning = words::look(look);
     let own = colour_class(cell.colour);
     let term = term.filter(|_| cell.epoch > 0);
     let longer = (cell.text.chars().count() > 4).then_some("longer");
@@ -111,7 +120,7 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps)
         <li class={classes!("cell", look, own, longer, cell.differs.then_some("differs"),
             cell.again.then_some("again"), skips.then_some("skips"))} ref={node}
             data-index={cell.position.to_string()}
-            data-position={(cell.look >= Look::Unheard).then(|| cell.position.to_string())} title={meaning}>
+            data-position={is_committed.then(|| cell.position.to_string())} title={*meaning}>
             if term.is_some() {
                 <small class="epoch" aria-hidden="true">{ cell.epoch }</small>
             }
@@ -132,7 +141,7 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips }: &CellProps)
                 <span class="hidden">{ ", " }{ words::AGAIN }</span>
             }
             if look != "confirmed" {
-                <span class="hidden">{ ", " }{ meaning }</span>
+                <span class="hidden">{ ", " }{ *meaning }</span>
             }
             if let Some(Holders { have, need, .. }) = *holders {
                 <span class="pips" aria-hidden="true">

@@ -56,7 +56,8 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
         sheet.width = sheet.width.max(right);
     }
     for line in commit_lines(board, table) {
-        let (x, y) = (table.columns[line.after].x - table.gap() / 2, height(line.area.y));
+        let next = line.after.checked_sub(1).map_or(0, |last| logs::table_column(logs, last) + 1);
+        let (x, y) = (table.columns[next].x - table.gap() / 2, height(line.area.y));
         let mut from = y + 2;
         if let Some((above, below)) = table.title_across(x, board.rows[0].area.y as i32).filter(|gap| from < gap.0) {
             pixels::line(&mut sheet.drawing, (x, from), (x, above), COMMIT_LINE);

@@ -6,13 +6,16 @@ use crate::english::upper;
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use crate::protocols::logs::{self, Logs, Look};
+use crate::protocols::logs::{self, List, Logs, Look};
+use crate::stage::entry_key::EntryKey;
 use crate::stage::words as stage;
 use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
 
 /// The corner of a command that was sent twice.
 const AGAIN: &str = "*";
+/// The heading of a column that stands for entries that are left out.
+const OMITTED: &str = "…";
 
 pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
     let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
@@ -31,6 +34,13 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     let list = |node: NodeId| &logs.lists[node.index()];
     table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
     for (column, position) in logs.columns.iter().enumerate() {
+        if logs.skips_before(column) {
+            let first_omitted = logs.columns[column - 1] + 1;
+            let has_omitted = |list: &List| list.cells[column..].iter().any(Option::is_some);
+            let mark = |node| if has_omitted(list(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
+            table.column(OMITTED, &mark);
+            sheet.notes.push(omitted(first_omitted, position - 1));
+        }
         table.column(&position.to_string(), &|node| symbol(&list(node).cells[column]));
     }
     table.column("", &|node| list(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
@@ -40,7 +50,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
     let looks = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
     for look in looks.into_iter().filter(|look| cells().any(|cell| cell.look == *look)) {
-        sheet.explain(Symbol::Cell(Cell::sample(look)), stage::meaning(look));
+        sheet.explain(Symbol::Cell(Cell::sample(look)), EntryKey::of(cluster).meaning(look));
     }
     let sample = Cell::sample(Look::Confirmed);
     if cells().any(|cell| cell.differs) {
@@ -55,7 +65,20 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
 }
 
+fn omitted(first: u64, last: u64) -> String {
+    if first == last {
+        format!("Entry {first} is not shown.")
+    } else {
+        format!("Entries {first} to {last} are not shown.")
+    }
+}
+
+/// Returns the index in the table of a column of the logs. The table has a further column for each omitted range.
+pub fn table_column(logs: &Logs, column: usize) -> usize {
+    column + (0..=column).filter(|own| logs.skips_before(*own)).count()
+}
+
 /// Returns the words at the commit line of a side.
 pub fn line_label(logs: &Logs, side: usize) -> String {
-    format!("{} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs.earlier))
+    format!("{} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs))
 }

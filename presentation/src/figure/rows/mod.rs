@@ -18,11 +18,12 @@ use super::words;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use crate::perspective::{KnownWorlds, Perspective};
 use crate::protocols::faces::Faces;
-use crate::protocols::logs::{Logs, Look};
+use crate::protocols::logs::{Cell, Logs, Look};
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
 use crate::protocols::{ben_or, paxos};
+use crate::stage::entry_key::EntryKey;
 use crate::stage::evidence::Evidence;
 use crate::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
 use crate::stage::scene::Scene;
@@ -95,9 +96,11 @@ impl Run<'_> {
     /// Returns whether this number of columns hides only committed entries, of those that a figure has by default.
     fn are_enough(&self, columns: u64) -> bool {
         let (all, kept) = (self.logs(fit::COLUMNS[0], None), self.logs(columns, None).columns);
+        let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
+        let is_settled =
+            |cell: &Cell| committed.contains(&cell.position) && cell.look >= Look::Unheard && !cell.differs;
         let mut cells = all.lists.iter().flat_map(|list| list.cells.iter().flatten());
-        self.picture(columns) == Picture::Lists
-            && cells.all(|cell| kept.contains(&cell.position) || cell.look >= Look::Unheard && !cell.differs)
+        self.picture(columns) == Picture::Lists && cells.all(|cell| kept.contains(&cell.position) || is_settled(cell))
     }
 }
 
@@ -140,7 +143,10 @@ impl Rows {
 
     /// Returns the role of each node.
     fn roles(&self, many: bool) -> Vec<Role> {
-        let role = |(index, node)| Role::of(&self.cluster, node, self.part(index), self.epoch_word(), many);
+        let role = |(index, node): (usize, &Node)| {
+            let epoch = self.evidence.epoch_on_disk(node).unwrap_or(node.epoch);
+            Role::of(&self.cluster, &Node { epoch, ..node.clone() }, self.part(index), self.epoch_word(), many)
+        };
         self.nodes().into_iter().enumerate().map(role).collect()
     }
 }
@@ -209,7 +215,7 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     let has_gutter = draws_flights || !flow.countdowns.is_empty();
     let cut = if has_gutter { 0 } else { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 };
     let mut roles = rows.roles(board.sizes.many);
-    let footnotes = board.rows.iter().filter_map(|row| roles[row.node.index()].add_facts(evidence, row, cluster));
+    let footnotes = board.rows.iter().filter_map(|row| roles[row.node.index()].add_facts(evidence, row));
     let footnotes = Vec::from_iter(footnotes).join(" ");
     let role_x = board.rows[0].role_area.x as i32 - cut;
     let role_width = roles.iter().map(Role::width).fold(0, i32::max);
@@ -219,7 +225,7 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     let rise = bands::rise(&board, table);
     bands::draw(&mut sheet, &board, table, logs, rise, cut);
     for side in &cluster.sides {
-        if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(SideNote::words) {
+        if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(|note| note.label(cluster)) {
             let (nodes, colon) = (crate::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
             sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
         }
@@ -248,7 +254,8 @@ fn radius(board: &Board) -> i32 {
 fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut: i32, role_x: i32, half_cell: i32) {
     let (Rows { cluster, table, evidence, .. }, nodes, epoch_word) = (all, all.nodes(), all.epoch_word());
     let second = all.faces.as_ref().map_or(&[][..], |faces| &faces.second);
-    let (radius, lists) = (radius(board), all.picture == Picture::Lists);
+    let radius = radius(board);
+    let key = (all.picture == Picture::Lists).then(|| EntryKey::of(cluster));
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
@@ -269,7 +276,7 @@ fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut:
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, lists, epoch_word)), all.part(index));
+        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, key, epoch_word)), all.part(index));
         let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
         let name = name + &part.map(|part| format!(", {part}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
@@ -342,15 +349,17 @@ fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, h
     pixels::head(drawing, (x1, y1 - turn), (x1, y1), Ink::Text);
 }
 
-/// Returns a symbol in words. `entry`: a cell is an entry of a log, which may have its epoch in its corner.
-fn spoken(symbol: &Symbol, entry: bool, epoch_word: &str) -> String {
+/// Returns a symbol in words. With a `key`, a cell is an entry of a log, which may have its epoch in its corner.
+fn spoken(symbol: &Symbol, key: Option<EntryKey>, epoch_word: &str) -> String {
     match symbol {
-        Symbol::Cell(cell)
-            if entry && !epoch_word.is_empty() && cell.corner.starts_with(|own: char| own.is_ascii_digit()) =>
-        {
-            format!("{} ({epoch_word} {}, {})", cell.text, cell.corner.trim_end_matches('*'), stage::meaning(cell.look))
+        Symbol::Cell(cell) if let Some(key) = key => {
+            let meaning = key.meaning(cell.look);
+            if !epoch_word.is_empty() && cell.corner.starts_with(|first: char| first.is_ascii_digit()) {
+                format!("{} ({epoch_word} {}, {meaning})", cell.text, cell.corner.trim_end_matches('*'))
+            } else {
+                format!("{} ({meaning})", cell.text)
+            }
         }
-        Symbol::Cell(cell) if entry => format!("{} ({})", cell.text, stage::meaning(cell.look)),
         Symbol::Cell(cell) => cell.text.clone(),
         Symbol::Words(words) | Symbol::Yes(words) => words.clone(),
         Symbol::Lines(lines) => lines.join(" "),

@@ -190,11 +190,13 @@ pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     if work.nodes.iter().all(|work| work.words().is_empty()) {
         return;
     }
-    table.group(work.title, "");
+    let is_tight = table.is_tight;
+    if most > 0 || !is_tight {
+        table.group(work.title, "");
+    }
     for index in 0..most.min(CHIPS) {
         table.column("", &|node| of(node).chips.get(index).map_or(Symbol::Empty, cell));
     }
-    let is_tight = table.is_tight;
     table.column("", &|node| {
         let more = of(node).chips.len().checked_sub(CHIPS).filter(|more| *more > 0).map(|more| format!("+{more}"));
         let note = of(node).notes.first().filter(|_| !is_tight);

@@ -30,10 +30,9 @@ impl Role {
     }
 
     /// Adds a line for each fact that the figure does not show yet. Returns a sentence with those that have no room in the row.
-    pub fn add_facts(&mut self, evidence: &Evidence, row: &Row, cluster: &Cluster) -> Option<String> {
-        let node = &cluster.nodes[row.node.index()];
+    pub fn add_facts(&mut self, evidence: &Evidence, row: &Row) -> Option<String> {
         let is_missing = |fact: &Fact| match fact {
-            Fact::Epoch(_) => node.epoch == 0,
+            Fact::Epoch(epoch) => *epoch == 0,
             Fact::Timeout { .. } => row.countdown.is_none(),
             Fact::CutOff(_) | Fact::Reaches(_) => false,
             _ => true,

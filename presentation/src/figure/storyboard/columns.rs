@@ -37,7 +37,7 @@ pub struct Column {
 pub struct Columns {
     pub columns: Vec<Column>,
     /// Whether a cell shows the epoch of its entry in place of the name, as in the Raft paper. It does if the logs have several
-    /// epochs, and these tell the entries of each position apart.
+    /// epochs, and these identify the entries.
     pub shows_epochs: bool,
     /// The epochs of all entries, in ascending order.
     pub epochs: Vec<u64>,
@@ -67,19 +67,15 @@ impl Columns {
         let is_told_apart = |place: &u64| {
             let entries: BTreeMap<u64, &Rc<str>> =
                 at(board, *place).flatten().map(|own| (own.epoch, &own.name)).collect();
-            let names: BTreeSet<_> =
-                at(board, *place).flatten().map(|own| &own.name).filter(|name| !name.is_empty()).collect();
             at(board, *place).flatten().all(|own| *entries[&own.epoch] == own.name)
-                && (first.has_lasting_epochs()
-                    || entries.values().filter(|name| !name.is_empty()).count() == names.len())
         };
-        let has_leaders = !first.world.scenario().protocol.is_leaderless_log();
         let is_log = first.picture == Picture::Lists;
         let shows_epochs =
-            is_log && has_leaders && epochs.len() > 1 && !epochs.contains(&0) && places.iter().all(is_told_apart);
+            first.has_lasting_epochs() && epochs.len() > 1 && !epochs.contains(&0) && places.iter().all(is_told_apart);
         let is_numbered = snapshots(board).any(|own| own.entries().any(|(.., entry)| own.numbers(entry)));
         let has_corners = !shows_epochs && is_numbered && (epochs.len() > 1 || !is_log);
-        let newest = snapshots(board).map(Snapshot::newest_epoch).max().unwrap_or(0);
+        let newest = snapshots(board).flat_map(|own| own.cluster.nodes.iter().filter_map(|node| own.epoch(node))).max();
+        let newest = newest.unwrap_or(0);
         let epoch_width = match words::epoch_heading(first) {
             heading if heading.is_empty() || newest == 0 => 0,
             heading => SMALL.width(heading).max(SMALL.width(&newest.to_string())) + 2 * GAP,
@@ -146,8 +142,8 @@ impl Columns {
     /// Joins columns that look alike, from the left, until the rest fits.
     fn merge(&mut self, board: &Storyboard, named: &BTreeSet<u64>, width: i32) {
         let shows_epochs = self.shows_epochs;
-        let epoch = move |entry: &Entry| (shows_epochs || !entry.is_final).then_some(entry.epoch);
-        let look = |place: u64| at(board, place).map(move |own| own.map(|own| (epoch(own), own.is_final, own.differs)));
+        let epoch = move |entry: &Entry| (shows_epochs || !entry.is_committed()).then_some(entry.epoch);
+        let look = |place: u64| at(board, place).map(move |own| own.map(|own| (epoch(own), own.status, own.differs)));
         let mut index = 0;
         // A stretch that has begun to merge does so to its end.
         let is_begun = |column: &Column| column.places.start() < column.places.end();
@@ -216,7 +212,10 @@ fn named(board: &Storyboard) -> BTreeSet<u64> {
         let mut names: Vec<&Rc<str>> = own.iter().collect();
         for change in &panel.changes {
             match change {
-                Change::Lose { entries, .. } | Change::Open { entries, .. } | Change::Stale { entries, .. }
+                Change::Lose { entries, .. }
+                | Change::Open { entries, .. }
+                | Change::Stale { entries, .. }
+                | Change::ProposesAgain { entries, .. }
                     if entries.len() == 1 =>
                 {
                     places.insert(entries[0].0);

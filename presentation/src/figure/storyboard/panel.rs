@@ -10,6 +10,7 @@ use crate::figure::pixels::{self, At};
 use crate::figure::rows::draw_node;
 use crate::protocols::picture::Picture;
 use crate::state::cluster::{Node, Status};
+use crate::state::entry_status::EntryStatus;
 use crate::text::SMALL;
 use consensus_engine::protocol::NodeId;
 
@@ -48,8 +49,10 @@ pub fn draw(board: &Storyboard, index: usize, columns: &Columns, width: i32) -> 
     if columns.epoch_width > 0 {
         let at = x + (columns.epoch_width - GAP) / 2;
         pixels::centred(&mut drawing, (at, top - LINE / 2), words::epoch_heading(snapshot), SMALL, Ink::Soft);
-        for node in snapshot.cluster.nodes.iter().filter(|node| node.up()) {
-            pixels::centred(&mut drawing, (at, middle(node.id)), &words::epoch(snapshot, node), SMALL, Ink::Text);
+        for node in &snapshot.cluster.nodes {
+            let Some(epoch) = snapshot.epoch(node) else { continue };
+            let ink = if node.up() { Ink::Text } else { Ink::Soft };
+            pixels::centred(&mut drawing, (at, middle(node.id)), &words::epoch(snapshot, epoch), SMALL, ink);
         }
         x += columns.epoch_width;
     }
@@ -129,18 +132,38 @@ fn draw_entry(
     column: &Column,
     (x, y): At,
 ) {
-    draw_box(drawing, (x, y), column.width, ink(entry, columns, column), entry.is_final, entry.differs);
+    draw_box(drawing, (x, y), column.width, ink(entry, columns, column), box_style(entry));
     let (text, corner) = columns.texts(snapshot, entry, &column.places);
     let corner_width = SMALL.width(&corner);
     pixels::centred(drawing, (x + (column.width - corner_width) / 2, y), &text, CELL, Ink::Text);
     pixels::text(drawing, (x + column.width - corner_width - 2, y + 2), &corner, SMALL, Ink::Soft);
 }
 
-fn draw_box(drawing: &mut Drawing, (x, y): At, width: i32, ink: Ink, is_final: bool, differs: bool) {
-    let style = match (is_final, differs) {
-        (_, true) => Style::tinted(ink, Stroke::solid(Ink::Alarm, 3.0)),
-        (true, _) => Style::tinted(ink, Stroke::solid(ink, 1.2)),
-        (false, _) => Style::outlined(Stroke::dashed(ink, 1.4)),
+/// The style of a cell.
+#[derive(Clone, Copy, PartialEq)]
+enum BoxStyle {
+    Stored,
+    Chosen,
+    Committed,
+    /// Committed, although another node has committed another command at its index.
+    Disputed,
+}
+
+fn box_style(entry: &Entry) -> BoxStyle {
+    match entry.status {
+        _ if entry.differs => BoxStyle::Disputed,
+        EntryStatus::Superseded | EntryStatus::Stored => BoxStyle::Stored,
+        EntryStatus::Chosen => BoxStyle::Chosen,
+        EntryStatus::Committed | EntryStatus::Known => BoxStyle::Committed,
+    }
+}
+
+fn draw_box(drawing: &mut Drawing, (x, y): At, width: i32, ink: Ink, style: BoxStyle) {
+    let style = match style {
+        BoxStyle::Stored => Style::outlined(Stroke::dashed(ink, 1.4)),
+        BoxStyle::Chosen => Style::hollow(ink, 1.6),
+        BoxStyle::Committed => Style::tinted(ink, Stroke::solid(ink, 1.2)),
+        BoxStyle::Disputed => Style::tinted(ink, Stroke::solid(Ink::Alarm, 3.0)),
     };
     pixels::rect(drawing, (x, y - HEIGHT / 2), (width, HEIGHT), 3, style);
 }
@@ -171,10 +194,7 @@ pub fn draw_mark(drawing: &mut Drawing, mark: Mark, (x, y): At, width: i32, is_e
 #[derive(Clone, Copy, PartialEq)]
 enum Sign {
     Node(Status),
-    Box {
-        is_final: bool,
-        differs: bool,
-    },
+    Box(BoxStyle),
     Mark(Mark),
     Side,
     Merged,
@@ -194,9 +214,7 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
         for column in columns.columns.iter().filter(|column| !column.is_gap) {
             for node in snapshot.cluster.nodes.iter().map(|node| node.id) {
                 let place = *column.places.start();
-                used.extend(
-                    snapshot.entry(node, place).map(|own| Sign::Box { is_final: own.is_final, differs: own.differs }),
-                );
+                used.extend(snapshot.entry(node, place).map(|own| Sign::Box(box_style(own))));
                 used.extend(mark(board.before(panel), snapshot, node, place).map(Sign::Mark));
             }
         }
@@ -204,14 +222,15 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
     used.extend((!columns.is_whole()).then_some(Sign::Gap));
     let is_merged = |column: &Column| !column.is_gap && column.places.start() < column.places.end();
     used.extend((!columns.shows_epochs && columns.columns.iter().any(is_merged)).then_some(Sign::Merged));
-    let [open, settled] = words::looks(&first.picture);
+    let [stored, chosen, committed] = words::statuses(first);
     let statuses = [Status::Leads, Status::Asks, Status::Crashed, Status::Paused];
     let mut all: Vec<(Sign, &str)> = statuses.map(|status| (Sign::Node(status), words::status(first, status))).to_vec();
     all.extend([
         (Sign::Side, words::cut_off(board.panels.iter().any(|panel| panel.snapshot.has_equal_sides()))),
-        (Sign::Box { is_final: true, differs: false }, settled),
-        (Sign::Box { is_final: false, differs: false }, open),
-        (Sign::Box { is_final: true, differs: true }, words::DIFFERS),
+        (Sign::Box(BoxStyle::Committed), committed),
+        (Sign::Box(BoxStyle::Chosen), chosen),
+        (Sign::Box(BoxStyle::Stored), stored),
+        (Sign::Box(BoxStyle::Disputed), words::DIFFERS),
         (Sign::Mark(Mark::New), words::NEW),
         (Sign::Mark(Mark::Lost), words::LOST),
         (Sign::Merged, words::MERGED),
@@ -222,11 +241,11 @@ fn signs(board: &Storyboard, columns: &Columns) -> Vec<(Sign, String)> {
         .collect()
 }
 
-/// Returns the ink of the last cell that is drawn with this look, so that the key has no colour of its own.
-fn sample_ink(board: &Storyboard, columns: &Columns, is_final: bool) -> Ink {
+/// Returns the ink of the last cell that is drawn in this style, so that the key has no colour of its own.
+fn sample_ink(board: &Storyboard, columns: &Columns, style: BoxStyle) -> Ink {
     let rows = || board.panels.iter().flat_map(|panel| &panel.snapshot.rows);
     let inks = columns.columns.iter().filter(|column| !column.is_gap).filter_map(|column| {
-        let entry = rows().filter_map(|row| row.get(column.places.start())).find(|entry| entry.is_final == is_final)?;
+        let entry = rows().filter_map(|row| row.get(column.places.start())).find(|entry| box_style(entry) == style)?;
         Some(ink(entry, columns, column))
     });
     inks.rev().find(|ink| *ink != Ink::Soft).unwrap_or(Ink::Soft)
@@ -246,16 +265,14 @@ pub fn key(drawing: &mut Drawing, board: &Storyboard, columns: &Columns, (width,
                 let node = Node { status, ..board.panels[0].snapshot.cluster.nodes[0].clone() };
                 draw_node(drawing, &node, (x + SIGN / 2, y), SIGN / 2 - 1, false);
             }
-            Sign::Box { is_final, differs } => {
-                draw_box(drawing, (x, y), SIGN, sample_ink(board, columns, is_final), is_final, differs)
-            }
+            Sign::Box(style) => draw_box(drawing, (x, y), SIGN, sample_ink(board, columns, style), style),
             Sign::Mark(mark) => draw_mark(drawing, mark, (x + 5, y + if mark == Mark::New { 6 } else { 0 }), 8, true),
             Sign::Side => {
                 pixels::rect(drawing, (x, y - 7), (SIGN, 14), 0, Style::filled(Ink::Shade));
                 pixels::line(drawing, (x, y - 7), (x + SIGN, y - 7), Stroke::dashed(Ink::Alarm, 1.2));
             }
             Sign::Merged => {
-                draw_box(drawing, (x, y), SIGN, Ink::Soft, true, false);
+                draw_box(drawing, (x, y), SIGN, Ink::Soft, BoxStyle::Committed);
                 pixels::centred(drawing, (x + SIGN / 2, y), words::SEVERAL, CELL, Ink::Text);
             }
             Sign::Gap => draw_gap(drawing, (x + 5, y)),

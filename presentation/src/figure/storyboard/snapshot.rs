@@ -2,14 +2,14 @@
 
 use super::MOST_ENTRIES;
 use crate::claims::log::Election;
-use crate::colour::{self, Label};
+use crate::colour::{self, Label, Names};
 use crate::perspective::Perspective;
 use crate::protocols;
-use crate::protocols::logs::{self, Logs, Look};
 use crate::protocols::past::Past;
 use crate::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
 use crate::protocols::picture::Picture;
 use crate::state::cluster::{Cluster, Node, Status};
+use crate::state::entry_status::{ClusterLogs, EntryStatus, Identity};
 use crate::state::run;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -37,20 +37,19 @@ pub struct Entry {
     pub colour: Option<u8>,
     /// The epoch in which it was written or accepted; 0 if it has none.
     pub epoch: u64,
-    /// Whether it is committed, chosen or delivered. The node may not know that yet.
-    pub is_final: bool,
+    /// A delivered message and a decided value count as committed.
+    pub status: EntryStatus,
     /// Whether another node has committed another command in its place.
     pub differs: bool,
 }
 
 impl Entry {
-    fn of_cell(cell: &logs::Cell) -> Entry {
-        let logs::Cell { ref text, colour, epoch, look, differs, .. } = *cell;
-        Entry { name: text.clone(), colour, epoch, is_final: look >= Look::Unheard, differs }
+    fn of_value(label: &Label, status: EntryStatus) -> Entry {
+        Entry { name: label.text.clone(), colour: Some(label.colour), epoch: 0, status, differs: false }
     }
 
-    fn of_value(label: &Label, is_final: bool) -> Entry {
-        Entry { name: label.text.clone(), colour: Some(label.colour), epoch: 0, is_final, differs: false }
+    pub fn is_committed(&self) -> bool {
+        self.status >= EntryStatus::Committed
     }
 }
 
@@ -92,7 +91,7 @@ impl Snapshot {
     /// Returns whether the epoch of an entry is shown beside its name. In a log, it matters only until the entry is committed.
     pub(super) fn numbers(&self, entry: &Entry) -> bool {
         match self.picture {
-            Picture::Lists => !entry.is_final && !self.world.scenario().protocol.is_leaderless_log(),
+            Picture::Lists => !entry.is_committed() && !self.world.scenario().protocol.is_leaderless_log(),
             _ => entry.epoch > 0,
         }
     }
@@ -104,19 +103,29 @@ impl Snapshot {
 
     /// Returns whether an entry keeps its epoch for ever, so that the same command in another epoch is another entry.
     pub(super) fn has_lasting_epochs(&self) -> bool {
-        matches!(self.election(), Some(Election::Votes { .. } | Election::NewestHistory))
+        self.picture == Picture::Lists
+            && protocols::identity(self.world.scenario().protocol) == Identity::EpochAndCommand
     }
 
-    /// Returns whether a node has this entry at this place. A node may no longer know the epoch of an old entry.
+    /// Returns whether a node has this entry at this place.
     pub(super) fn has(&self, node: NodeId, place: u64, entry: &Entry) -> bool {
-        let is_rewritten =
-            |own: &Entry| own.epoch != entry.epoch && own.epoch.min(entry.epoch) > 0 && self.has_lasting_epochs();
-        self.entry(node, place).is_some_and(|own| own.name == entry.name && !is_rewritten(own))
+        // The epoch of a committed entry may be unknown, after a snapshot or in a program.
+        let is_same_epoch = |own: &Entry| {
+            own.epoch == entry.epoch || own.is_committed() && entry.is_committed() && own.epoch.min(entry.epoch) == 0
+        };
+        let is_same = |own: &Entry| own.name == entry.name && (!self.has_lasting_epochs() || is_same_epoch(own));
+        self.entry(node, place).is_some_and(is_same)
+    }
+
+    /// Returns the epoch of a node. That of a crashed node is the one on its disk, if it keeps one there.
+    pub(super) fn epoch(&self, node: &Node) -> Option<u64> {
+        if node.up() { Some(node.epoch) } else { run::epoch_on_disk(&self.world, node.id).map(|(epoch, _)| epoch) }
     }
 
     /// Returns the last position of the log that is committed.
     pub(super) fn committed(&self) -> u64 {
-        let honest = self.entries().filter(|(node, _, entry)| entry.is_final && !self.world.lying().contains(*node));
+        let honest =
+            self.entries().filter(|(node, _, entry)| entry.is_committed() && !self.world.lying().contains(*node));
         honest.map(|(_, place, _)| place).fold(self.world.frontier(), u64::max)
     }
 
@@ -185,12 +194,15 @@ impl Reader {
         let cluster = Cluster::of(&perspective, world.now());
         let picture = Picture::of(&perspective, &cluster, past, 2 * MOST_ENTRIES);
         let mut rows = vec![Row::new(); cluster.nodes.len()];
-        let decision = |label: &Option<Label>| label.as_ref().map(|label| (DECISION, Entry::of_value(label, true)));
+        let decision = |label: &Option<Label>| {
+            label.as_ref().map(|label| (DECISION, Entry::of_value(label, EntryStatus::Committed)))
+        };
         match &picture {
-            Picture::Lists => read_logs(&mut rows, &perspective, &cluster),
+            Picture::Lists => read_logs(&mut rows, &perspective),
             Picture::Orders(orders) => {
                 for (row, sequence) in rows.iter_mut().zip(&orders.sequences) {
-                    row.extend((1..).zip(sequence.messages.iter().flatten().map(|label| Entry::of_value(label, true))));
+                    let delivered = sequence.messages.iter().flatten();
+                    row.extend((1..).zip(delivered.map(|label| Entry::of_value(label, EntryStatus::Committed))));
                 }
             }
             Picture::Attempts(attempts) => {
@@ -201,7 +213,9 @@ impl Reader {
                     let is_chosen = |label: &Label| {
                         attempts.shown().any(|ballot| ballot.chosen && ballot.proposes.as_ref() == Some(label))
                     };
-                    let accepted = label(ACCEPTED).map(|label| Entry::of_value(&label, is_chosen(&label)));
+                    let status =
+                        |label: &Label| if is_chosen(label) { EntryStatus::Chosen } else { EntryStatus::Stored };
+                    let accepted = label(ACCEPTED).map(|label| Entry::of_value(&label, status(&label)));
                     *row = Row::from_iter(accepted.map(|entry| (1, Entry { epoch, ..entry })));
                     row.extend(decision(&label(DECIDED)));
                 }
@@ -211,7 +225,7 @@ impl Reader {
                     let known = knowledge.rounds.iter().rev().find_map(|round| round.known[node].as_ref());
                     for (label, _) in knowledge.values.iter().zip(known.into_iter().flatten()).filter(|own| *own.1) {
                         let (place, _) = self.values.insert_full(label.text.clone());
-                        row.insert(place as u64 + 1, Entry::of_value(label, false));
+                        row.insert(place as u64 + 1, Entry::of_value(label, EntryStatus::Stored));
                     }
                     // The picture has a crashed node's set only as of its last whole round.
                     if cluster.nodes[node].status == Status::Crashed {
@@ -224,7 +238,7 @@ impl Reader {
             Picture::Votes(votes) => {
                 for (node, row) in rows.iter_mut().enumerate() {
                     let estimate = votes.votes[node].iter().flatten().next_back();
-                    row.extend(estimate.map(|vote| (1, Entry::of_value(&vote.value, false))));
+                    row.extend(estimate.map(|vote| (1, Entry::of_value(&vote.value, EntryStatus::Stored))));
                     row.extend(decision(&votes.decisions[node]));
                 }
             }
@@ -237,20 +251,19 @@ impl Reader {
     }
 }
 
-fn read_logs(rows: &mut [Row], perspective: &Perspective<'_>, cluster: &Cluster) {
-    // Returns whether there was anything to read.
-    let mut read = |only: Option<u64>| {
-        let logs = Logs::of(perspective, cluster, 2 * MOST_ENTRIES, only);
-        let before: usize = rows.iter().map(Row::len).sum();
-        for (row, list) in rows.iter_mut().zip(&logs.lists) {
-            row.extend(list.cells.iter().flatten().map(|cell| (cell.position, Entry::of_cell(cell))));
+fn read_logs(rows: &mut [Row], perspective: &Perspective<'_>) {
+    let world = perspective.world();
+    let all = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
+    let names = Names::new(world.values());
+    for log in &all.logs {
+        for index in 1..=log.last.min(2 * MOST_ENTRIES) {
+            let Some((entry, status)) = all.entry(log, index) else { continue };
+            let (name, colour) = names.of(entry.command);
+            let name = if entry.command.is_noop() { "".into() } else { name };
+            let differs = log.delivered(index).is_some() && all.is_disputed(index);
+            // A panel does not show which nodes know of a commit.
+            let status = status.min(EntryStatus::Committed);
+            rows[log.id.index()].insert(index, Entry { name, colour, epoch: entry.epoch, status, differs });
         }
-        rows.iter().map(Row::len).sum::<usize>() > before
-    };
-    read(None);
-    // The stage leaves out the no-ops before the first command.
-    let mut position = 1;
-    while read(Some(position)) {
-        position += 1;
     }
 }

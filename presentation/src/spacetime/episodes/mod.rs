@@ -19,6 +19,7 @@ pub(crate) use threads::Topic;
 use super::columns::Source;
 use super::content::{MarkKind, Message};
 use super::transcript::NodeActionKind;
+use crate::state::entry_status::{EntryStatus, is_chosen};
 use crate::state::run;
 use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
@@ -249,7 +250,12 @@ impl Finder<'_> {
             }
             Topic::Command(command) => {
                 episode.commands = vec![command];
-                words::command(world, command, episode.result.is_some())
+                let status = match episode.result {
+                    Some(_) => EntryStatus::Committed,
+                    None if is_chosen(self.present, command) => EntryStatus::Chosen,
+                    None => EntryStatus::Stored,
+                };
+                words::command(world, command, status)
             }
             Topic::Epoch(epoch) => {
                 episode.commands = self.commands(keys);

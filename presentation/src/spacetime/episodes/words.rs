@@ -5,6 +5,7 @@ use crate::english::{count, joined};
 use crate::protocols::{self, narration::Succession};
 use crate::spacetime::{payload, words};
 use crate::stage::words as stage;
+use crate::state::entry_status::EntryStatus;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -47,8 +48,12 @@ pub fn broadcast(world: &World, command: Command) -> String {
     format!("the broadcast of {}", payload::commands(world, &[command]))
 }
 
-pub fn command(world: &World, command: Command, is_committed: bool) -> String {
-    let state = if is_committed { "is committed" } else { "is not committed so far" };
+pub fn command(world: &World, command: Command, status: EntryStatus) -> String {
+    let state = match status {
+        EntryStatus::Committed | EntryStatus::Known => "is committed",
+        EntryStatus::Chosen => "is chosen, but not committed so far",
+        EntryStatus::Stored | EntryStatus::Superseded => "is not committed so far",
+    };
     format!("{} {state}", payload::commands(world, &[command]))
 }
 

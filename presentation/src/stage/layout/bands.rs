@@ -100,7 +100,7 @@ impl<'a> Bands<'a> {
         let torn = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
         let is_shown = !torn && !content.unrolled && content.disagreement().is_none();
         let note = if is_shown { SideNote::of(cluster, side, content.problem)? } else { return None };
-        let (title, rest) = note.words();
+        let (title, rest) = note.label(cluster);
         let line = (if cluster.divided() { format!("{title}:") } else { title }, format!(" {rest}"));
         let words = self.width(&line);
         let tally = note.need.filter(|need| note.have < *need && *need <= DOTS);
@@ -195,14 +195,13 @@ impl<'a> Bands<'a> {
 
     /// Returns the left edge of a column.
     fn column(&self, column: usize, sizes: &Sizes) -> f64 {
-        let positions = self.content.logs.columns.windows(2).take(column);
-        let skips = positions.filter(|pair| pair[1] > pair[0] + 1).count();
+        let skips = (0..=column).filter(|own| self.content.logs.skips_before(*own)).count();
         sizes.list() + column as f64 * (sizes.column + sizes.gap) + skips as f64 * sizes.skip
     }
 
     /// Places the words on both sides of a commit line, whose upper end is `at`.
     fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point, sizes: &Sizes) {
-        let (committed, extent) = (words::CONFIRMED.0, words::committed_extent(line, self.content.logs.earlier));
+        let (committed, extent) = (words::CONFIRMED.0, words::committed_extent(line, self.content.logs));
         let mut left = at.x;
         for rest in [format!(" {extent}"), String::new()] {
             let label = (committed.to_owned(), rest);
@@ -214,7 +213,7 @@ impl<'a> Bands<'a> {
                 break;
             }
         }
-        let Some((waits, alarm)) = words::waits(line, holders) else { return };
+        let Some((waits, alarm)) = words::waits(line, holders, self.content.logs, self.content.cluster) else { return };
         let (label, kind) = ((waits, String::new()), NoteKind::Waits(alarm));
         let with_retries = (label.0.clone(), words::WITH_RETRIES.to_owned());
         if alarm && self.shows_retries() && self.add(at.x + BESIDE, at.y, with_retries, kind) {

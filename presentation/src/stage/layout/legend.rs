@@ -7,6 +7,7 @@ use super::sizes::Room;
 use crate::english::NO_OP;
 use crate::geometry::Rect;
 use crate::protocols::logs::{Cell, List, Look};
+use crate::stage::entry_key::EntryKey;
 use crate::stage::signs::Glyph;
 use crate::stage::words;
 use crate::text;
@@ -38,11 +39,12 @@ impl Entry {
         let mut add = |shown: bool, sample: Sample, words: &str| {
             entries.extend(shown.then(|| Entry { sample, words: words.to_owned() }));
         };
+        let key = EntryKey::of(cluster);
         let has = |look: Look| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
-        add(has(Look::Confirmed), Sample::Committed, words::meaning(Look::Confirmed));
-        add(has(Look::Unheard), Sample::Unheard, words::meaning(Look::Unheard));
-        add(has(Look::Waiting), Sample::Uncommitted, words::meaning(Look::Waiting));
-        add(has(Look::Replaced), Sample::Replaced, words::meaning(Look::Replaced));
+        add(has(Look::Confirmed), Sample::Committed, key.meaning(Look::Confirmed));
+        add(has(Look::Unheard), Sample::Unheard, key.meaning(Look::Unheard));
+        add(has(Look::Waiting), Sample::Uncommitted, key.meaning(Look::Waiting));
+        add(has(Look::Replaced), Sample::Replaced, key.meaning(Look::Replaced));
         add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, NO_OP);
         add(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
         let mut glyphs = inboxes.glyphs.clone();

@@ -3,6 +3,7 @@
 use super::inbox::sign;
 use super::place::Placed;
 use crate::dom;
+use consensus_presentation::internal::EntryKey;
 use consensus_presentation::stage::layout::{Entry, Legend, Sample};
 use consensus_presentation::stage::signs::Sign;
 use consensus_presentation::stage::words;
@@ -49,14 +50,14 @@ pub fn Key(KeyProps { legend }: &KeyProps) -> Html {
 
 fn entry(Entry { sample, words, .. }: &Entry) -> Html {
     let cell = |class: &'static str| html! { <span class={classes!("cell", class)}></span> };
-    let [committed, unheard, uncommitted] = words::KEY.map(|(.., exactly)| Some(exactly));
+    let condition = EntryKey::condition(words);
     let (sample, title) = match *sample {
         Sample::Caption => {
             return html! { <b title={(words == words::CAPTION).then_some(words::TOTAL_ORDER)}>{ words }</b> };
         }
-        Sample::Committed => (cell("sample confirmed"), committed),
-        Sample::Unheard => (cell("sample unheard"), unheard),
-        Sample::Uncommitted => (cell("sample waiting"), uncommitted),
+        Sample::Committed => (cell("sample confirmed"), condition),
+        Sample::Unheard => (cell("sample unheard"), condition),
+        Sample::Uncommitted => (cell("sample waiting"), condition),
         Sample::Replaced => (cell("sample waiting replaced"), None),
         Sample::NoOp => (cell("begins"), Some(words::NO_COMMAND)),
         Sample::Again => (cell("sample again"), None),

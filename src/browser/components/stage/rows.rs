@@ -5,6 +5,7 @@ use super::row::{Row, SecondFace};
 use crate::components::logs::List;
 use crate::state::Tool;
 use consensus_engine::protocol::NodeId;
+use consensus_presentation::internal::EntryKey;
 use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::stage::cluster::{Cluster, Status};
 use consensus_presentation::stage::evidence::Evidence;
@@ -58,6 +59,8 @@ pub fn Rows(props: &RowsProps) -> Html {
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
     let terms = terms.then_some(epoch_word);
     let columns: Rc<[u64]> = logs.columns.as_slice().into();
+    let entry_key = EntryKey::of(cluster);
+    let committed_columns = logs.lines.iter().map(|line| line.after).max().unwrap_or(0);
     let first_face = |row: &layout::Row| {
         let (id, node) = (row.node, &cluster.nodes[row.node.index()]);
         // A screen reader would read the name of the focused node again with each millisecond.
@@ -75,7 +78,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
-                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} moving={*playing}
+                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} moving={*playing}
                         holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={*asks_for_command && node.status != Status::Crashed} />
                 }
@@ -87,7 +90,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         let face = faces.as_ref()?.second_of(id)?;
         Some(html! {
             <SecondFace key={format!("second-{id}")} node={face.node.clone()} area={row.area} role={row.role.clone()}>
-                <List list={face.list.clone()} columns={columns.clone()} {terms} moving={*playing}
+                <List list={face.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} moving={*playing}
                     holders={None} second_face=true />
             </SecondFace>
         })

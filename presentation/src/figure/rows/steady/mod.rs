@@ -5,6 +5,7 @@ mod columns;
 mod order;
 
 use super::bands::{COMMIT_LINE, WALL};
+use super::logs::table_column;
 use super::role::Role;
 use super::table::{GAP, Table};
 use super::{Rows, draw_link, draw_nodes, flights, read, with_run};
@@ -97,7 +98,9 @@ impl Still {
         let is_lettered = !order::keeps_together(order, &cluster.sides);
         let mut sentences = Vec::from_iter(is_lettered.then(|| words::BETWEEN_SIDES.to_owned()));
         for (index, side) in cluster.sides.iter().enumerate() {
-            let Some((title, text)) = SideNote::of(cluster, side, problem).map(SideNote::words) else { continue };
+            let Some((title, text)) = SideNote::of(cluster, side, problem).map(|note| note.label(cluster)) else {
+                continue;
+            };
             sentences.push(match cluster.divided() {
                 true => words::of_side(is_lettered.then_some(index), side.nodes, side.up, &title, text),
                 false => format!("{title}: {text}."),
@@ -213,7 +216,10 @@ fn draw_commit_lines(sheet: &mut Sheet, board: &Board, still: &Still) {
     let Rows { table, logs, .. } = &still.rows;
     // Before the first column, a line would claim the hidden entries.
     for line in board.commit_lines.iter().filter(|line| table.has_commit_lines && (line.after > 0 || !logs.earlier)) {
-        let Some(column) = still.places[line.after.saturating_sub(1)].map(|at| &table.columns[at]) else { continue };
+        let Some(column) = still.places[table_column(logs, line.after.saturating_sub(1))].map(|at| &table.columns[at])
+        else {
+            continue;
+        };
         let x = if line.after == 0 { column.x - GAP / 2 } else { column.x + column.width + GAP / 2 };
         pixels::line(&mut sheet.drawing, (x, line.area.y as i32), (x, line.area.bottom() as i32), COMMIT_LINE);
         sheet.explain(Symbol::Bar(COMMIT_LINE), words::COMMIT_LINE);

@@ -2,13 +2,14 @@
 
 mod open;
 
-use super::snapshot::{DECISION, Snapshot};
+use super::snapshot::{DECISION, Entry, Snapshot};
 use super::turns;
 use crate::claims::log::Election;
 use crate::protocols::ben_or::votes::Reason;
 use crate::protocols::paxos::attempts::{Attempt, Attempts};
 use crate::protocols::picture::Picture;
 use crate::state::cluster::Status;
+use crate::state::entry_status::EntryStatus;
 use crate::state::violation::BrokenGuarantee;
 use crate::state::{requests, run};
 use consensus_engine::protocol::{Effect, NodeId, NodeSet};
@@ -57,8 +58,10 @@ pub enum Change {
     Toss(NodeSet),
     /// These positions were committed for the first time.
     Committed(RangeInclusive<u64>),
-    /// Each of the nodes had each of the entries, and has not now. `was_final`: one of them was committed.
+    /// Each of the nodes had each of the entries, and has not now. `was_final`: they were chosen or committed.
     Lose { nodes: NodeSet, entries: Vec<Placed>, was_final: bool },
+    /// The new leader has proposed these entries in its own epoch. They were chosen before, and not committed.
+    ProposesAgain { leader: NodeId, entries: Vec<Placed> },
     /// Each of the nodes lacked several committed entries, and has them now.
     CatchUp(NodeSet),
     /// A proposer has begun the ballot, or has gone on with it. These further acceptors have promised it.
@@ -76,9 +79,9 @@ pub enum Change {
     Decide { nodes: NodeSet, value: Rc<str> },
     /// The property was violated.
     Violated(&'static str),
-    /// At the end, exactly these nodes have the entries, which are not committed.
-    Open { nodes: NodeSet, entries: Vec<Placed> },
-    /// At the end, each of the nodes has the entries, and only others are committed in their places.
+    /// At the end, exactly these nodes have the entries, which are not committed. `chosen`: they are chosen.
+    Open { nodes: NodeSet, entries: Vec<Placed>, chosen: bool },
+    /// At the end, each of the nodes has the entries, which conflict with the chosen log.
     Stale { nodes: NodeSet, entries: Vec<Placed> },
     /// At the end, the run is stalled or over, and no node has delivered these commands of waiting clients.
     Undelivered(Vec<Rc<str>>),
@@ -198,7 +201,10 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
                 struck.extend(matches!(event.kind, EventKind::Crash | EventKind::Wipe).then_some(event.node));
                 changes.push(Change::Faults(vec![event]));
             }
-            MilestoneKind::Elected { epoch } if has_leaders => changes.push(Change::Leads { node: mark.node, epoch }),
+            MilestoneKind::Elected { epoch } if has_leaders => {
+                changes.push(Change::Leads { node: mark.node, epoch });
+                changes.extend(proposals_again(before, after, mark.node, epoch));
+            }
             MilestoneKind::Violated { property } if violations.is_empty() => {
                 violations.push(Change::Violated(property))
             }
@@ -270,20 +276,30 @@ fn grouped<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) ->
     groups
 }
 
+/// Returns the chosen entries that the new leader of `epoch` has proposed again.
+fn proposals_again(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) -> Option<Change> {
+    let chosen = before.entries().filter(|(.., entry)| entry.status == EntryStatus::Chosen && entry.epoch < epoch);
+    let is_proposed = |(_, place, entry): &(NodeId, u64, &Entry)| {
+        after.has(leader, *place, entry) && after.entry(leader, *place).is_some_and(|own| own.epoch == epoch)
+    };
+    let entries: BTreeSet<Placed> =
+        chosen.filter(is_proposed).map(|(_, place, entry)| (place, entry.name.clone())).collect();
+    (!entries.is_empty()).then(|| Change::ProposesAgain { leader, entries: Vec::from_iter(entries) })
+}
+
 fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // What a liar holds means nothing.
     let is_honest = |node: NodeId| !after.world.lying().contains(node);
     let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !after.has(*node, *place, entry));
-    let lost = grouped(gone().map(|(node, place, entry)| ((place, entry.name.clone()), node)));
-    let lose = |(nodes, entries): (NodeSet, Vec<Placed>)| {
-        let is_among = |node, place| nodes.contains(node) && entries.iter().any(|(own, _)| *own == place);
-        let was_final = gone().any(|(node, place, entry)| entry.is_final && is_among(node, place));
-        Change::Lose { nodes, entries, was_final }
-    };
-    let mut changes: Vec<Change> = lost.into_iter().map(lose).collect();
+    let mut changes = Vec::new();
+    for was_final in [true, false] {
+        let lost = gone().filter(|(.., entry)| (entry.status >= EntryStatus::Chosen) == was_final);
+        let groups = grouped(lost.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
+        changes.extend(groups.into_iter().map(|(nodes, entries)| Change::Lose { nodes, entries, was_final }));
+    }
     let (old, new) = (before.committed(), after.committed());
     let lacking = |snapshot: &Snapshot, node| {
-        (1..=old).filter(|place| snapshot.entry(node, *place).is_none_or(|entry| !entry.is_final)).count()
+        (1..=old).filter(|place| snapshot.entry(node, *place).is_none_or(|entry| !entry.is_committed())).count()
     };
     let caught_up = after.nodes(|node| lacking(before, node.id) > 1 && lacking(after, node.id) == 0);
     changes.extend((!caught_up.is_empty()).then_some(Change::CatchUp(caught_up)));

@@ -5,9 +5,10 @@ use crate::colour;
 use crate::figure::storyboard::snapshot::{Entry, Snapshot};
 use crate::protocols::broadcast::held_back;
 use crate::protocols::picture::Picture;
+use crate::state::entry_status::EntryStatus;
 use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::NodeId;
 use std::rc::Rc;
 
 /// Returns what is open in `last`, and worth telling after `first`. `is_end`: no panel follows.
@@ -44,28 +45,37 @@ fn placed((node, place, entry): (NodeId, u64, &Entry)) -> (Placed, NodeId) {
     ((place, entry.name.clone()), node)
 }
 
-/// Returns the `wanted` entries that have reached more nodes since `first`, and are not committed.
+/// Returns the uncommitted entries that have reached more nodes or have been chosen since `first`, and are `wanted`.
 fn spread(first: &Snapshot, last: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> impl Iterator<Item = Change> + use<> {
-    let committed = last.committed();
-    let open = last.entries().filter(|(_, place, entry)| !entry.is_final && *place > committed && wanted(entry));
-    let has_spread = |(nodes, entries): &(NodeSet, Vec<Placed>)| {
-        let had = |node, (place, name): &Placed| first.entry(node, *place).is_some_and(|own| own.name == *name);
-        entries.iter().any(|entry| nodes.iter().any(|node| !had(node, entry)))
-    };
-    let groups: Vec<_> = grouped(open.map(placed)).into_iter().filter(has_spread).take(GROUPS).collect();
-    groups.into_iter().map(|(nodes, entries)| Change::Open { nodes, entries })
+    let mut changes = Vec::new();
+    for status in [EntryStatus::Chosen, EntryStatus::Stored] {
+        let open = last.entries().filter(|(.., entry)| entry.status == status && wanted(entry));
+        // The same command in another epoch may be another entry.
+        let identified = |(node, place, entry): (NodeId, u64, &Entry)| {
+            ((place, entry.name.clone(), last.has_lasting_epochs().then_some(entry.epoch)), node)
+        };
+        let is_new = |node: NodeId, place: u64| {
+            let was_so = |now: &Entry| {
+                first.has(node, place, now) && first.entry(node, place).is_some_and(|old| old.status == status)
+            };
+            !last.entry(node, place).is_some_and(was_so)
+        };
+        for (nodes, entries) in grouped(open.map(identified)) {
+            if entries.iter().any(|(place, ..)| nodes.iter().any(|node| is_new(node, *place))) {
+                let entries = entries.into_iter().map(|(place, name, _)| (place, name)).collect();
+                changes.push(Change::Open { nodes, entries, chosen: status == EntryStatus::Chosen });
+            }
+        }
+    }
+    changes.into_iter().take(GROUPS)
 }
 
-/// Returns entries of honest nodes in whose places only others are committed.
+/// Returns entries of honest nodes that conflict with the chosen log.
 fn stale(last: &Snapshot) -> Option<Change> {
-    let is_beaten = |(node, place, entry): &(NodeId, u64, &Entry)| {
-        let committed = || last.rows.iter().filter_map(|row| row.get(place)).filter(|other| other.is_final);
-        !entry.is_final
-            && !last.world.lying().contains(*node)
-            && committed().next().is_some()
-            && committed().all(|other| !last.has(*node, *place, other))
+    let is_stale = |(node, _, entry): &(NodeId, u64, &Entry)| {
+        entry.status == EntryStatus::Superseded && !last.world.lying().contains(*node)
     };
-    let (nodes, entries) = grouped(last.entries().filter(is_beaten).map(placed)).into_iter().next()?;
+    let (nodes, entries) = grouped(last.entries().filter(is_stale).map(placed)).into_iter().next()?;
     Some(Change::Stale { nodes, entries })
 }
 

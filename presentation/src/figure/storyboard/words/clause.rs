@@ -1,10 +1,12 @@
 //! A change in words.
 
 use super::names::{doing, entries, name, nodes, quoted, span, values};
+use crate::claims::log::Election;
 use crate::english::{self, are, count, have, joined, number};
 use crate::figure::storyboard::change::{Change, NAMED, Placed};
 use crate::figure::storyboard::snapshot::Snapshot;
 use crate::protocols::picture::Picture;
+use crate::state::origin::{has_chosen_step, is_correct_built_in};
 use crate::state::run;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
 use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
@@ -20,7 +22,7 @@ pub fn among(positions: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<Placed
     let own = snapshot.own_commands();
     let found = snapshot
         .entries()
-        .filter(|(_, place, entry)| positions.contains(place) && entry.is_final && own.contains(&entry.name));
+        .filter(|(_, place, entry)| positions.contains(place) && entry.is_committed() && own.contains(&entry.name));
     let found: BTreeMap<u64, &Rc<str>> = found.map(|(_, place, entry)| (place, &entry.name)).collect();
     found.into_iter().map(|(place, own)| (place, own.clone())).collect()
 }
@@ -102,6 +104,15 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Lose { nodes, .. } if nodes.iter().all(|node| is_wiped(node, snapshot)) => {
             doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
         }
+        // In a view change, PBFT keeps such an entry only in its certificates, from which the new view restores it.
+        Change::Lose { nodes, entries: own, was_final: true }
+            if protocol.tolerates_liars() && is_correct_built_in(world.scenario()) =>
+        {
+            format!("{} {} aside for the view change", doing(nodes, ["sets", "set"]), entries(own))
+        }
+        Change::ProposesAgain { leader, entries: own } => {
+            format!("{leader} must propose the chosen {} again", entries(own))
+        }
         Change::Lose { nodes, entries: own, was_final } => {
             let which = if *was_final { "" } else { "the uncommitted " };
             let is_down = nodes.iter().all(|node| !world.up().contains(node));
@@ -152,19 +163,46 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             }
             _ => format!("{property} is violated"),
         },
-        Change::Open { nodes: holders, entries: own } => {
+        Change::Open { nodes: holders, entries: own, chosen } => {
             let (verb, only) = (is_or_are(own.len() > 1), if holders.len() == 1 { "only " } else { "" });
             let commands = snapshot.own_commands();
             let named: Vec<Placed> =
                 own.iter().filter(|(_, name)| own.len() > 1 && commands.contains(name)).cloned().collect();
             let named = with(&named) + if named.is_empty() { "" } else { "," };
-            format!("{}{named} {verb} {only}on {}, not committed", entries(own), nodes(*holders, world))
+            let status = open_status(*chosen, *holders, snapshot);
+            format!("{}{named} {verb} {only}on {}, {status}", entries(own), nodes(*holders, world))
         }
         Change::Lack { nodes: who, values: own } => {
             format!("{} {} not delivered {}", nodes(*who, world), have(*who), values(own, "messages"))
         }
         Change::HoldsBack(node, note) => format!("{node} {}", english::lower(note.trim_end_matches('.'))),
     }
+}
+
+/// Describes entries that `holders` have and no node has committed.
+fn open_status(is_chosen: bool, holders: NodeSet, snapshot: &Snapshot) -> String {
+    let Snapshot { world, cluster, .. } = snapshot;
+    let protocol = world.scenario().protocol;
+    if is_chosen {
+        return "and chosen, although no node knows that yet".to_owned();
+    }
+    if !has_chosen_step(protocol) {
+        return "not committed".to_owned();
+    }
+    if cluster.need.is_none_or(|need| holders.len() < need) {
+        return "not chosen".to_owned();
+    }
+    let epoch = cluster.epoch_word;
+    let reason = if holders.iter().any(|node| world.writing(node)) {
+        "not every copy is on disk yet".to_owned()
+    } else if protocol.tolerates_liars() {
+        "too few replicas are prepared".to_owned()
+    } else if matches!(snapshot.election(), Some(Election::Votes { .. })) {
+        format!("copies made in a later {epoch} do not count")
+    } else {
+        format!("the copies were not accepted in one {epoch}")
+    };
+    format!("but not chosen ({reason})")
 }
 
 /// Returns whether a node is down, in a protocol that keeps no log on disk.

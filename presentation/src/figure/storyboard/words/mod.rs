@@ -14,7 +14,9 @@ use super::snapshot::{DECISION, Snapshot};
 use super::{Panel, Storyboard};
 use crate::english::{count, joined, short_seconds, thousands};
 use crate::protocols::picture::Picture;
-use crate::state::cluster::{Node, Status};
+use crate::state::cluster::Status;
+use crate::state::entry_status::EntryStatus;
+use crate::state::origin::has_chosen_step;
 use crate::state::run;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::World;
@@ -62,8 +64,8 @@ pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
 }
 
 /// Returns the epoch of a node. In a log, 0 is an epoch like any other; elsewhere it means that nothing has begun.
-pub fn epoch(snapshot: &Snapshot, node: &Node) -> String {
-    if node.epoch > 0 || snapshot.picture == Picture::Lists { node.epoch.to_string() } else { "–".to_owned() }
+pub fn epoch(snapshot: &Snapshot, epoch: u64) -> String {
+    if epoch > 0 || snapshot.picture == Picture::Lists { epoch.to_string() } else { "–".to_owned() }
 }
 
 /// Returns an epoch as it stands beside a name, as in "t3".
@@ -82,14 +84,17 @@ pub fn heading(picture: &Picture, places: &RangeInclusive<u64>) -> String {
     }
 }
 
-/// Returns what a dashed cell means, and what a filled one does.
-pub fn looks(picture: &Picture) -> [&'static str; 2] {
-    match picture {
-        Picture::Lists => ["not committed", "committed somewhere"],
-        Picture::Orders(_) => ["", "delivered"],
-        Picture::Attempts(_) => ["accepted, not chosen", "chosen"],
-        Picture::Knowledge(_) => ["a value that the node knows", "decided"],
-        Picture::Votes(_) => ["the node’s estimate", "decided"],
+/// Returns what a dashed cell means, an outlined one, and a filled one.
+pub fn statuses(snapshot: &Snapshot) -> [&'static str; 3] {
+    match snapshot.picture {
+        Picture::Lists if has_chosen_step(snapshot.world.scenario().protocol) => {
+            ["stored, not chosen", "chosen; no node knows yet", "committed: some node knows"]
+        }
+        Picture::Lists => ["not committed", "", "committed somewhere"],
+        Picture::Orders(_) => ["", "", "delivered"],
+        Picture::Attempts(_) => ["accepted, not chosen", "accepted and chosen", "decided"],
+        Picture::Knowledge(_) => ["a value that the node knows", "", "decided"],
+        Picture::Votes(_) => ["the node’s estimate", "", "decided"],
     }
 }
 
@@ -148,7 +153,11 @@ pub fn description(board: &Storyboard, index: usize) -> String {
     for (node, row) in snapshot.cluster.nodes.iter().zip(&snapshot.rows) {
         let (heading, is_cut_off) = (epoch_heading(snapshot), !snapshot.sides()[0].contains(node.id));
         let mut parts = vec![node.id.to_string(), status(snapshot, node.status).to_owned(), remark(snapshot, node.id)];
-        parts.extend((!heading.is_empty() && node.epoch > 0).then(|| format!("{heading} {}", node.epoch)));
+        if let Some(epoch @ 1..) = snapshot.epoch(node)
+            && !heading.is_empty()
+        {
+            parts.push(format!("{heading} {epoch}{}", if node.up() { "" } else { " on disk" }));
+        }
         parts.extend(is_cut_off.then(|| format!("on the {}", cut_off(snapshot.has_equal_sides()))));
         parts.extend((row.len() > READ).then(|| count(row.len() - READ, "earlier entry", "earlier entries")));
         for (place, entry) in row.iter().skip(row.len().saturating_sub(READ)) {
@@ -157,12 +166,14 @@ pub fn description(board: &Storyboard, index: usize) -> String {
             } else {
                 String::new()
             };
-            let (place, look) = (self::heading(&snapshot.picture, &(*place..=*place)), looks(&snapshot.picture));
-            parts.push(
-                format!("{place} {}{epoch} ({})", name(&entry.name), look[usize::from(entry.is_final)])
-                    .trim()
-                    .to_owned(),
-            );
+            let [stored, chosen, committed] = statuses(snapshot);
+            let status = match entry.status {
+                EntryStatus::Superseded | EntryStatus::Stored => stored,
+                EntryStatus::Chosen => chosen,
+                EntryStatus::Committed | EntryStatus::Known => committed,
+            };
+            let place = self::heading(&snapshot.picture, &(*place..=*place));
+            parts.push(format!("{place} {}{epoch} ({status})", name(&entry.name)).trim().to_owned());
         }
         parts.retain(|part| !part.is_empty());
         text += &format!("{}. ", parts.join(", "));

@@ -1,0 +1,234 @@
+//! Arranges the entries of all logs in columns, with a commit line for each side of the network.
+
+use super::columns::Window;
+use super::{Cell, Holders, Line, List, Logs, Look};
+use crate::colour::Names;
+use crate::perspective::Perspective;
+use crate::protocols;
+use crate::state::cluster::{Cluster, Side};
+use crate::state::deliveries::delivery;
+use crate::state::entry_status::{ClusterLogs, EntryStatus};
+use crate::state::node_log::NodeLog;
+use crate::state::origin::is_correct_built_in;
+use crate::state::waiting::is_committed;
+use consensus_engine::properties::Assumption;
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Quorum};
+use consensus_engine::scenario::Scheduler;
+use consensus_engine::simulation::World;
+use indexmap::IndexSet;
+use std::rc::Rc;
+
+/// How many entries are searched for a node's last committed command.
+const SEARCHED: usize = 100;
+
+pub struct LogsBuilder<'a> {
+    world: &'a World,
+    cluster: &'a Cluster,
+    all: ClusterLogs<'a>,
+    names: Names<'a>,
+    /// The Byzantine nodes whose second faces share the columns.
+    liars: NodeSet,
+    /// For each side: the index up to which it has the committed log.
+    committed_by_side: Vec<u64>,
+    /// Whether a superseded entry is sure to be replaced. Outside its model, a protocol may commit that entry too.
+    is_safe: bool,
+}
+
+/// The indexes that are shown.
+struct Columns {
+    indexes: Vec<u64>,
+    /// The first of the recent indexes. The columns before it are pinned.
+    first_recent: u64,
+    /// Whether a single index is shown because only that one matters.
+    is_single: bool,
+    /// For each column, whether two nodes have delivered different commands there.
+    disputed: Vec<bool>,
+}
+
+impl<'a> LogsBuilder<'a> {
+    pub fn new(perspective: &Perspective<'a>, cluster: &'a Cluster) -> LogsBuilder<'a> {
+        let world = perspective.world();
+        let all = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
+        let committed_on = |side| if cluster.divided() { committed_prefix(&all, side) } else { all.committed };
+        LogsBuilder {
+            world,
+            cluster,
+            committed_by_side: cluster.sides.iter().map(committed_on).collect(),
+            all,
+            names: Names::new(world.values()),
+            liars: if perspective.viewer().is_none() { world.lying() } else { NodeSet::default() },
+            is_safe: is_correct_built_in(world.scenario()) && !world.ledger().is_broken(Assumption::StableStorage),
+        }
+    }
+
+    pub fn build(&self, capacity: u64, only: Option<u64>, focus: Option<u64>) -> Logs {
+        let window = self.window(capacity, focus);
+        let first_recent = window.first;
+        let indexes = only.map_or_else(|| self.indexes(window), |index| vec![index]);
+        let disputed = indexes.iter().map(|index| self.all.is_disputed(*index)).collect();
+        let columns = Columns { indexes, first_recent, is_single: only.is_some(), disputed };
+        let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
+        Logs {
+            lists: self.cluster.nodes.iter().map(|node| Rc::new(self.list(node.id, &columns))).collect(),
+            lines: sides.map(|(side, committed)| self.line(side, *committed, &columns)).collect(),
+            holders: self.all.logs.iter().filter_map(|log| self.holders(log, &columns)).collect(),
+            earlier: first_recent > 1,
+            confirmed: self.all.logs.iter().map(|log| log.world.application(log.id).applied).max().unwrap_or(0),
+            columns: columns.indexes,
+        }
+    }
+
+    /// Returns the end of the longest log.
+    fn last(&self) -> u64 {
+        let second_faces = self.liars.iter().filter_map(|liar| self.world.cluster().second_summary(liar));
+        self.all.logs.iter().map(|log| log.last).chain(second_faces.map(|(face, _)| face.last)).max().unwrap_or(0)
+    }
+
+    fn window(&self, capacity: u64, focus: Option<u64>) -> Window {
+        let last = self.last();
+        let last_command = |(side, committed): (&Side, &u64)| {
+            self.all.among(side.nodes).filter_map(|log| self.last_committed_command(log, *committed)).max()
+        };
+        let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
+        let mut wanted: Vec<u64> = sides.filter_map(last_command).collect();
+        // Progress depends on the entry after the commit line.
+        if let [committed] = self.committed_by_side[..]
+            && committed < last
+        {
+            wanted.push(committed + 1);
+        }
+        let window = Window::of(last, capacity, &wanted);
+        match focus {
+            Some(focus) if !window.shows(focus) => {
+                // Only a few indexes can be pinned, so the focus takes the place of all but one.
+                wanted.truncate(1);
+                wanted.push(focus);
+                Window::of(last, capacity, &wanted)
+            }
+            _ => window,
+        }
+    }
+
+    fn indexes(&self, Window { first, pinned }: Window) -> Vec<u64> {
+        let has_client_command = |index: u64| {
+            let second = self.liars.iter().filter_map(|liar| self.world.cluster().second_log_entry(liar, index));
+            let entries = self.all.logs.iter().filter_map(|log| log.entry(index));
+            entries.chain(second).any(|entry| !entry.command.is_noop())
+        };
+        // The no-ops with which leaders begin have no column before the first client's command. In the failing run of a
+        // program, they may be what has gone wrong.
+        let shows_all = self.world.scenario().protocol.source().is_some() && self.world.network().manual();
+        let recent = (first..=self.last()).skip_while(|index| first == 1 && !shows_all && !has_client_command(*index));
+        pinned.into_iter().chain(recent).collect()
+    }
+
+    /// Returns the index of the last committed command of a client that a log has up to the index `until`.
+    fn last_committed_command(&self, log: &NodeLog<'_>, until: u64) -> Option<u64> {
+        let is_committed_command = |index: &u64| {
+            let entry = self.all.entry(log, *index);
+            entry.is_some_and(|(entry, status)| !entry.command.is_noop() && status >= EntryStatus::Committed)
+        };
+        (1..=until.min(log.last)).rev().take(SEARCHED).find(is_committed_command)
+    }
+
+    fn committed_on_side_of(&self, node: NodeId) -> u64 {
+        let side = self.cluster.sides.iter().position(|side| side.nodes.contains(node));
+        self.committed_by_side[side.unwrap_or(0)]
+    }
+
+    fn line(&self, side: &Side, committed: u64, columns: &Columns) -> Line {
+        let logs = self.all.among(side.nodes);
+        let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
+        let commands = logs.flat_map(|log| (committed + 1..=log.last).filter_map(|index| log.command(index)));
+        // A retried command counts once.
+        let waiting: IndexSet<Command> = commands.filter(|command| !command.is_noop()).collect();
+        let is_applied = |command: &&Command| match self.cluster.perspective {
+            None => is_committed(self.world, **command),
+            Some(_) => self.all.logs.iter().any(|log| log.world.application(log.id).knows(**command)),
+        };
+        let confirmed_elsewhere = waiting.iter().filter(is_applied).count();
+        Line {
+            after: columns.indexes.partition_point(|index| *index <= committed),
+            known_elsewhere: self.cluster.divided() && known < committed && committed == self.all.committed,
+            waiting: waiting.len() - confirmed_elsewhere,
+            confirmed_elsewhere,
+            stands_still: !side.enough,
+        }
+    }
+
+    fn list(&self, node: NodeId, columns: &Columns) -> List {
+        let Some(log) = self.all.log(node) else {
+            let cells = vec![None; columns.indexes.len()];
+            return List { node, cells, before: None, earlier: false, last_committed: None };
+        };
+        let committed = self.committed_on_side_of(node);
+        let cells: Vec<Option<Cell>> =
+            (0..columns.indexes.len()).map(|column| self.cell(log, committed, columns, column)).collect();
+        let shows_committed =
+            cells.iter().flatten().any(|cell| cell.position <= committed && cell.look >= Look::Unheard);
+        let mut last_committed = None;
+        if !columns.is_single && !shows_committed {
+            let index = self.last_committed_command(log, committed.min(columns.first_recent - 1));
+            last_committed = index.and_then(|index| {
+                self.all.entry(log, index).map(|(entry, status)| Cell::new(index, entry, status, &self.names))
+            });
+        }
+        let shows_recent =
+            cells.iter().flatten().any(|cell| columns.is_single || cell.position >= columns.first_recent);
+        List {
+            node,
+            cells,
+            before: (log.last > 0 && !shows_recent).then(|| log.command_count()),
+            earlier: log.last > 0 && columns.indexes.first().is_none_or(|first| *first > 1),
+            last_committed,
+        }
+    }
+
+    /// Returns a cell of a log whose side has the committed log up to the index `committed`.
+    fn cell(&self, log: &NodeLog<'_>, committed: u64, columns: &Columns, column: usize) -> Option<Cell> {
+        let index = columns.indexes[column];
+        let (entry, status) = self.all.entry(log, index)?;
+        let mut cell = Cell::new(index, entry, status, &self.names);
+        // An entry is struck through once its side has the entry that will replace it.
+        if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.liars.contains(log.id) {
+            cell.look = Look::Replaced;
+        }
+        cell.numbered =
+            self.world.scenario().network.scheduler == Scheduler::Manual && !self.cluster.epoch_word.is_empty();
+        cell.differs = columns.disputed[column] && log.delivered(index).is_some();
+        cell.again = !entry.command.is_noop() && self.is_repeat(entry.command, committed, &columns.indexes[..=column]);
+        Some(cell)
+    }
+
+    /// Returns whether the command at the last of these indexes is also committed at an earlier index.
+    fn is_repeat(&self, command: Command, committed: u64, indexes: &[u64]) -> bool {
+        let Some((&index, earlier)) = indexes.split_last() else { return false };
+        let deliveries = |index: u64| {
+            let all = self.all.logs.iter().filter_map(move |log| delivery(log.world, log.id, index));
+            all.filter(|delivery| delivery.command == command)
+        };
+        if index <= committed {
+            return deliveries(index).next().is_some_and(|delivery| !delivery.applied);
+        }
+        earlier.iter().any(|earlier| *earlier <= committed && deliveries(*earlier).next().is_some())
+    }
+
+    fn holders(&self, log: &NodeLog<'_>, columns: &Columns) -> Option<Holders> {
+        // A new leader may not know yet that an entry is committed.
+        let committed = self.committed_on_side_of(log.id);
+        let next = *columns.indexes.iter().find(|index| **index > committed)?;
+        let position = log.world.cluster().counted_index(log.id, next);
+        let Quorum { have, need, suffices } = log.world.cluster().holders(log.id, position)?;
+        Some(Holders { leader: log.id, position, have: have.len(), need, suffices })
+    }
+}
+
+/// Returns the index up to which the nodes of a side together have the committed log.
+fn committed_prefix(all: &ClusterLogs<'_>, side: &Side) -> u64 {
+    let logs = all.among(side.nodes);
+    let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
+    let has_committed_entry = |index: &u64| {
+        logs.clone().filter_map(|log| all.entry(log, *index)).any(|(_, status)| status >= EntryStatus::Committed)
+    };
+    (known + 1..=all.committed).take_while(has_committed_entry).last().unwrap_or(known)
+}

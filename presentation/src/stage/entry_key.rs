@@ -1,0 +1,54 @@
+//! What the style of a log entry means: in the legend, in the key of a figure, and for screen readers.
+
+use crate::protocols::logs::Look;
+use crate::state::cluster::Cluster;
+
+pub const REPLACED: &str = "will be replaced";
+
+const COMMITTED: (&str, &str, &str) = ("confirmed", "committed", "The entry is committed, and this node knows that.");
+
+/// The class of each style, what it means, and its exact condition.
+pub const KEY: [(&str, &str, &str); 3] = [
+    COMMITTED,
+    (
+        "unheard",
+        "chosen, or committed elsewhere",
+        "A quorum has accepted the entry, and this node does not know that yet. It is committed once some node knows.",
+    ),
+    ("waiting", "stored, not chosen", "The entry is in the log, and is not chosen. Another entry may replace it."),
+];
+
+const KEY_WITHOUT_CHOSEN: [(&str, &str, &str); 3] = [
+    COMMITTED,
+    ("unheard", "committed elsewhere", "The entry is committed, and this node’s commit index is lower."),
+    ("waiting", "not known to be committed", "The entry is in the log, and no node is known to have committed it."),
+];
+
+/// The meanings of the styles in one view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EntryKey {
+    shows_chosen: bool,
+}
+
+impl EntryKey {
+    /// Returns the key of a view. Chosen entries cannot be seen from a single node, or in a protocol that states no quorum.
+    pub fn of(cluster: &Cluster) -> EntryKey {
+        EntryKey { shows_chosen: cluster.perspective.is_none() && cluster.need.is_some() && !cluster.has_no_roles() }
+    }
+
+    pub fn meaning(self, look: Look) -> &'static str {
+        let key = if self.shows_chosen { KEY } else { KEY_WITHOUT_CHOSEN };
+        let [confirmed, unheard, waiting] = key.map(|(_, meaning, _)| meaning);
+        match look {
+            Look::Confirmed => confirmed,
+            Look::Unheard => unheard,
+            Look::Waiting => waiting,
+            Look::Replaced => REPLACED,
+        }
+    }
+
+    /// Returns the exact condition behind a [meaning](EntryKey::meaning).
+    pub fn condition(meaning: &str) -> Option<&'static str> {
+        KEY.iter().chain(&KEY_WITHOUT_CHOSEN).find(|(_, own, _)| *own == meaning).map(|(.., condition)| *condition)
+    }
+}

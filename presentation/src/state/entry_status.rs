@@ -1,0 +1,123 @@
+//! The status of every log entry. The stage, the figures, their captions and the accessible names all take it from here.
+
+use super::node_log::NodeLog;
+use super::origin::is_script;
+use super::run;
+use crate::perspective::Perspective;
+use consensus_engine::internal::{chosen_entry, last_chosen};
+use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet};
+use consensus_engine::simulation::World;
+
+/// How far a node's copy of an entry has come. The glossary maps these words to the terms of each paper.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum EntryStatus {
+    /// Another entry is chosen at its index, or at an earlier index on which it depends.
+    Superseded,
+    /// It is in a log, and is not chosen.
+    Stored,
+    /// It meets the condition of the protocol's paper, and no node knows that yet.
+    Chosen,
+    /// Another node knows, or has known, that it is chosen.
+    Committed,
+    /// The node that holds this copy knows that it is committed.
+    Known,
+}
+
+/// What makes two entries at one index the same entry. A command alone does not, where a client's retry can give it a new epoch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Identity {
+    /// An entry keeps the term, epoch or view in which it was created.
+    EpochAndCommand,
+    /// A new leader proposes the same entry again in its own ballot or view.
+    Command,
+}
+
+impl Identity {
+    fn matches(self, one: LogEntry, other: LogEntry) -> bool {
+        one.command == other.command && (self == Identity::Command || one.epoch == other.epoch)
+    }
+}
+
+/// The logs of all nodes, as far as a perspective knows them.
+pub struct ClusterLogs<'a> {
+    world: &'a World,
+    identity: Identity,
+    pub logs: Vec<NodeLog<'a>>,
+    /// The last committed index.
+    pub committed: u64,
+    /// The last index at which an entry is chosen. A single node knows only of committed entries.
+    chosen: u64,
+}
+
+impl<'a> ClusterLogs<'a> {
+    pub fn of(perspective: &Perspective<'a>, identity: Identity) -> ClusterLogs<'a> {
+        let world = perspective.world();
+        let logs: Vec<NodeLog<'a>> = run::nodes(world).filter_map(|id| NodeLog::of(perspective.at(id)?, id)).collect();
+        let known = logs.iter().map(|log| log.committed).max().unwrap_or(0);
+        let (committed, chosen) = match perspective.viewer() {
+            Some(_) => (known, known),
+            // An entry stays committed when the nodes that knew it have restarted.
+            None => (known.max(world.frontier()), last_chosen(world)),
+        };
+        ClusterLogs { world, identity, logs, committed, chosen }
+    }
+
+    pub fn log(&self, node: NodeId) -> Option<&NodeLog<'a>> {
+        self.logs.iter().find(|log| log.id == node)
+    }
+
+    pub fn among(&self, nodes: NodeSet) -> impl Iterator<Item = &NodeLog<'a>> + Clone {
+        self.logs.iter().filter(move |log| nodes.contains(log.id))
+    }
+
+    /// Returns the entry that a log has at an index, and its status.
+    pub fn entry(&self, log: &NodeLog<'_>, index: u64) -> Option<(LogEntry, EntryStatus)> {
+        let entry = log.entry(index)?;
+        let status = match self.status(index, entry) {
+            _ if index <= log.committed => EntryStatus::Known,
+            EntryStatus::Stored if self.has_diverged_before(log, index) => EntryStatus::Superseded,
+            status => status,
+        };
+        Some((entry, status))
+    }
+
+    /// Returns the status of an entry, whichever node holds it.
+    pub fn status(&self, index: u64, entry: LogEntry) -> EntryStatus {
+        let chosen = if index <= self.chosen { chosen_entry(self.world, index) } else { None };
+        if chosen.is_some_and(|chosen| self.identity.matches(chosen, entry)) {
+            return if index <= self.committed { EntryStatus::Committed } else { EntryStatus::Chosen };
+        }
+        // A broken protocol can commit several entries at one index.
+        let is_honest = |log: &&NodeLog<'_>| !self.world.lying().contains(log.id);
+        let informed = self.logs.iter().filter(|log| index <= log.committed).filter(is_honest);
+        let mut committed = informed.filter_map(|log| log.entry(index)).peekable();
+        let has_rival = chosen.is_some() || committed.peek().is_some();
+        if committed.any(|other| self.identity.matches(other, entry)) {
+            EntryStatus::Committed
+        } else if has_rival {
+            EntryStatus::Superseded
+        } else {
+            EntryStatus::Stored
+        }
+    }
+
+    /// Returns whether a log differs from the chosen entries before `index`, in a protocol whose entries depend on earlier ones.
+    fn has_diverged_before(&self, log: &NodeLog<'_>, index: u64) -> bool {
+        let is_sequence = self.identity == Identity::EpochAndCommand && !is_script(self.world.scenario().protocol);
+        let is_superseded = |entry| self.status(self.chosen, entry) == EntryStatus::Superseded;
+        is_sequence && index > self.chosen && log.entry(self.chosen).is_some_and(is_superseded)
+    }
+
+    /// Returns whether two nodes have delivered different commands at an index.
+    pub fn is_disputed(&self, index: u64) -> bool {
+        let mut delivered = self.logs.iter().filter_map(|log| log.delivered(index));
+        delivered.next().is_some_and(|first| delivered.any(|other| other != first))
+    }
+}
+
+/// Returns whether an entry with this command is chosen, and no node has delivered it.
+pub fn is_chosen(world: &World, command: Command) -> bool {
+    let mut entries = (world.frontier() + 1..=last_chosen(world)).filter_map(|index| chosen_entry(world, index));
+    entries.any(|entry| entry.command == command)
+}

@@ -1,0 +1,103 @@
+//! The log of one node: from its memory while it runs, and from its disk while it is down.
+
+use super::deliveries::delivery;
+use super::origin::has_chosen_step;
+use consensus_engine::internal::{chosen_entry, last_chosen};
+use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
+use consensus_engine::simulation::World;
+use indexmap::IndexSet;
+use std::collections::BTreeMap;
+
+/// The number of executed entries that are read from the disk of a crashed node, for their epochs.
+const EXECUTED_ON_DISK: u64 = 100;
+
+pub struct NodeLog<'a> {
+    pub id: NodeId,
+    /// The moment at which the node is known.
+    pub world: &'a World,
+    /// The index of the last entry.
+    pub last: u64,
+    /// The last index that the node knows to be committed.
+    pub committed: u64,
+    /// The commands up to this index are taken from the node's deliveries. A program that shows a log is drawn from that alone.
+    executed: u64,
+    /// The recent entries on the disk, while the node is down.
+    on_disk: BTreeMap<u64, LogEntry>,
+}
+
+impl<'a> NodeLog<'a> {
+    /// Returns the log, or `None` if the node is down and kept its log in memory only.
+    pub fn of(world: &'a World, id: NodeId) -> Option<NodeLog<'a>> {
+        let summary = world.cluster().summary(id);
+        let is_down = summary.is_none() && world.started(id);
+        if is_down && world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority {
+            return None;
+        }
+        let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
+        let mut on_disk = BTreeMap::new();
+        if is_down {
+            on_disk = world.cluster().log_on_disk(id, executed.saturating_sub(EXECUTED_ON_DISK));
+        }
+        let stored = summary.as_ref().map(|summary| summary.last).or(on_disk.keys().next_back().copied());
+        let last = stored.unwrap_or(0).max(executed);
+        let mut log = NodeLog { id, world, last, committed: executed, executed, on_disk };
+        log.committed = log.last_delivered().max(summary.map_or(0, |summary| log.commit_index(&summary)));
+        Some(log)
+    }
+
+    /// Returns the last index up to which the log holds what the node has delivered.
+    fn last_delivered(&self) -> u64 {
+        let later = self.executed + 1..=self.world.application(self.id).position;
+        later.take_while(|index| self.delivered(*index) == self.command(*index)).last().unwrap_or(self.executed)
+    }
+
+    fn commit_index(&self, summary: &NodeSummary) -> u64 {
+        let world = self.world;
+        let claimed = summary.committed.min(summary.last);
+        if world.lying().contains(self.id) {
+            // What a Byzantine node takes for committed counts only as far as an honest node has delivered.
+            claimed.min(world.frontier())
+        } else if world.writing(self.id) && has_chosen_step(world.scenario().protocol) {
+            // A leader counts its own copy before that is on the disk, where a crash can still lose it.
+            claimed.min(last_chosen(world))
+        } else {
+            claimed
+        }
+    }
+
+    /// Returns the command that the node has delivered at an index.
+    pub fn delivered(&self, index: u64) -> Option<Command> {
+        delivery(self.world, self.id, index).map(|delivery| delivery.command)
+    }
+
+    pub fn command(&self, index: u64) -> Option<Command> {
+        self.entry(index).map(|entry| entry.command)
+    }
+
+    /// Returns the entry at an index. Its epoch is 0 if that is no longer known.
+    pub fn entry(&self, index: u64) -> Option<LogEntry> {
+        let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.on_disk.get(&index).copied());
+        let executed = if index <= self.executed { self.delivered(index) } else { None };
+        let Some(command) = executed else { return stored };
+        // A snapshot has replaced the entry, or a broken variant has overwritten it.
+        let has_command = |entry: &LogEntry| entry.command == command;
+        let original = stored.filter(has_command).or_else(|| chosen_entry(self.world, index).filter(has_command));
+        Some(original.unwrap_or(LogEntry { epoch: 0, command }))
+    }
+
+    /// Returns the number of clients' commands in the log. A retried command counts once.
+    pub fn command_count(&self) -> u64 {
+        let mut application = self.world.application(self.id).clone();
+        if self.executed < application.position {
+            let commands = (1..=self.last).filter_map(|index| self.command(index));
+            return commands.filter(|command| !command.is_noop()).collect::<IndexSet<_>>().len() as u64;
+        }
+        for index in application.position + 1..=self.last {
+            if let Some(command) = self.command(index) {
+                let is_repeat = application.knows(command);
+                application.deliver(0, index, command, is_repeat, self.world.values());
+            }
+        }
+        application.applied
+    }
+}

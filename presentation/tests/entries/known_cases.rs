@@ -1,0 +1,87 @@
+//! Runs in which a picture or its caption once misstated an entry. `runs.tsv` has their links and scenarios.
+
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::{Recording, Scenario, library};
+use consensus_engine::session::Session;
+use consensus_presentation::figure::{Figure, Options, Request};
+use consensus_presentation::perspective::Perspective;
+use consensus_presentation::protocols::logs::{Logs, Look};
+use consensus_presentation::stage::cluster::Cluster;
+
+fn open(name: &str) -> Session {
+    let mut lines = include_str!("runs.tsv").lines().filter_map(|line| line.split_once('\t'));
+    let (_, text) = lines.find(|(own, _)| *own == name).unwrap();
+    let mut session = Session::open(Recording::from_file(text.as_bytes()).unwrap().0).unwrap();
+    if text.starts_with('{') {
+        session.run();
+    }
+    session
+}
+
+fn svg(session: &Session, is_storyboard: bool) -> String {
+    let mut options = Options::default();
+    options.storyboard = is_storyboard;
+    Figure::with(session, 0, &Request::default(), &options).unwrap().svg().replace('\u{a0}', " ")
+}
+
+#[track_caller]
+fn assert_has(figure: &str, phrases: &[&str]) {
+    for phrase in phrases {
+        assert!(figure.contains(phrase), "{phrase:?} is not in {figure}");
+    }
+}
+
+#[test]
+fn a_retried_command_in_an_older_epoch_is_another_entry() {
+    assert_has(&svg(&open("zab-same-command"), true), &["n2 still has the uncommitted entries 6 to 10"]);
+}
+
+#[test]
+fn a_chosen_value_is_captioned_as_chosen_and_is_proposed_again() {
+    let phrases = ["entry 10 (B4) is on all nodes, and chosen", "n0 must propose the chosen entry 10 (B4) again"];
+    assert_has(&svg(&open("multi-paxos-chosen"), true), &phrases);
+}
+
+#[test]
+fn a_crashed_node_keeps_its_promise_and_its_ballot() {
+    assert_has(&svg(&open("paxos-crashed-acceptor"), true), &["n0, crashed, promised 3 on disk"]);
+    assert_has(&svg(&open("multi-paxos-chosen"), true), &["n3, crashed, ballot 8 on disk"]);
+}
+
+#[test]
+fn an_omitted_range_is_marked_and_an_isolated_row_does_not_state_the_commit_point() {
+    let figure = svg(&open("hidden-middle"), false);
+    assert_has(&figure, &[">…<", "Entries 7 to 32 are not shown.", "Committed up to here; more elsewhere"]);
+    assert!(!figure.contains("by the others"));
+}
+
+#[test]
+fn recovering_replicas_are_up() {
+    assert_has(&svg(&open("recovering-not-up"), false), &["3 up, 1 with the log, 2 needed"]);
+}
+
+#[test]
+fn an_empty_column_has_no_heading() {
+    assert!(!svg(&open("empty-votes"), false).contains(">Votes<"));
+}
+
+#[test]
+fn the_older_entry_of_figure_8_is_not_chosen_and_its_copies_are_not_counted() {
+    let scenario: Scenario = library::find("raft-figure-8").unwrap().scenario().unwrap();
+    let mut session = Session::new(scenario).unwrap();
+    let mut moments = 0;
+    while session.step() {
+        let world = session.world();
+        let term_at = |node, index| world.cluster().log_entry(NodeId(node), index).map(|entry| entry.epoch);
+        if term_at(0, 3) != Some(4) || term_at(2, 2) != Some(2) || world.leadership(NodeId(0)).is_none() {
+            continue;
+        }
+        let perspective = Perspective::everything(world);
+        let logs = Logs::of(&perspective, &Cluster::of(&perspective, world.now()), 12, None);
+        let older = logs.lists[0].cells.iter().flatten().find(|cell| cell.position == 2).unwrap();
+        assert_eq!(older.look, Look::Waiting);
+        assert_eq!(Vec::from_iter(logs.holders.iter().map(|holders| holders.position)), [3]);
+        moments += 1;
+    }
+    assert!(moments > 0);
+}
