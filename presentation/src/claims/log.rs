@@ -119,7 +119,10 @@ impl LogClaim {
                 format!("It numbers each command. The replicas vote twice, and each vote needs {}.", quorum.words())
             }
             LogClaim::CommitRule(quorum) => {
-                format!("It passes each command on, and commits it once a quorum has it: {}.", quorum.words())
+                format!(
+                    "It passes each command on, and commits it once it knows that a quorum has it: {}.",
+                    quorum.words()
+                )
             }
             LogClaim::ElectionRule(election, quorum) => election_rule(election, &quorum.words()),
             LogClaim::SideRule(quorum) if has_views => format!("Only a side with {} can begin a view.", quorum.words()),

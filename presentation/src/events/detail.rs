@@ -1,7 +1,7 @@
 //! The details of an event: what led to it, and for a commit its quorum.
 
-use crate::algorithm;
-use crate::state::deliveries::command_at;
+use crate::state::node_log::NodeLog;
+use crate::{algorithm, protocols};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind};
@@ -18,7 +18,7 @@ pub struct EventDetail {
     pub cone: (usize, usize),
     /// The line of pseudocode at which the handler ended.
     pub rule: Option<&'static str>,
-    /// For a commit: the node itself, the nodes that had the command when they last wrote to it, and the arrivals of those
+    /// For a commit: the node itself, the nodes that had the entry when they last wrote to it, and the arrivals of those
     /// messages.
     pub quorum: Option<(NodeSet, Vec<u32>)>,
 }
@@ -39,7 +39,7 @@ impl EventDetail {
     }
 }
 
-/// Returns the nodes that had a command when it was committed, as far as the committing node knew.
+/// Returns the nodes that had an entry when it was committed, as far as the committing node knew.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let protocol = session.scenario().protocol;
     if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {
@@ -53,7 +53,9 @@ fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
         MilestoneKind::Delivered { position } => Some((mark.node, position)),
         _ => None,
     })?;
-    let command = command_at(&session.at(number + 1), node, position)?;
+    let entry_after = |event: u32, node| NodeLog::of(&session.at(event + 1), node)?.entry(position);
+    let committed = entry_after(number, node)?;
+    let identity = protocols::identity(protocol);
     // The node knows what each other node had when it sent its latest message. Links need not keep the order.
     let mut latest: Vec<Option<(u32, u32)>> = vec![None; usize::from(session.scenario().nodes)];
     for at in number.saturating_sub(SEARCHED_EVENTS)..=number {
@@ -69,7 +71,7 @@ fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let mut told = Vec::new();
     for peer in NodeId::all(latest.len()) {
         let Some((sent, at)) = latest[peer.index()] else { continue };
-        if command_at(&session.at(sent + 1), peer, position) == Some(command) {
+        if entry_after(sent, peer).is_some_and(|entry| identity.matches(entry, committed)) {
             nodes.insert(peer);
             told.push(at);
         }

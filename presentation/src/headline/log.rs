@@ -9,6 +9,7 @@ use super::{network, words};
 use crate::claims::{LogClaim, NetworkClaim, NodeClaim, Statement};
 use crate::protocols::logs::{Logs, Look};
 use crate::state::cluster::{Node, Status};
+use crate::state::entry_status::is_chosen;
 use crate::state::{run, waiting};
 use crate::{colour, interventions, protocols};
 use consensus_engine::properties::Assumption;
@@ -234,7 +235,8 @@ fn unlogged(world: &World) -> Option<LogClaim> {
     // A command that has only just been sent, or that only reads, has lost nothing.
     let old = run::pending_operations(world).filter(|operation| operation.invoked.0 < world.stable_since());
     let writes = old.map(|operation| operation.command).filter(|command| !world.values().reads(command.value));
-    let gone = writes.filter(|command| !logged.contains(command) && !waiting::is_committed(world, *command));
+    let is_settled = |command| is_chosen(world, command) || waiting::is_committed(world, command);
+    let gone = writes.filter(|command| !logged.contains(command) && !is_settled(*command));
     let mut commands: Vec<String> = gone.map(|command| colour::name(command, world.values())).collect();
     commands.reverse();
     // After restarts, a command can be committed without any node knowing that.

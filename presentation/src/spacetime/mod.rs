@@ -30,7 +30,8 @@ pub mod words;
 pub use crate::released::shapes;
 
 use crate::events::detail::EventDetail;
-use crate::spacetime::rounds::Rounds;
+use crate::spacetime::rounds::{Round, Rounds};
+use crate::state::node_log::NodeLog;
 use crate::state::{origin, run};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
@@ -83,6 +84,9 @@ impl Confirmation {
         let mut rounds = Rounds::default();
         rounds.read(session, events_until(at.saturating_sub(BEFORE_US)), events_until(at + AFTER_US));
         let round = rounds.all().iter().find(|round| round.news() && round.confirmed == Some(event))?;
+        if protocol.problem == Problem::Replication && !is_counted(session, round, event) {
+            return None;
+        }
         let begin = trace.events.get(round.event as usize)?.at;
         let messages = round.messages.iter().filter_map(|id| trace.messages.get(*id as usize));
         let answers: Vec<_> = messages.filter_map(|message| rounds.answer(session, message)).collect();
@@ -111,6 +115,19 @@ impl Confirmation {
             rule: detail.rule,
         })
     }
+}
+
+/// Returns whether the answers to a round are what its sender counted in the event `commit`. They are not if the round, or its
+/// last entry, is from an earlier epoch: a later entry has then committed it.
+fn is_counted(session: &Session, round: &Round, commit: u32) -> bool {
+    let epoch = |world: &World| world.cluster().summary(round.from).map(|summary| summary.epoch);
+    let (sent, committed) = (session.at(round.event + 1), session.at(commit + 1));
+    let Some(log) = NodeLog::of(&committed, round.from) else { return false };
+    let deliveries = committed.application(round.from).delivered.iter().rev();
+    let mut of_commit = deliveries.take_while(|delivery| delivery.event == commit);
+    let delivery = of_commit.find(|delivery| round.commands.last() == Some(&delivery.command));
+    let entry_epoch = delivery.and_then(|delivery| log.entry(delivery.position)).map(|entry| entry.epoch);
+    epoch(&sent) == epoch(&committed) && entry_epoch == epoch(&committed)
 }
 
 /// Returns whether the nodes of a run toss coins between rounds in which they act on the first messages only.

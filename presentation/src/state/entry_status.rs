@@ -34,7 +34,7 @@ pub enum Identity {
 }
 
 impl Identity {
-    fn matches(self, one: LogEntry, other: LogEntry) -> bool {
+    pub fn matches(self, one: LogEntry, other: LogEntry) -> bool {
         one.command == other.command && (self == Identity::Command || one.epoch == other.epoch)
     }
 }

@@ -3,9 +3,11 @@
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
+use consensus_presentation::events::detail::EventDetail;
 use consensus_presentation::figure::{Figure, Options, Request};
 use consensus_presentation::perspective::Perspective;
 use consensus_presentation::protocols::logs::{Logs, Look};
+use consensus_presentation::spacetime::{Confirmation, confirmed_at};
 use consensus_presentation::stage::cluster::Cluster;
 
 fn open(name: &str) -> Session {
@@ -84,4 +86,19 @@ fn the_older_entry_of_figure_8_is_not_chosen_and_its_copies_are_not_counted() {
         moments += 1;
     }
     assert!(moments > 0);
+}
+
+#[test]
+fn the_diagram_does_not_explain_the_commit_of_an_older_entry_by_its_own_copies() {
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "stop": {"quiescent": true, "at_ms": 300},
+        "network": {"model": "asynchronous", "scheduler": "manual", "links": "any-order"},
+        "settings": {"pre_vote": false, "check_quorum": false, "no_op": true}, "script": [
+        {"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"},
+        {"do": "partition", "groups": [[0]]}, {"do": "propose", "node": 0, "value": "red"}, {"do": "settle"},
+        {"do": "crash", "node": 0}, {"do": "restart", "node": 0}, {"do": "heal"},
+        {"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"}]}"#;
+    let mut session = Session::new(Scenario::from_json(json).unwrap()).unwrap();
+    session.run();
+    let detail = EventDetail::of(&session, confirmed_at(&session, 2).unwrap()).unwrap();
+    assert_eq!(Confirmation::of(&session, &detail).map(|found| found.name), None);
 }
