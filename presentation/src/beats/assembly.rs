@@ -33,12 +33,13 @@
 use super::beat::{Beat, BeatMessage, Fate};
 use super::claim::{BeatClaim, Fold, Reason, Vote};
 use super::folds::fold;
-use super::item::{Item, Note, ThreadKind};
+use super::item::{Item, Note, ThreadKind, VoteRecord};
 use super::selection::{Choice, Context};
 use super::words;
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeSet, Problem};
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::World;
+use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -146,7 +147,7 @@ fn interleave_folds(
         let from = next_event(&beats);
         let before = fold(context, folded, from..next.item.event.max(from), continues || next.again);
         beats.extend(before.map(|(events, fold)| folding(world, events, fold)));
-        beats.push(beat(world, next_event(&beats)..next.item.event + 1, next, &beats));
+        beats.push(beat(world, context, next_event(&beats)..next.item.event + 1, next, &beats));
     }
     if !goes_on && let Some((events, fold)) = fold(context, folded, next_event(&beats)..u32::MAX, false) {
         beats.push(folding(world, events, fold));
@@ -247,7 +248,8 @@ fn join(earlier: Joined, later: Joined) -> Joined {
     Joined { item, nodes: nodes.union(later.nodes), again }
 }
 
-fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joined, earlier: &[Beat]) -> Beat {
+fn beat(world: &World, context: &Context<'_>, events: Range<u32>, joined: &Joined, earlier: &[Beat]) -> Beat {
+    let Joined { item, nodes, again } = joined;
     let at_end = |message: &BeatMessage| {
         let record = &world.trace().messages[message.id as usize];
         let fate = if record.ended < events.end { Fate::of(record.status) } else { Fate::InFlight };
@@ -276,7 +278,10 @@ fn beat(world: &World, events: Range<u32>, Joined { item, nodes, again }: &Joine
         _ => Note::support(&item.notes),
     };
     let position = item.position.filter(|_| run::is_log(world));
-    let beat = words::beat(world, events, item.claim.clone(), messages, &news(item, earlier));
+    let mut notes = news(item, earlier);
+    notes.extend(context.epochs.departures(item));
+    notes.extend(vote_changes(item, context.earlier.iter().chain(earlier).rev()));
+    let beat = words::beat(world, events, item.claim.clone(), messages, &notes);
     Beat { nodes, support, position, repeats: *again, ..beat }
 }
 
@@ -299,6 +304,42 @@ fn news(item: &Item, earlier: &[Beat]) -> Vec<Note> {
         _ => true,
     };
     item.notes.iter().enumerate().filter(is_news).map(|(_, note)| note.clone()).collect()
+}
+
+/// Returns a note for each vote that an item rests on, and that contradicts an `earlier` beat. Those come last first.
+fn vote_changes<'a>(item: &Item, earlier: impl Iterator<Item = &'a Beat> + Clone) -> Vec<Note> {
+    let is_vote = matches!(item.claim, BeatClaim::Voted { .. });
+    // After such a beat, a reader no longer expects the earlier votes to hold.
+    let voids_votes = |beat: &Beat| match (&beat.claim, &item.claim) {
+        (BeatClaim::Leads { .. }, _) => true,
+        (BeatClaim::Folded(fold), _) => is_vote || !fold.leaders.is_empty(),
+        (BeatClaim::TimedOut { .. }, _) => is_vote,
+        (BeatClaim::Sent { kind, to, .. }, BeatClaim::Sent { kind: own, to: leader, .. }) => {
+            (kind, to) == (own, leader)
+        }
+        _ => false,
+    };
+    let told_candidate = |node: NodeId| {
+        earlier.clone().take_while(|beat| !voids_votes(beat)).find_map(|beat| {
+            let BeatClaim::Voted { votes } = &beat.claim else { return None };
+            votes.iter().find(|vote| vote.from == node).map(|vote| vote.candidate)
+        })
+    };
+    let mut records = IndexMap::new();
+    for note in &item.notes {
+        if let Note::CurrentVote(record) = note {
+            records.insert(record.vote.from, record);
+        }
+    }
+    let change = |&VoteRecord { vote, ref withdrawn }: &VoteRecord| {
+        let former = told_candidate(vote.from).filter(|former| *former != vote.candidate)?;
+        // A beat of votes says why a node prefers its candidate to itself.
+        if is_vote && former == vote.from {
+            return None;
+        }
+        Some(Note::VoteChanged { vote, former, reason: withdrawn.get(&former)?.clone() })
+    };
+    records.into_values().filter_map(change).collect()
 }
 
 fn folding(world: &World, events: Range<u32>, fold: Fold) -> Beat {

@@ -2,9 +2,12 @@
 //! together.
 
 use super::beat::BeatMessage;
-use super::claim::{BeatClaim, Support, Tally};
+use super::claim::{BeatClaim, Reason, Support, Tally, Vote};
+use super::entry::{Entry, EntryFate};
 use super::faces::Face;
+use crate::protocols::narration::CommitRule;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use indexmap::IndexMap;
 
 /// A chain of causes: an election, a command or a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,6 +53,8 @@ pub enum Note {
     Counted(Vec<BeatMessage>),
     /// The item's command comes after this one in the sender's log. `open` says that this one is not committed yet.
     After { command: Command, open: bool },
+    /// The item carries a command at `position` that the sender also has at the `earlier` one.
+    Retry { command: Command, position: u64, earlier: u64 },
     /// The other face of the sender has sent a command for the same position, in that thread.
     OtherFace { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
     /// The node is a liar, and the item is about its first face.
@@ -64,19 +69,53 @@ pub enum Note {
     Stopped { from: NodeSet, asker: NodeId },
     /// The links from the node to these receivers of its messages are cut.
     CutOff { node: NodeId, from: NodeSet },
-    /// The messages have waited for the disk since this epoch, which their sender has left.
-    Outdated(u64),
+    /// The node was in this epoch when its handler sent the item's messages.
+    ActedIn { node: NodeId, epoch: u64 },
+    /// The messages have waited for the disk of their sender.
+    WaitedForDisk,
+    /// The node has acted in an earlier epoch, and is in this one by the end of the beat.
+    MovedOn { node: NodeId, epoch: u64 },
+    /// By the end of the beat, the asker no longer leads the epoch of its request, nor campaigns for it.
+    GivenUp,
+    /// The vote of a node at the time of the item.
+    CurrentVote(VoteRecord),
+    /// The node now casts `vote`. An earlier beat has told its vote for `former`, which it has withdrawn for `reason`.
+    VoteChanged { vote: Vote, former: NodeId, reason: Reason },
+    /// Why the node commits.
+    Commit(CommitCause),
     /// The node has heard of this epoch, which is later than the one that it led.
     LaterEpoch(u64),
     /// The node has got a broadcast from `by`, because its origin cannot reach it.
     Relayed { node: NodeId, by: NodeId },
     /// The item also commits the command of this thread.
     Completes(Thread),
-    /// Of the commands that have been removed from logs: those that are committed in other entries, and those that are not
-    /// committed. Of several such notes, the last one holds.
-    Fates { moved: Vec<Command>, open: Vec<Command> },
+    /// The item's node has removed these `entries`. `fates` covers all that nodes have removed since the last election; of
+    /// several such notes, those of the last one hold.
+    Removed { entries: Vec<Entry>, fates: Vec<(Entry, EntryFate)> },
     /// The node has delivered this message just before, in the same event.
     Waited(Command),
+}
+
+/// What a handler has counted, and what it commits as a result.
+#[derive(Clone, Debug)]
+pub struct CommitCause {
+    pub rule: &'static CommitRule,
+    /// The entry for which it has a quorum. That can be a no-op, a repeated command, or one that another node has committed.
+    pub counted: Entry,
+    /// The epoch of the node.
+    pub epoch: u64,
+    /// The other entries that the handler is the first to commit.
+    pub further: Vec<Entry>,
+    /// The entries that earlier handlers have committed, and whose delivery has waited for the same write.
+    pub earlier: Vec<Entry>,
+}
+
+/// The votes of a node in elections in which votes can change.
+#[derive(Clone, Debug)]
+pub struct VoteRecord {
+    pub vote: Vote,
+    /// The candidates for which it has voted before, each with the reason for which it last withdrew that vote.
+    pub withdrawn: IndexMap<NodeId, Reason>,
 }
 
 /// A part of a beat.

@@ -18,10 +18,13 @@
 //! | a beat shows | its cause |
 //! |---|---|
 //! | answers | The sentence counts the consents that are sent and not lost, and says whether they are still in flight. It names earlier ones. The dots beside the node count only those that have arrived. |
-//! | a new leader, a commit, or the next phase of a proposer | The sentence names the quorum, if it has up to five nodes: "A quorum has stored A4 (n0, n4 and n3 itself)". Broken variants and Byzantine nodes name none. |
+//! | a new leader, a commit, or the next phase of a proposer | The sentence names the quorum, if it has up to five nodes: "With the answers of a quorum (n0, n4 and n3 itself)". Broken variants and Byzantine nodes name none. |
+//! | a commit | The sentence names the entry that the handler has counted, and then those that are committed with it. |
+//! | a consent from an epoch that its node has left | The sentence is in the past tense, and says so. It also says whether the asker has given up. |
+//! | a vote that differs from the one that was told | The sentence says why the node has withdrawn the earlier one. |
 //! | an election, ballot or command that comes to nothing | Its lost messages have a beat. A cut names the answers that it stops. |
 //! | a crash in the middle of a broadcast | The beat names the nodes that were reached. If the crash comes before the narration, the first decision recalls it. |
-//! | removed entries | The sentence says which commands are not committed, and which were sent again. |
+//! | removed entries | The sentence says which entries are not committed, and which were sent again. |
 //! | divergence | The narration has the Byzantine node's two commands for the position at which the logs differ. |
 //!
 //! Every fault, every repair and the first violation is a beat. A *fold* is one beat that sums up repetitions. After
@@ -44,6 +47,8 @@
 mod assembly;
 mod beat;
 mod claim;
+mod entry;
+mod epochs;
 pub(crate) mod faces;
 mod folds;
 pub(crate) mod headline;

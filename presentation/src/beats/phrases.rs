@@ -63,8 +63,11 @@ mod tests {
             }
             let phrases = own.phrases.iter().flat_map(|(_, phrase)| [phrase.name, phrase.sentence, phrase.reply]);
             let reasons = own.reasons.iter().flat_map(|told| told.used.name().into_iter().chain([told.words]));
-            for text in
-                phrases.chain(reasons).chain([own.commit, own.removal, own.timeout, own.decision].into_iter().flatten())
+            let commits = own.commit_rules.iter().flat_map(|rule| [rule.sentence, rule.further]);
+            for text in phrases
+                .chain(reasons)
+                .chain(commits)
+                .chain([own.commit, own.removal, own.timeout, own.decision].into_iter().flatten())
             {
                 assert!(!Blanks { operands: &operands, ..Blanks::default() }.fill(text).contains('{'), "{text}");
             }

@@ -1,7 +1,9 @@
 //! Chooses the items that are told. After each fault, the first thread of each kind is told in full, as is the election
 //! after which the log grows again, and what a script or a person has asked for. The other threads are repetitions.
 
+use super::beat::Beat;
 use super::claim::{BeatClaim, Silence};
+use super::epochs::EpochHistory;
 use super::faces::Face;
 use super::item::{Item, Note, Thread, ThreadKind};
 use consensus_engine::protocol::Command;
@@ -45,6 +47,9 @@ pub struct Context<'a> {
     /// The items of the part, and those that are known to follow.
     pub items: &'a [Item],
     pub length: usize,
+    pub epochs: &'a EpochHistory,
+    /// The beats of the earlier parts.
+    pub earlier: &'a [Beat],
     /// Whether the part leads to a fault, a violation or the end of the run.
     pub leads_somewhere: bool,
     /// Returns whether the visitor has sent a command.

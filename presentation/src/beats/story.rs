@@ -132,13 +132,15 @@ impl Story {
             is_series: world.scenario().script.iter().filter(|step| begins_thread(&step.verb)).count() > SERIES,
             items,
             length,
+            epochs: &self.reader.epochs,
+            earlier: &self.beats,
             leads_somewhere: leads_somewhere || ends,
             is_visitors: &|command| crate::command::input::is_visitors(world, command),
         };
         let choices = self.selection.choose(&context);
+        let leads_somewhere = context.leads_somewhere;
         for mut beat in assemble(world, &context, &choices, from, ends.then(|| world.events())) {
-            beat.repeats |=
-                beat.folded && !context.leads_somewhere && self.beats.last().is_some_and(|last| last.folded);
+            beat.repeats |= beat.folded && !leads_somewhere && self.beats.last().is_some_and(|last| last.folded);
             // The `Ended` beat exists only to show the final headline. A violation in the same event has shown that
             // already.
             let is_shown = self.beats.last().is_none_or(|last| matches!(last.claim, BeatClaim::Violated { .. }));

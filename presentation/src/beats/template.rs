@@ -3,7 +3,7 @@
 //! | placeholder | stands for |
 //! |---|---|
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
-//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the forms that agree with the subject |
+//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the forms that agree with the subject; in the past tense, `{s}` ends a regular verb |
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
 //! | `{position}` | the position of the last command |
 //! | `{#t}` | the number in the field `t` of the message |
@@ -26,6 +26,8 @@ const NAMED: usize = 5;
 #[derive(Clone, Default)]
 pub struct Blanks<'a> {
     pub from: NodeSet,
+    /// Whether the verbs are in the past tense.
+    pub past: bool,
     /// The liars that act with only one face.
     pub faces: &'a [(NodeId, Face)],
     pub to: String,
@@ -53,7 +55,12 @@ impl Blanks<'_> {
         let mut parts = template.split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for (name, rest) in parts.filter_map(|part| part.split_once('}')) {
-            text.extend([self.value(name).as_str(), rest]);
+            let value = match name {
+                "s" if self.past && text.ends_with('e') => "d".to_owned(),
+                "s" if self.past => "ed".to_owned(),
+                _ => self.value(name),
+            };
+            text.extend([value.as_str(), rest]);
         }
         text
     }

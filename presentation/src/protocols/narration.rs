@@ -12,7 +12,11 @@ pub struct Narration {
     pub phrases: &'static [(&'static str, Phrase)],
     /// The rules that are told. Of several with one use that a handler applies, the first one here is told.
     pub reasons: &'static [ToldRule],
-    /// The sentence for a node that is the first to commit `{what}`. A broken variant does not use it.
+    /// The rules by which a node commits entries when it has counted a quorum. A broken variant does not use them.
+    pub commit_rules: &'static [CommitRule],
+    /// The sentence that says that a leader counts copies only for entries of its own epoch, if that is so.
+    pub own_epoch_only: Option<&'static str>,
+    /// The sentence for a node that is the first to commit `{what}`, by none of those rules. A broken variant does not use it.
     pub commit: Option<&'static str>,
     /// The sentence for nodes that remove `{what}` from their logs.
     pub removal: Option<&'static str>,
@@ -42,6 +46,8 @@ impl Narration {
     pub const NEUTRAL: Narration = Narration {
         phrases: &[],
         reasons: &[],
+        commit_rules: &[],
+        own_epoch_only: None,
         commit: None,
         removal: None,
         timeout: None,
@@ -64,6 +70,28 @@ impl Narration {
     pub fn reason(&self, rule: &str) -> Option<&'static ToldRule> {
         self.reasons.iter().find(|told| told.rule.name == rule && told.used != Use::Note)
     }
+}
+
+/// A rule by which a node commits entries when it has counted a quorum.
+#[derive(Debug)]
+pub struct CommitRule {
+    pub rule: &'static Rule,
+    pub counted: Counted,
+    /// The sentence about the counted entry, which is `{what}` at `{position}`. `{epoch}` is that of the node.
+    pub sentence: &'static str,
+    /// The sentence about the further entries `{what}` that are committed as a result.
+    pub further: &'static str,
+}
+
+/// Which of the entries that a handler commits it has counted a quorum for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Counted {
+    /// The last one, which implies the earlier ones.
+    LastEntry,
+    /// The first one, whose position is the rule's second operand. The later ones have quorums of their own, and have waited.
+    FirstEntry,
+    /// All of them at once.
+    WholeLog,
 }
 
 /// How a log comes to its next leader.
@@ -174,6 +202,8 @@ pub enum Use {
     Addition,
     /// A clause that says why a leader steps down.
     StepDown,
+    /// A clause that says why a node has withdrawn its vote. It follows "n1 had voted for n3, but".
+    VoteChange,
     /// A sentence after that of a request or of an election.
     Remark,
     /// A clause that says why a node delivers or decides.

@@ -69,8 +69,11 @@ pub fn check(witness: &Witness, beat: &Beat) -> Checked {
             ensure!(named(senders).iter().all(is_held));
         }
         BeatClaim::Removed { commands, .. } => {
-            let is_committed =
-                |command| NodeId::all(world.scenario().nodes.into()).any(|node| world.application(node).knows(command));
+            // A node that has crashed has forgotten what it applied.
+            let is_committed = |command| {
+                let knows = |number| witness.around(number).1.application(witness.event(number).node).knows(command);
+                (0..beat.events.end).rev().any(knows)
+            };
             ensure!(!beat.sentence.contains("not committed") || !commands.iter().copied().all(is_committed));
             ensure!(!beat.sentence.contains("sent again") || commands.iter().copied().any(is_committed));
         }
@@ -255,7 +258,7 @@ fn a_view_change_keeps_a_prepared_command() {
 fn the_entries_of_an_old_leader_have_a_fate() {
     let beats = told(&opened("raft-two-leaders"), 3000);
     let removal = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Removed { .. })).unwrap();
-    assert!(removal.sentence.contains("sent again, and committed as new entries."), "{}", removal.sentence);
+    assert!(removal.sentence.contains("sent again, and committed as other entries."), "{}", removal.sentence);
 }
 
 #[test]

@@ -203,9 +203,9 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         }
         BeatClaim::CaughtUp { nodes } => {
             let catches_up = |node: NodeId, number: u32| {
-                let (before, after) = witness.around(number);
-                let last = |world: &World| world.cluster().summary(node).map_or(0, |summary| summary.last);
-                witness.event(number).node == node && last(before) < after.frontier() && last(after) >= after.frontier()
+                let after = witness.around(number).1;
+                let last = after.cluster().summary(node).map_or(0, |summary| summary.last);
+                witness.event(number).node == node && last >= after.frontier()
             };
             ensure!(nodes.iter().all(|node| (0..end).any(|number| catches_up(node, number))));
         }

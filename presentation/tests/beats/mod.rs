@@ -2,7 +2,9 @@
 
 mod causes;
 mod check;
+mod entries;
 mod liars;
+mod order;
 mod points;
 mod reasons;
 mod runs;
@@ -11,6 +13,8 @@ mod transcripts;
 mod witness;
 mod words;
 
+use check::Checked;
+use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use consensus_presentation::beats::{self, Beat};
@@ -20,6 +24,29 @@ use witness::Witness;
 
 /// The number of events of a run that are told.
 const EVENTS: u32 = 1500;
+
+/// Checks one beat, given the run and the earlier beats.
+type Check = fn(&Witness, &Beat, &[Beat]) -> Checked;
+
+/// The checks that also have a test of their own, with more runs of the protocols that they are about.
+const STATEMENTS: [Check; 5] = [entries::commit, entries::removal, entries::catch_up, order::consents, order::votes];
+
+/// Applies one check to the beats of random runs of some protocols. `BEAT_RUNS` sets the number of runs.
+fn examine_with(protocols: &[&str], check: Check) {
+    let runs = std::env::var("BEAT_RUNS").map_or(100, |runs| runs.parse().unwrap());
+    let mut wrong = Vec::new();
+    for (seed, id) in (0..runs).zip(protocols.iter().cycle()) {
+        let session = runs::of(registry::find(id).unwrap(), seed);
+        let beats = told(&session, EVENTS);
+        let witness = Witness::of(&session, beats.last().map_or(0, |beat| beat.events.end) + EVENTS / 10);
+        for (index, beat) in beats.iter().enumerate() {
+            if let Err(why) = check(&witness, beat, &beats[..index]) {
+                wrong.push(format!("seed {seed} ({id}), {:?}: {why}: {}", beat.events, beat.sentence));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
+}
 
 /// Returns a shipped scenario at the moment at which it opens.
 fn opened(stem: &str) -> Session {
@@ -48,6 +75,8 @@ fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) 
         let result = result.and_then(|()| words::check(&witness, beat, &beats[..place]));
         let result = result.and_then(|()| liars::check(&witness, beat));
         let result = result.and_then(|()| causes::check(&witness, beat));
+        let result =
+            result.and_then(|()| STATEMENTS.iter().try_for_each(|check| check(&witness, beat, &beats[..place])));
         wrong.extend(result.err().map(|why| format!("{name}, {:?}: {why}: {} {claim}", beat.events, beat.sentence)));
         previous = Some(beat);
     }

@@ -1,5 +1,6 @@
 //! Random runs: the swarm's storms, and a person who delivers messages and fires timers in any order.
 
+use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb};
@@ -14,8 +15,12 @@ pub fn random(seed: u64) -> Session {
 
 /// Does the same with the first protocols of the registry, so that a seed keeps its run when one is added.
 pub fn random_among(protocols: usize, seed: u64) -> Session {
+    of(registry::ALL[seed as usize % protocols], seed)
+}
+
+/// Returns the run of a seed for one protocol.
+pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
     let mut random = Random::stream(seed, 2);
-    let protocol = registry::ALL[seed as usize % protocols];
     let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
     session.start_nodes();
     let start = session.world().events() + (random.below(3) * random.below(500)) as u32;

@@ -20,6 +20,10 @@ impl Reader {
         let Some(message) = sent.into_iter().find(|message| message.to == asker) else { return };
         let yes = message.contents.purpose != Purpose::Refuse;
         let reason = reasons::first(self.world(), handler, if yes { Use::Addition } else { Use::Refusal });
+        if yes && !self.world().lying().contains(asker) {
+            let round = &self.rounds[round_index];
+            notes.extend(self.acted_in(handler, round.thread, round.epoch));
+        }
         let (frontier, is_log) = (self.world().frontier(), self.is_log());
         let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
         let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[round_index].epoch));
@@ -32,11 +36,11 @@ impl Reader {
         let is_repair = self.rounds[round_index].thread.kind == ThreadKind::Repair;
         let own = handler.message.as_ref().filter(|request| is_repair && request.record.from != node);
         let commands = own.map_or(&self.rounds[round_index].commands, |request| &request.contents.commands).clone();
-        let is_committed = commands.last().is_some_and(|last| last.0 > 0 && self.is_committed(last));
+        let needs_no_votes = commands.last().is_some_and(|last| last.0 > 0 && self.needs_no_votes(last));
         let round = &mut self.rounds[round_index];
         let position = commands.last().map_or(0, |(position, _)| *position);
         let is_done = if is_broadcast { is_delivered } else { frontier > 0 };
-        let decided = if is_log { round.part == Part::Command && is_committed } else { is_done };
+        let decided = if is_log { round.part == Part::Command && needs_no_votes } else { is_done };
         // A Raft follower that answers with an older index has not got these entries.
         let partial = yes
             && round.part == Part::Command

@@ -2,12 +2,11 @@
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
-use crate::beats::claim::{Support, Tally};
+use crate::beats::claim::Tally;
 use crate::beats::item::{Note, Thread};
 use crate::beats::phrases;
-use crate::protocols::narration::Part;
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Wait};
+use consensus_engine::protocol::{Command, NodeSet, Wait};
 use indexmap::IndexMap;
 
 /// What is voted on: an epoch, a position and a command.
@@ -25,8 +24,6 @@ pub struct Poll {
 #[derive(Default)]
 pub struct Polls {
     by_subject: IndexMap<Subject, Poll>,
-    /// The votes of the last phase that each node has cast or received.
-    received: IndexMap<(Subject, NodeId), NodeSet>,
     /// The size of a quorum, once it is known.
     quorum: Option<usize>,
 }
@@ -51,7 +48,6 @@ impl Reader {
     }
 
     pub(super) fn count_echo(&mut self, message: &BeatMessage) {
-        self.receive_echo(message.from, message);
         if let Some(poll) = subject(message).and_then(|subject| self.polls.by_subject.get_mut(&subject)) {
             poll.senders.entry(message.kind).or_default().insert(message.from);
         }
@@ -60,23 +56,6 @@ impl Reader {
         let mut waits = run::nodes(world).flat_map(|node| world.cluster().waits(node));
         let need = |wait| if let Wait::Quorum { need, .. } = wait { Some(need) } else { None };
         self.polls.quorum = self.polls.quorum.or_else(|| waits.find_map(need));
-    }
-
-    /// Notes that `node` has the vote of a message, if that is of the last phase. No leader's message counts there.
-    pub(super) fn receive_echo(&mut self, node: NodeId, message: &BeatMessage) {
-        let phrase = phrases::of(self.protocol(), message.kind, message.contents.purpose);
-        if let Some(subject) = subject(message).filter(|_| phrase.part == Part::Echo && phrase.reply.is_empty()) {
-            self.polls.received.entry((subject, node)).or_default().insert(message.from);
-        }
-    }
-
-    /// Returns the quorum of votes by which a node has committed a command.
-    pub(super) fn echoed_quorum(&self, node: NodeId, position: u64, command: Command) -> Option<Note> {
-        let need = self.polls.quorum.filter(|_| self.is_trusted())?;
-        let mut all = self.polls.received.iter().rev();
-        let (_, &from) =
-            all.find(|(((_, at, own), to), from)| (*at, *own, *to) == (position, command, node) && from.len() >= need)?;
-        Some(Note::Support(Support { node, from, need }))
     }
 
     /// Returns the tally of the votes of a message's kind.

@@ -48,8 +48,9 @@ impl Reader {
         }
     }
 
-    /// Returns whether a position needs no more votes for a command. With liars, it may be committed with another one.
-    pub(super) fn is_committed(&self, &(position, command): &(u64, Command)) -> bool {
+    /// Returns whether further votes for a command at a position change nothing, because some entry is committed there. That
+    /// need not be an entry with this command. Among liars it must be, since nodes can commit different ones.
+    pub(super) fn needs_no_votes(&self, &(position, command): &(u64, Command)) -> bool {
         let world = self.world();
         let has_applied = |node: NodeId| {
             world.application(node).position >= position

@@ -49,9 +49,9 @@ impl Reader {
 
     /// Returns whether a round still needs its messages.
     fn is_open(&self, round: &Round) -> bool {
-        let is_committed = round.commands.last().is_some_and(|last| last.0 > 0 && self.is_committed(last));
+        let needs_no_votes = round.commands.last().is_some_and(|last| last.0 > 0 && self.needs_no_votes(last));
         let has_quorum = round.tally.is_some_and(|tally| round.received.len() >= tally.need);
-        !(round.settled || is_committed || has_quorum || run::has_decided(self.world()))
+        !(round.settled || needs_no_votes || has_quorum || run::has_decided(self.world()))
     }
 
     /// Returns the answers in flight that a new cut stops, if their asker has no quorum without them.

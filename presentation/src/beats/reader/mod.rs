@@ -3,13 +3,14 @@
 //! | module | task |
 //! |---|---|
 //! | [`requests`], [`answers`], [`votes`] | find the items about messages |
-//! | [`estimates`], [`lies`], [`losses`], [`results`] | find all other items |
+//! | [`commits`], [`estimates`], [`lies`], [`losses`], [`results`] | find all other items |
 //! | [`rounds`], [`threads`] | relate messages to each other |
 //! | [`echoes`] | counts the votes that go to all nodes |
 //! | [`support`] | counts what a node has received towards a quorum |
 //! | [`notes`] | finds what has led to an item |
 
 mod answers;
+mod commits;
 mod echoes;
 mod estimates;
 mod lies;
@@ -23,13 +24,15 @@ mod threads;
 mod votes;
 
 use super::claim::Reason;
-use super::item::{Item, Note, Thread};
+use super::entry::CommittedLog;
+use super::epochs::EpochHistory;
+use super::item::{Item, Note, Thread, VoteRecord};
 use super::phrases;
 use crate::protocols::narration::{Narration, Part};
 use crate::state::run;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
-use consensus_engine::protocol::Command;
+use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, World};
 use indexmap::IndexMap;
@@ -79,6 +82,9 @@ pub struct Reader {
     tracer: Tracer,
     /// The items that have not been taken yet.
     pub items: Vec<Item>,
+    pub epochs: EpochHistory,
+    committed: CommittedLog,
+    votes: IndexMap<NodeId, VoteRecord>,
     groups: Groups,
     rounds: Vec<rounds::Round>,
     index: rounds::Index,
@@ -94,7 +100,22 @@ impl Reader {
         let (items, groups, rounds, index, arrivals, polls) = Default::default();
         let lies = lies::Lies { has_begun: !world.lying().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
-        Reader { tracer: Tracer::new(world), items, groups, rounds, index, arrivals, polls, lies, results }
+        let (epochs, votes) = Default::default();
+        let committed = CommittedLog::of(&world);
+        Reader {
+            tracer: Tracer::new(world),
+            items,
+            epochs,
+            committed,
+            votes,
+            groups,
+            rounds,
+            index,
+            arrivals,
+            polls,
+            lies,
+            results,
+        }
     }
 
     /// Drops the items so far, because the story begins here.
@@ -112,6 +133,8 @@ impl Reader {
     pub fn read(&mut self) -> bool {
         let Some(seen) = self.tracer.goes_on().then(|| self.tracer.next()).flatten() else { return false };
         let known = self.items.len();
+        self.epochs.record(&seen, self.protocol().problem);
+        self.committed.record(self.tracer.world(), seen.event.node, seen.delivered.iter());
         self.read_arrival(&seen);
         self.read_consent(&seen);
         self.read_loss(&seen);

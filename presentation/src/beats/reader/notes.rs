@@ -3,16 +3,18 @@
 use super::Reader;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Reason;
-use crate::beats::item::{Note, ThreadKind};
+use crate::beats::item::{Note, Thread, ThreadKind};
 use crate::beats::phrases;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::simulation::EventKind;
 use indexmap::IndexMap;
 
 /// The number of earlier entries of a log that are noted with a command.
 const EARLIER: u64 = 16;
+/// The most commands of a message for which retries are noted. A sentence does not name more.
+const RETRIES: usize = 3;
 
 /// The messages that have arrived.
 #[derive(Default)]
@@ -62,7 +64,31 @@ impl Reader {
         let earlier = last.map_or(0..0, |(position, _)| position.saturating_sub(EARLIER).max(1)..*position);
         let note =
             |at| Some(Note::After { command: self.entry_of_sender(first, at)?.command, open: at > world.frontier() });
-        earlier.filter_map(note).collect()
+        earlier.filter_map(note).chain(self.retries(first)).collect()
+    }
+
+    /// Returns a note for each command of a message that is also in an earlier entry of its sender's log.
+    fn retries(&self, message: &BeatMessage) -> Vec<Note> {
+        let appends = self.is_log() && self.has_phrases() && message.contents.purpose == Purpose::Store;
+        let retry = |&(position, command): &(u64, Command)| {
+            let has_command = |at: &u64| self.entry_of_sender(message, *at).is_some_and(|own| own.command == command);
+            let earlier = (position.saturating_sub(EARLIER).max(1)..position).find(has_command)?;
+            Some(Note::Retry { command, position, earlier })
+        };
+        if !appends || message.contents.commands.len() > RETRIES {
+            return Vec::new();
+        }
+        message.contents.commands.iter().filter(|(_, command)| !command.is_noop()).filter_map(retry).collect()
+    }
+
+    /// Notes that a handler has acted in `epoch`, the one of its messages. Rounds and recoveries do not bind a node to one.
+    pub(super) fn acted_in(&self, handler: &TraceEvent, thread: Thread, epoch: u64) -> Option<Note> {
+        let node = handler.event.node;
+        let binds = self.has_phrases()
+            && self.protocol().epoch_word.is_some()
+            && !matches!(thread.kind, ThreadKind::Round | ThreadKind::Other);
+        let is_in_epoch = handler.after.as_ref()?.summary.epoch == epoch && !self.world().lying().contains(node);
+        (binds && is_in_epoch).then_some(Note::ActedIn { node, epoch })
     }
 
     /// Returns the messages by which a handler has decided, if the `reason` of its decision names their senders.

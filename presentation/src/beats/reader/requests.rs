@@ -76,7 +76,7 @@ impl Reader {
         let is_over = run::has_decided(self.world());
         let is_vote = part == Part::Call && self.narration().voting.is_some();
         // Votes that come after the first execution change nothing.
-        let is_idle = part == Part::Echo && first.contents.commands.iter().all(|command| self.is_committed(command));
+        let is_idle = part == Part::Echo && first.contents.commands.iter().all(|command| self.needs_no_votes(command));
         let round = &mut self.rounds[round_index];
         let joins = part == Part::Call && round_index != known && !is_vote;
         // Where all nodes send to all, only one message of each sender is shown: a vote goes to its candidate, and a call
@@ -129,9 +129,13 @@ impl Reader {
             notes.extend(self.completed_quorum(handler));
         }
         notes.extend(self.cut_off(node, to));
-        let has_moved_on = self.world().cluster().summary(node).is_some_and(|own| own.epoch > epoch && !own.leads);
-        if has_moved_on && event != handler.number && part == Part::Command && self.is_log() && first.face.is_none() {
-            notes.push(Note::Outdated(epoch));
+        notes.extend(self.acted_in(handler, thread, epoch));
+        notes.extend((event != handler.number).then_some(Note::WaitedForDisk));
+        if vote.is_some() {
+            notes.extend(self.votes.get(&node).cloned().map(Note::CurrentVote));
+        } else if part == Part::Report {
+            let supporters = self.votes.values().filter(|record| record.vote.candidate == first.to);
+            notes.extend(supporters.cloned().map(Note::CurrentVote));
         }
         let (item, position) = (Item::new(event, node, claim).within(Some(thread), Some(group)), first.position());
         self.items.push(Item { opens: opens && !times_out, late, parent, position, messages: sent, notes, ..item });
@@ -169,7 +173,7 @@ impl Reader {
             return;
         };
         self.index.by_message.insert(message.id, round_index);
-        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_committed(last));
+        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.needs_no_votes(last));
         let can_arrive =
             self.world().up().contains(message.to) && !self.world().network().blocked(message.from, message.to);
         let is_there = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;

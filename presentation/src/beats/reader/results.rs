@@ -1,23 +1,22 @@
-//! Finds faults and results: elections, commits, deliveries, changed logs and violations.
+//! Finds faults and results: elections, deliveries, changed logs and violations.
 
-use super::rounds::Round;
 use super::{Reader, Topic};
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Fault, Reason, Support};
+use crate::beats::entry::Entry;
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
 use crate::perspective::Perspective;
-use crate::protocols;
 use crate::protocols::narration::Use;
 use crate::state::cluster::Cluster;
 use crate::state::deliveries::is_first;
 use crate::state::origin::is_broken_variant;
+use crate::state::run;
 use crate::state::violation::BrokenGuarantee;
-use crate::state::{run, waiting};
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeRole, NodeSet, Problem};
-use consensus_engine::simulation::{Delivery, EventKind, MilestoneKind, World};
+use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem};
+use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use indexmap::IndexSet;
 use std::rc::Rc;
 
@@ -26,7 +25,7 @@ const CONSEQUENCE_EVENTS: u32 = 1000;
 
 /// The number of positions by which a node can be behind without lagging.
 const USUAL_LAG: u64 = 2;
-/// The number of recent rounds that are searched for those of a won election or of a committed command.
+/// The number of recent rounds that are searched for those of a won election.
 const RECENT_ROUNDS: usize = 64;
 
 /// The state that is needed to recognise later results.
@@ -38,12 +37,14 @@ pub struct Results {
     pub unwritten: Vec<(usize, Item)>,
     /// The handler in which the last leader of a log was elected, and the group of that item. Its messages announce it.
     pub election: Option<(u32, u32)>,
-    /// The entries that have left a log since the last election, each with its position.
-    pub removed: Vec<(u64, LogEntry)>,
+    /// The entries that have left a log since the last election.
+    pub removed: IndexSet<Entry>,
     /// The broadcasts that were cut short before the story. The first decision recalls them.
     pub untold: Vec<Note>,
     /// The nodes that a fault may have left behind.
     pub lagging: NodeSet,
+    /// The lagging nodes whose logs are long enough by now, but have gaps or entries that are not the committed ones.
+    pub incomplete: NodeSet,
     /// The event of the last violation that was found, and whether nodes disagree because of it.
     pub violation: Option<(u32, bool)>,
 }
@@ -80,6 +81,7 @@ impl Reader {
         }
         if messages.is_empty() {
             self.results.lagging = lagging(world);
+            self.results.incomplete = self.results.incomplete.intersection(self.results.lagging);
         }
         if matches!(event.kind, EventKind::Start | EventKind::Heal | EventKind::Join | EventKind::Partition) {
             self.forget_requests();
@@ -108,20 +110,21 @@ impl Reader {
             claims.push((None, BeatClaim::StepsDown { node, reason: reasons::first(world, handler, Use::StepDown) }));
         }
         let nodes = NodeSet::of(node);
-        // Where each position is decided by itself, the same command in a later ballot or view is the same entry.
-        let by_position = protocols::view(world.scenario().protocol).decides_by_position || self.has_echoes();
-        let is_gone = |(position, old): &&(u64, LogEntry)| {
-            let stays = |new: LogEntry| new.command == old.command && (by_position || new.epoch == old.epoch);
-            *position >= summary.first && !world.cluster().log_entry(node, *position).is_some_and(stays)
-        };
-        let gone: Vec<(u64, LogEntry)> = before.iter().flat_map(|node| &node.tail).filter(is_gone).copied().collect();
-        let commands: Vec<Command> = gone.iter().map(|(_, entry)| entry.command).collect();
+        let is_gone =
+            |old: &Entry| old.position >= summary.first && Entry::in_log(world, node, old.position) != Some(*old);
+        let tail = before.iter().flat_map(|node| &node.tail).map(|(position, old)| Entry::new(world, *position, *old));
+        let gone: Vec<Entry> = tail.filter(is_gone).collect();
+        let commands: Vec<Command> = gone.iter().map(|entry| entry.command).collect();
         let recovered =
             before.is_some_and(|node| node.role == NodeRole::Recovering) && !world.cluster().recovering(node);
-        let gains = handler.received().is_some()
+        let was_behind =
+            before.map_or(0, |node| node.summary.last) < world.frontier() || self.results.incomplete.contains(node);
+        let is_long_enough = handler.received().is_some()
             && !summary.leads
-            && before.map_or(0, |node| node.summary.last) < world.frontier()
+            && self.results.lagging.contains(node)
+            && was_behind
             && summary.last >= world.frontier();
+        let catches_up = is_long_enough && (!self.is_log() || self.committed.is_stored_by(world, node));
         // The call for an election tells that the votes of the old epoch are void.
         let leaves = self.has_echoes() && world.cluster().role(node).is_some_and(NodeRole::in_election);
         let lies = world.lying().contains(node);
@@ -129,7 +132,7 @@ impl Reader {
             claims.push((Some(Topic::Removed), BeatClaim::Removed { nodes, commands }));
         } else if recovered {
             claims.push((None, BeatClaim::Recovered { node }));
-        } else if self.is_log() && gains && self.results.lagging.contains(node) && !lies {
+        } else if self.is_log() && catches_up && !lies {
             claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
         }
         let is_later =
@@ -143,8 +146,14 @@ impl Reader {
         for reason in rules.into_iter().filter(|reason| applied.insert((node, reason.rule, reason.operands.clone()))) {
             claims.push((Some(Topic::applied(&reason, thread)), BeatClaim::Applied { nodes, reason }));
         }
-        if gains {
+        if catches_up {
             self.results.lagging.remove(node);
+            self.results.incomplete.remove(node);
+        } else if is_long_enough {
+            self.results.incomplete.insert(node);
+        } else if summary.leads {
+            // A leader fills its own gaps, which is not told as catching up.
+            self.results.incomplete.remove(node);
         }
         for (topic, claim) in claims {
             if let (BeatClaim::Recovered { .. }, Some(round)) = (&claim, self.cause(handler)) {
@@ -155,39 +164,18 @@ impl Reader {
             let (notes, position) = match claim {
                 BeatClaim::StepsDown { .. } if lies => (vec![Note::FirstFace], None),
                 BeatClaim::StepsDown { .. } => (Vec::from_iter(later_epoch.map(Note::LaterEpoch)), None),
-                BeatClaim::Removed { .. } => (vec![self.fates(&gone)], gone.first().map(|(position, _)| *position)),
+                BeatClaim::Removed { .. } => (vec![self.removal(&gone)], gone.first().map(|entry| entry.position)),
                 _ => (Vec::new(), None),
             };
             self.items.push(Item { thread, group, position, messages, notes, ..Item::new(number, node, claim) });
         }
     }
 
-    /// Adds entries to those that have been removed, and returns what has become of the commands of all of them.
-    fn fates(&mut self, gone: &[(u64, LogEntry)]) -> Note {
+    /// Adds entries to those that have been removed, and notes what has become of all of them.
+    fn removal(&mut self, gone: &[Entry]) -> Note {
         self.results.removed.extend(gone);
-        let (world, mut moved, mut open) = (self.world(), Vec::new(), Vec::new());
-        let by_position = self.has_echoes() || protocols::view(self.protocol()).decides_by_position;
-        for &(position, LogEntry { command, epoch, .. }) in
-            self.results.removed.iter().filter(|(_, entry)| !entry.command.is_noop())
-        {
-            let has_another = |node: NodeId| {
-                let is_newer = |entry: LogEntry| entry.command == command && entry.epoch > epoch && !by_position;
-                let is_other = |own: &Delivery| {
-                    own.position != position || world.cluster().log_entry(node, position).is_some_and(is_newer)
-                };
-                world
-                    .application(node)
-                    .delivered
-                    .iter()
-                    .any(|own| own.command == command && own.applied && is_other(own))
-            };
-            if !waiting::is_committed(world, command) {
-                open.push(command);
-            } else if run::nodes(world).any(has_another) {
-                moved.push(command);
-            }
-        }
-        Note::Fates { moved, open }
+        let with_fate = |entry: &Entry| Some((*entry, self.committed.fate(self.world(), *entry)?));
+        Note::Removed { entries: gone.to_vec(), fates: self.results.removed.iter().filter_map(with_fate).collect() }
     }
 
     /// Finds a node that has become the leader of a log.
@@ -242,7 +230,7 @@ impl Reader {
         }
         if self.is_log() {
             let first = deliveries.iter().filter(|delivery| is_first(seen, delivery) && delivery.applied);
-            return self.read_commit(number, &self.acting(seen), &first.collect::<Vec<_>>(), deliveries.len());
+            return self.read_commit(seen, &first.collect::<Vec<_>>());
         }
         let handler = &*self.acting(seen);
         let all: Vec<Reason> = reasons::applied(self.world(), handler, |used| used == Use::Delivery).collect();
@@ -301,43 +289,6 @@ impl Reader {
         let others = run::nodes(self.world()).filter(|other| *other != node);
         let mut decisions = others.flat_map(|other| self.world().application(other).delivered.iter());
         decisions.any(|decision| decision.command.value == command.value)
-    }
-
-    /// Reads the deliveries in which a node is the `first` to commit a command. In that event, it delivers `all` entries.
-    fn read_commit(&mut self, event: u32, cause: &TraceEvent, first: &[&Delivery], all: usize) {
-        let (node, Some(last)) = (cause.event.node, first.last()) else { return };
-        let commands: Vec<Command> = first.iter().map(|delivery| delivery.command).collect();
-        // Without a leader, a commit ends the epoch whose messages the node has sent last.
-        let is_leaderless = self.protocol().is_leaderless_log() && self.has_phrases();
-        let epoch = if is_leaderless { self.last_round(node).map(|round| self.rounds[round].thread) } else { None };
-        let thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied()).or(epoch);
-        // One commit can end several threads: those of later commands, and those in which a new leader has sent one again.
-        let sends = |round: &&Round| {
-            let is_own = round.thread.kind == ThreadKind::Command && round.from == node;
-            is_own && round.commands.last().is_some_and(|(_, last)| commands.contains(last))
-        };
-        let recent = self.rounds.iter().rev().take(RECENT_ROUNDS);
-        let mut notes: Vec<Note> = recent.filter(sends).map(|round| Note::Completes(round.thread)).collect();
-        let stored = self.is_trusted() && !is_leaderless && self.world().lying().is_empty();
-        // Where each position is decided by itself, each has a quorum of its own.
-        let has_one_quorum = all == 1 || !protocols::view(self.protocol()).decides_by_position;
-        let quorum = match self.has_echoes() {
-            true if first.len() == 1 => self.echoed_quorum(node, last.position, last.command),
-            false if stored && has_one_quorum => self.completed_quorum(cause),
-            _ => None,
-        };
-        let claim = BeatClaim::Committed { node, commands, stored };
-        // A follower trusts its leader, which may be one face of a liar.
-        let is_believed = |message: &BeatMessage| message.face.is_some() && !cause.has_led() && !self.has_echoes();
-        let messages = Vec::from_iter(BeatMessage::about(cause).filter(is_believed));
-        notes.extend(quorum);
-        self.items.push(Item {
-            thread,
-            position: Some(last.position),
-            messages,
-            notes,
-            ..Item::new(event, node, claim)
-        });
     }
 
     pub(super) fn read_violation(&mut self, seen: &TraceEvent) {

@@ -103,6 +103,9 @@ impl Reader {
             let handler = &*self.handler(seen, sent[0].handler);
             let messages: Vec<BeatMessage> = sent.iter().copied().map(BeatMessage::of).collect();
             let vote = self.vote(handler, sent[sent.len() - 1]);
+            if let Some(vote) = vote {
+                self.record_vote(handler, vote);
+            }
             let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
             let announced = part != Part::Answer && self.announce(event, handler, &messages);
             if part == Part::Echo {
@@ -216,6 +219,12 @@ fn tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
             return (!is_broken_variant(world.scenario())).then(|| Tally { have: own, need: world.quorum() });
         }
         let quorum = cluster.holders(node, position).filter(|quorum| quorum.suffices)?;
+        // A tally would suggest that a quorum commits an entry for which the leader does not count copies.
+        let is_older = cluster.log_entry(node, position).is_some_and(|entry| entry.epoch < sent[0].contents.epoch);
+        let counts_own_only = phrases::narration(world.scenario().protocol).own_epoch_only.is_some();
+        if is_older && counts_own_only && !is_broken_variant(world.scenario()) {
+            return None;
+        }
         return Some(Tally { have: quorum.have.union(own), need: quorum.need });
     }
     if part == Part::Echo {

@@ -1,19 +1,15 @@
 //! Counts what a node has received towards a quorum.
 
 use super::Reader;
-use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Support;
 use crate::beats::item::Note;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{NodeSet, Purpose, Wait};
 
 impl Reader {
-    /// Counts the answer or the vote that arrives in an event.
+    /// Counts the answer that arrives in an event.
     pub(super) fn read_consent(&mut self, seen: &TraceEvent) {
         let Some(message) = seen.received() else { return };
-        if self.has_echoes() {
-            self.receive_echo(message.record.to, &BeatMessage::of(message));
-        }
         let Some(round) = self.cause(seen).map(|round_index| &mut self.rounds[round_index]) else { return };
         if round.consents.contains(&message.original) {
             round.received.insert(message.record.from);

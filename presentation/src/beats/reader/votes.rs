@@ -2,7 +2,11 @@
 
 use super::Reader;
 use crate::beats::claim::{Merit, Vote};
+use crate::beats::item::VoteRecord;
+use crate::beats::reasons;
+use crate::protocols::narration::Use;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
+use indexmap::IndexMap;
 use std::cmp::Ordering;
 
 impl Reader {
@@ -21,5 +25,20 @@ impl Reader {
             _ => Merit::FewerLosses,
         });
         Some(Vote { from, candidate, merit })
+    }
+
+    /// Records the vote that a handler has cast, and why it has withdrawn the previous one.
+    pub(super) fn record_vote(&mut self, handler: &TraceEvent, vote: Vote) {
+        // The two faces of a liar vote independently.
+        if self.world().lying().contains(vote.from) {
+            self.votes.swap_remove(&vote.from);
+            return;
+        }
+        let reason = reasons::first(self.world(), handler, Use::VoteChange);
+        let record = self.votes.entry(vote.from).or_insert_with(|| VoteRecord { vote, withdrawn: IndexMap::new() });
+        let former = std::mem::replace(&mut record.vote, vote).candidate;
+        if former != vote.candidate {
+            record.withdrawn.extend(reason.map(|reason| (former, reason)));
+        }
     }
 }

@@ -96,6 +96,7 @@ impl Words<'_> {
         let reply = self.messages.iter().find(|message| from.contains(message.from));
         let blanks = Blanks {
             from,
+            past: yes && self.has_moved_on(),
             faces: self.faces,
             to: asker.to_string(),
             epoch: self.epoch(*epoch).unwrap_or_default(),
@@ -135,12 +136,14 @@ impl Words<'_> {
         // The tally comes after the sentences about the consents that it counts.
         let consents = alike.iter().filter(|((refuses, ..), _)| !refuses).count();
         let index = if consents > 0 { consents } else { sentences.len() };
-        sentences.splice(index..index, tally.map(|tally| self.tally(asker, answers, tally)));
+        let given_up = self.given_up(claim);
         let is_preempted =
             tally.is_some_and(|tally| tally.have.len() >= tally.need) && answers.iter().any(|own| !own.yes);
-        if is_preempted && self.narration().preemption.is_some() {
+        if is_preempted && self.narration().preemption.is_some() && given_up.is_none() {
             sentences.push(format!("If a refusal comes first, {asker} gives up."));
         }
+        let tally = tally.map(|tally| self.tally(asker, answers, tally));
+        sentences.splice(index..index, [self.moved_on("answered")].into_iter().chain(tally).chain(given_up));
         sentences.extend([self.left_out(), self.losses()]);
         let of = |yes| NodeSet::from_iter(answers.iter().filter(|own| own.yes == yes).map(|answer| answer.from));
         let name = match (of(true), of(false)) {

@@ -1,5 +1,6 @@
 //! The names and sentences of beats, and the labels of their controls.
 
+mod entries;
 mod faults;
 mod lies;
 mod losses;
@@ -16,7 +17,7 @@ use super::template::{self, Blanks};
 use crate::claims::decision::DuelClaim;
 use crate::colour;
 use crate::english::{count, joined, number, short_seconds, upper};
-use crate::protocols::narration::{Narration, Succession};
+use crate::protocols::narration::{Narration, Succession, Use};
 use crate::state::origin::is_broken_variant;
 use crate::state::safety::rests_on_bounds;
 use consensus_engine::erased::AnyProtocol;
@@ -130,8 +131,11 @@ impl Words<'_> {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);
                 let sentence = if self.quorum().is_empty() { sentence } else { self.with_quorum() + &sentence };
                 let remark = self.reason(reason, *from, None);
-                let meaning = [sentence, self.other_face(), self.echoes(*from), remark, self.left_out()].join(" ");
-                (name, [meaning, self.outdated(), self.cut_off(*from), self.losses()].join(" "))
+                let meaning =
+                    [sentence, self.retries(), self.other_face(), self.echoes(*from), remark, self.left_out()]
+                        .join(" ");
+                let history = [self.vote_changes(true), self.moved_on("took this step")].join(" ");
+                (name, [meaning, history, self.cut_off(*from), self.losses()].join(" "))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
             BeatClaim::Voted { votes } => self.votes(votes),
@@ -167,26 +171,7 @@ impl Words<'_> {
                     if self.notes.iter().any(|note| matches!(note, Note::FirstFace)) { "’s first copy" } else { "" };
                 (format!("{node}{face} steps down"), format!("{node}{face} no longer acts as the {leader}{why}."))
             }
-            BeatClaim::Committed { node, commands, stored } => {
-                let (what, them) = (self.commands(commands), if commands.len() == 1 { "it" } else { "them" });
-                let own = if is_broken_variant(self.world.scenario()) { None } else { self.narration().commit };
-                let sentence = match (own, self.messages) {
-                    (Some(own), _) => {
-                        Blanks { what: what.clone(), quorum: self.quorum(), ..Blanks::of(NodeSet::of(*node)) }.fill(own)
-                    }
-                    (_, [message]) => {
-                        let sender =
-                            Blanks { faces: self.faces, ..Blanks::of(NodeSet::of(message.from)) }.fill("{from}");
-                        format!("On a message from {sender}, {node} commits {what} and applies {them}.")
-                    }
-                    _ if *stored => format!("A quorum has stored {what}{}, so {node} commits {them}.", self.quorum()),
-                    _ if self.protocol.is_leaderless_log() && phrases::exist(self.protocol) => {
-                        format!("The epoch ends, and {node} is the first to commit {what}.")
-                    }
-                    _ => format!("{node} commits {what}, and applies {them} to its state machine."),
-                };
-                (format!("{node} commits {what}"), sentence)
-            }
+            BeatClaim::Committed { node, commands, .. } => self.commit(*node, commands),
             BeatClaim::Delivered { nodes, command, before, reason } => self.delivery(*nodes, *command, *before, reason),
             BeatClaim::Applied { nodes, reason } => {
                 let blanks = Blanks { operands: &reason.operands, ..Blanks::of(*nodes) };
@@ -194,15 +179,7 @@ impl Words<'_> {
                 let words = entry.and_then(|told| Some((blanks.fill(told.used.name()?), blanks.fill(told.words))));
                 words.unwrap_or_default()
             }
-            BeatClaim::Removed { nodes, commands } => {
-                let blanks = Blanks { what: self.commands(commands), ..Blanks::of(*nodes) };
-                let usual = match nodes.len() {
-                    1 => "{from} removes {what} from its log, to match the log that it has been sent.",
-                    _ => "{from} make their logs match what they have been sent. This removes {what}.",
-                };
-                let sentence = self.narration().removal.unwrap_or(usual);
-                (blanks.fill("{from} remove{s} entries"), format!("{} {}", blanks.fill(sentence), self.fates(commands)))
-            }
+            BeatClaim::Removed { nodes, .. } => self.removal(*nodes),
             BeatClaim::CaughtUp { nodes } => {
                 let fill = |template| Blanks::of(*nodes).fill(template);
                 (fill("{from} catch{es} up"), fill("{from} receive{s} the committed entries that {it} lacked."))
@@ -379,9 +356,10 @@ impl Words<'_> {
 
     fn reason(&self, reason: &Option<Reason>, from: NodeSet, to: Option<NodeId>) -> String {
         let Some(Reason { rule, operands, .. }) = reason else { return String::new() };
-        let blanks =
-            Blanks { from, to: to.map(|to| to.to_string()).unwrap_or_default(), operands, ..Blanks::default() };
-        self.narration().reason(rule).map(|told| blanks.fill(told.words)).unwrap_or_default()
+        let Some(told) = self.narration().reason(rule) else { return String::new() };
+        let to = to.map(|to| to.to_string()).unwrap_or_default();
+        let past = told.used == Use::Addition && self.has_moved_on();
+        Blanks { from, past, to, operands, ..Blanks::default() }.fill(told.words)
     }
 
     /// Returns an epoch in the paper's word, as in "term 3".

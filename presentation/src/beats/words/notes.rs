@@ -1,13 +1,16 @@
 //! The words for what has led to a beat, and for the messages that it does not draw.
 
-use super::{NAMED, Words};
+use super::Words;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Support};
 use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Blanks, nodes, nodes_with};
 use crate::english::{count, number, upper};
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
+use crate::protocols;
+use crate::protocols::narration::Part;
+use crate::state::origin::is_broken_variant;
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 
@@ -62,38 +65,42 @@ impl Words<'_> {
         format!("With the answers of a quorum{}, ", self.quorum())
     }
 
-    /// Says what has become of the commands of removed entries.
-    pub(super) fn fates(&self, removed: &[Command]) -> String {
-        let fates = |note: &'_ Note| match note {
-            Note::Fates { moved, open } => Some([moved.clone(), open.clone()]),
-            _ => None,
-        };
-        let Some(fates) = self.notes.iter().rev().find_map(fates) else { return String::new() };
-        let words = [
-            ("was sent again, and committed as a new entry", "were sent again, and committed as new entries"),
-            ("is not committed", "are not committed"),
-        ];
-        let sentence = |(mut commands, (one, many)): (Vec<Command>, (&str, &str))| {
-            commands.retain(|command| removed.contains(command));
-            let commands: IndexSet<Command> = commands.into_iter().collect();
-            let fate = match (commands.len(), removed.iter().all(|command| commands.contains(command))) {
-                (0, _) => return String::new(),
-                (1, true) => format!("It {one}"),
-                (_, true) => format!("They {many}"),
-                (1, false) => format!("{} {one}", self.commands(&Vec::from_iter(commands))),
-                (..=NAMED, false) => format!("{} {many}", self.commands(&Vec::from_iter(commands))),
-                (some, false) => format!("{} of them {many}", upper(&number(some))),
-            };
-            format!("{fate}.")
-        };
-        fates.into_iter().zip(words).map(sentence).collect::<Vec<_>>().join(" ")
+    /// Returns whether a node has left the epoch in which it has sent one of the beat's messages.
+    pub(super) fn has_moved_on(&self) -> bool {
+        self.notes.iter().any(|note| matches!(note, Note::MovedOn { .. }))
     }
 
-    /// Says that the messages belong to an epoch that their sender has left.
-    pub(super) fn outdated(&self) -> String {
-        let epoch = |note: &Note| if let Note::Outdated(epoch) = note { self.epoch(*epoch) } else { None };
-        let sentence = |epoch| format!("These messages belong to {epoch}, and have waited for the disk since then.");
-        self.notes.iter().find_map(epoch).map(sentence).unwrap_or_default()
+    /// Says which nodes have left the epoch of their messages since they `acted`, which is a verb in the past tense.
+    pub(super) fn moved_on(&self, acted: &str) -> String {
+        let moved = |note: &Note| if let Note::MovedOn { node, epoch } = *note { Some((node, epoch)) } else { None };
+        let (from, epochs): (Vec<NodeId>, IndexSet<u64>) = self.notes.iter().filter_map(moved).unzip();
+        let word = self.protocol.epoch_word();
+        let epoch = match epochs.len() {
+            0 => return String::new(),
+            1 => format!("{word} {}", epochs[0]),
+            _ => format!("later {word}s"),
+        };
+        let has_waited = self.notes.iter().any(|note| matches!(note, Note::WaitedForDisk));
+        let disk = if has_waited { " The messages have waited for the disk." } else { "" };
+        let blanks = Blanks { epoch, ..Blanks::of(NodeSet::from_iter(from)) };
+        blanks.fill(&["{from} ", acted, " before {it} moved on to {epoch}.", disk].concat())
+    }
+
+    /// Says that the answers of a beat come too late for their asker. Returns `None` if it still waits for them.
+    pub(super) fn given_up(&self, claim: &BeatClaim) -> Option<String> {
+        let BeatClaim::Answered { kind, asker, epoch, commands, tally, .. } = claim else { return None };
+        self.notes.iter().find(|note| matches!(note, Note::GivenUp))?;
+        let epoch = self.epoch(*epoch)?;
+        let sentence = match phrases::part(self.protocol, *kind, Purpose::Store) {
+            Part::Command => format!("But {asker} no longer leads {epoch}."),
+            _ => format!("{asker} has already given up on {epoch}."),
+        };
+        // A quorum of acceptances chooses a value, whether or not its proposer still counts them.
+        let is_chosen = protocols::view(self.protocol).decides_by_position
+            && !is_broken_variant(self.world.scenario())
+            && !commands.is_empty()
+            && tally.is_some_and(|tally| tally.have.len() >= tally.need);
+        Some(if is_chosen { format!("{sentence} The value is chosen all the same.") } else { sentence })
     }
 
     /// Says why a leader steps down that has no rule to tell.

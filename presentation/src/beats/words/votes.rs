@@ -2,6 +2,7 @@
 
 use super::{NAMED, Words};
 use crate::beats::claim::{Merit, Vote};
+use crate::beats::item::Note;
 use crate::beats::template::Blanks;
 use crate::english::{count, upper};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -32,6 +33,7 @@ impl Words<'_> {
             let candidates: NodeSet = votes.iter().map(|vote| vote.candidate).collect();
             sentences = vec![format!("The votes go to {}.", count(candidates.len(), "candidate", "candidates"))];
         }
+        sentences.push(self.vote_changes(false));
         if chosen.is_empty() {
             sentences.push(
                 "A node that looks for a leader votes for itself until it hears of a better candidate.".to_owned(),
@@ -43,6 +45,36 @@ impl Words<'_> {
         sentences.push(self.losses());
         (name, sentences.join(" "))
     }
+
+    /// Says why nodes have withdrawn the votes that earlier beats have told. `with_merits` adds why they prefer their candidate.
+    pub(super) fn vote_changes(&self, with_merits: bool) -> String {
+        let Some(voting) = &self.narration().voting else { return String::new() };
+        // Nodes with the same former candidate and the same reason share a sentence. `None` stands for the node itself.
+        let mut alike = IndexMap::new();
+        let mut merits: IndexMap<(NodeId, Merit), NodeSet> = IndexMap::new();
+        for note in self.notes {
+            let Note::VoteChanged { vote, former, reason } = note else { continue };
+            let former = Some(*former).filter(|former| *former != vote.from);
+            let (nodes, _) =
+                alike.entry((former, reason.rule, &reason.operands)).or_insert((NodeSet::default(), reason));
+            nodes.insert(vote.from);
+            if let Some(merit) = vote.merit {
+                merits.entry((vote.candidate, merit)).or_default().insert(vote.from);
+            }
+        }
+        let mut sentences = Vec::new();
+        for ((former, ..), (from, reason)) in alike.into_iter().take(NAMED) {
+            let blanks = Blanks { to: candidate(from, former), ..Blanks::of(from) };
+            let why = self.reason(&Some(reason.clone()), from, None);
+            sentences.push(format!("{}, but {why}.", upper(&blanks.fill("{from} had voted for {to}"))));
+        }
+        if with_merits {
+            for ((chosen, merit), from) in merits.into_iter().take(NAMED) {
+                sentences.push(format!("Now {}, {}.", clause(from, Some(chosen)), voting.merits[merit as usize]));
+            }
+        }
+        sentences.join(" ")
+    }
 }
 
 /// Returns the label of the message that carries a vote.
@@ -51,8 +83,12 @@ pub(super) fn label(vote: &Vote) -> String {
 }
 
 /// Says that some nodes vote for another node, or else for themselves.
-fn clause(from: NodeSet, candidate: Option<NodeId>) -> String {
-    let own = if from.len() == 1 { "itself" } else { "themselves" };
-    let to = candidate.map_or(own.to_owned(), |node| node.to_string());
-    Blanks { from, to, ..Blanks::default() }.fill("{from} vote{s} for {to}")
+fn clause(from: NodeSet, chosen: Option<NodeId>) -> String {
+    Blanks { from, to: candidate(from, chosen), ..Blanks::default() }.fill("{from} vote{s} for {to}")
+}
+
+/// Names the node for which some nodes vote. Without one, each votes for itself.
+fn candidate(voters: NodeSet, chosen: Option<NodeId>) -> String {
+    let own = if voters.len() == 1 { "itself" } else { "themselves" };
+    chosen.map_or(own.to_owned(), |node| node.to_string())
 }

@@ -19,7 +19,7 @@ pub const NARRATION: Narration = Narration {
         Use::Beat("a message comes too late"),
         "{from} ignore{s} the set that {1} sent in round {0} of epoch {2}, because that round is over.",
     )],
-    commit: Some("The last of the f + 1 rounds is over, so {from} commits all that it knows: {what}."),
+    commit: Some("The last of the f + 1 rounds is over, so {from} commits what it has collected in them: {what}."),
     ..Narration::NEUTRAL
 };
 

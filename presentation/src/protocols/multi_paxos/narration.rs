@@ -22,6 +22,14 @@ pub const NARRATION: Narration = Narration {
         ),
         told(rule::PROPOSE_AGAIN, Use::Remark, "It proposes again what was accepted for slot {0} in ballot {2}."),
     ],
+    commit_rules: &[CommitRule {
+        rule: rule::COUNT_ACCEPTOR.0,
+        counted: Counted::FirstEntry,
+        sentence: "A quorum has accepted {what} for slot {position} in {epoch}{quorum}, so {from} learns that it is chosen, \
+                   and commits it.",
+        further: "It also commits {what}, which a quorum had already accepted, but which had to wait for slot {position}.",
+    }],
+    removal: Some("{from} replace{s} {what} with what a higher ballot has proposed there."),
     succession: Succession::Ballots,
     ..Narration::NEUTRAL
 };

@@ -49,7 +49,12 @@ pub const NARRATION: Narration = Narration {
         told(rule::JOIN, Use::Note, "{1} ask, so it joins"),
         told(rule::ANNOUNCE, Use::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
     ],
-    commit: Some("{from} has COMMIT from a quorum{quorum}, and executes {what}."),
+    commit_rules: &[CommitRule {
+        rule: rule::COMMITTED.0,
+        counted: Counted::FirstEntry,
+        sentence: "{from} has COMMIT from a quorum{quorum} for {what} as number {position}, and executes it.",
+        further: "It also executes {what}, which already had a quorum, but had to wait for number {position}.",
+    }],
     removal: Some("{from} give{s} up what {it} had accepted and not executed: {what}."),
     timeout: Some(
         "{from} has waited too long for a command to be executed, and suspects the primary {to}. It sets its pending commands aside.",

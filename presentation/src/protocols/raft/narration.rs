@@ -61,6 +61,13 @@ pub const NARRATION: Narration = Narration {
             "By the clock of {from}, its lease still holds. So it answers from its own state, and asks no other node.",
         ),
     ],
+    commit_rules: &[CommitRule {
+        rule: rule::COMMIT.0,
+        counted: Counted::LastEntry,
+        sentence: "A quorum has stored {what} at index {position} in {epoch}{quorum}, so {from} commits it.",
+        further: "That also commits {what}.",
+    }],
+    own_epoch_only: Some("A leader counts copies only for entries of its own term."),
     pre_vote: Some("PreVote"),
     succession: Succession::Candidacies,
     ..Narration::NEUTRAL

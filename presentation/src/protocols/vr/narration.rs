@@ -43,6 +43,12 @@ pub const NARRATION: Narration = Narration {
         told(rule::START_VIEW_CHANGE, Use::StepDown, "it changes to view {1}"),
         told(rule::START_VIEW, Use::Remark, "The view starts with the log of {1}."),
     ],
+    commit_rules: &[CommitRule {
+        rule: rule::MAJORITY_PREPARED.0,
+        counted: Counted::LastEntry,
+        sentence: "A quorum has stored {what} at op-number {position} in {epoch}{quorum}, so {from} commits it.",
+        further: "A PREPAREOK covers all earlier op-numbers, so that also commits {what}.",
+    }],
     succession: Succession::Views,
     ..Narration::NEUTRAL
 };

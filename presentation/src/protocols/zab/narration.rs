@@ -51,6 +51,30 @@ pub const NARRATION: Narration = Narration {
         told(rule::ELECTED, Use::Remark, "A quorum now votes for {2}."),
         told(rule::LEADER_EXISTS, Use::Remark, "{0} has announced that it has won an election."),
         told(rule::CHOOSE_HISTORY, Use::Remark, "That history comes from {0}."),
+        told(rule::GIVE_UP_VOTE, Use::VoteChange, "{0} did not win in time, so {from} began a new round of voting"),
+        told(
+            rule::LEADER_SILENT,
+            Use::VoteChange,
+            "then heard nothing from the node that {it} followed, and began a new round of voting",
+        ),
+        told(rule::LEADER_LOOKING, Use::VoteChange, "{0} gave up leading, so {from} began a new round of voting"),
+        told(rule::START, Use::VoteChange, "then restarted"),
+        told(rule::LOOK, Use::VoteChange, "a new round of voting began, in which earlier votes do not count"),
+        told(rule::BETTER_VOTE, Use::VoteChange, "then heard of a better candidate"),
+    ],
+    commit_rules: &[
+        CommitRule {
+            rule: rule::ESTABLISH.0,
+            counted: Counted::WholeLog,
+            sentence: "A quorum has adopted the initial history of {epoch}{quorum}, so {from} commits all of it.",
+            further: "It includes {what}.",
+        },
+        CommitRule {
+            rule: rule::COMMIT.0,
+            counted: Counted::LastEntry,
+            sentence: "A quorum has stored {what} at position {position} in {epoch}{quorum}, so {from} commits it.",
+            further: "An acknowledgement covers all earlier transactions, so that also commits {what}.",
+        },
     ],
     synchronization: &["NEWEPOCH", "NEWLEADER", "COMMIT-LD"],
     voting: Some(Voting {

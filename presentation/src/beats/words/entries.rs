@@ -1,0 +1,133 @@
+//! The words for entries that are committed or removed.
+
+use super::{NAMED, Words};
+use crate::beats::entry::{Entry, EntryFate};
+use crate::beats::item::{CommitCause, Note};
+use crate::beats::phrases;
+use crate::beats::template::Blanks;
+use crate::english::upper;
+use crate::state::origin::is_broken_variant;
+use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use indexmap::IndexSet;
+
+/// What is said about one removed entry and about several, for each fate.
+const FATES: [(EntryFate, &str, &str); 3] = [
+    (EntryFate::Committed, "is committed all the same", "are committed all the same"),
+    (
+        EntryFate::CommittedAsAnother,
+        "was sent again, and committed as another entry",
+        "were sent again, and committed as other entries",
+    ),
+    (EntryFate::Uncommitted, "is not committed", "are not committed"),
+];
+
+impl Words<'_> {
+    /// Returns the name and the sentence for a node that is the first to commit some commands.
+    pub(super) fn commit(&self, node: NodeId, commands: &[Command]) -> (String, String) {
+        let what = self.commands(commands);
+        let them = if commands.len() == 1 { "it" } else { "them" };
+        let cause = self.notes.iter().find_map(|note| if let Note::Commit(cause) = note { Some(cause) } else { None });
+        let own = if is_broken_variant(self.world.scenario()) { None } else { self.narration().commit };
+        let sentence = match (cause, own, self.messages) {
+            (Some(cause), ..) => self.commit_cause(node, cause),
+            (_, Some(own), _) => Blanks { what: what.clone(), ..Blanks::of(NodeSet::of(node)) }.fill(own),
+            (.., [message]) => {
+                let sender = Blanks { faces: self.faces, ..Blanks::of(NodeSet::of(message.from)) }.fill("{from}");
+                format!("On a message from {sender}, {node} commits {what} and applies {them}.")
+            }
+            _ if self.protocol.is_leaderless_log() && phrases::exist(self.protocol) => {
+                format!("The epoch ends, and {node} is the first to commit {what}.")
+            }
+            _ => format!("{node} commits {what}, and applies {them} to its state machine."),
+        };
+        (format!("{node} commits {what}"), sentence)
+    }
+
+    /// Says what a node has counted, and then what else it commits as a result.
+    fn commit_cause(&self, node: NodeId, cause: &CommitCause) -> String {
+        let CommitCause { rule, counted, epoch, further, earlier } = cause;
+        let blanks = Blanks {
+            what: self.commands(&[counted.command]),
+            position: counted.position,
+            epoch: self.epoch(*epoch).unwrap_or_default(),
+            quorum: self.quorum(),
+            ..Blanks::of(NodeSet::of(node))
+        };
+        let mut sentences = vec![blanks.fill(rule.sentence)];
+        if !further.is_empty() {
+            sentences.push(Blanks { what: self.entries(further), ..blanks }.fill(rule.further));
+        }
+        if further.iter().any(|entry| entry.epoch.is_some_and(|own| own < *epoch)) {
+            sentences.extend(self.narration().own_epoch_only.map(str::to_owned));
+        }
+        if !earlier.is_empty() {
+            sentences
+                .push(format!("While its disk was writing, {node} had already committed {}.", self.entries(earlier)));
+        }
+        sentences.join(" ")
+    }
+
+    /// Returns the name and the sentence for nodes that remove entries from their logs.
+    pub(super) fn removal(&self, nodes: NodeSet) -> (String, String) {
+        let mut removed = IndexSet::new();
+        let mut fates = &[][..];
+        for note in self.notes {
+            if let Note::Removed { entries, fates: latest } = note {
+                removed.extend(entries.iter().copied());
+                fates = latest;
+            }
+        }
+        let removed = Vec::from_iter(removed);
+        let blanks = Blanks { what: self.entries(&removed), ..Blanks::of(nodes) };
+        let usual = match nodes.len() {
+            1 => "{from} removes {what} from its log, to match the log that it has been sent.",
+            _ => "{from} make their logs match what they have been sent. This removes {what}.",
+        };
+        let mut sentences = vec![blanks.fill(self.narration().removal.unwrap_or(usual))];
+        for (fate, one, many) in FATES {
+            let entries: Vec<Entry> = removed.iter().copied().filter(|entry| fates.contains(&(*entry, fate))).collect();
+            let is_all = entries.len() == removed.len();
+            sentences.push(match entries.len() {
+                0 => continue,
+                1 if is_all => format!("It {one}."),
+                _ if is_all => format!("They {many}."),
+                1 => format!("{} {one}.", upper(&self.entries(&entries))),
+                _ => format!("{} {many}.", upper(&self.entries(&entries))),
+            });
+        }
+        (blanks.fill("{from} remove{s} entries"), sentences.join(" "))
+    }
+
+    /// Says which of the commands that are sent are already in earlier entries.
+    pub(super) fn retries(&self) -> String {
+        let word = self.protocol.position_word;
+        let sentence = |note: &Note| {
+            let Note::Retry { command, position, earlier } = *note else { return None };
+            let name = self.commands(&[command]);
+            Some(format!("{name} was sent again: {word} {position} repeats the command of {word} {earlier}."))
+        };
+        let sentences: IndexSet<String> = self.notes.iter().filter_map(sentence).collect();
+        Vec::from_iter(sentences.into_iter().take(NAMED)).join(" ")
+    }
+
+    /// Names entries by their commands, positions and epochs, as in "A2 and B3 (index 5 to 6, term 1)".
+    fn entries(&self, entries: &[Entry]) -> String {
+        let commands: Vec<Command> = entries.iter().map(|entry| entry.command).collect();
+        let positions = range(self.protocol.position_word, entries.iter().map(|entry| entry.position).collect());
+        let epochs: Option<Vec<u64>> = entries.iter().map(|entry| entry.epoch).collect();
+        let epochs = self.protocol.epoch_word.zip(epochs).map(|(word, epochs)| format!(", {}", range(word, epochs)));
+        format!("{} ({positions}{})", self.commands(&commands), epochs.unwrap_or_default())
+    }
+}
+
+/// Returns the range of some numbers, as in "index 5" or "index 5 to 8".
+fn range(word: &str, mut numbers: Vec<u64>) -> String {
+    numbers.sort_unstable();
+    numbers.dedup();
+    match numbers[..] {
+        [] => String::new(),
+        [only] => format!("{word} {only}"),
+        [first, second] => format!("{word} {first} and {second}"),
+        [first, .., last] => format!("{word} {first} to {last}"),
+    }
+}
