@@ -11,7 +11,7 @@ use crate::english::short_seconds;
 use crate::network;
 use crate::state::flights::{Flight, News, command_towards, flights, is_answer, is_delivered, matters};
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet, liars};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose, liars};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
 
 /// The most moving messages that are drawn with their signs. More are drawn as arrowheads.
@@ -382,6 +382,9 @@ fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
 fn quote(world: &World, message: &Flight<'_>) -> String {
     if world.scenario().protocol.source().is_some() {
         return run::message_kind(world, message.flight.kind).name.to_owned();
+    }
+    if run::problem(world) == Problem::Consensus && message.contents.purpose == Purpose::AskToLead {
+        return words::asks_for_promise(message.flight.from);
     }
     let committed = || command_towards(world, message.flight.from, message.flight.to, message.contents.confirmed);
     let command = message.contents.commands.first().map(|(_, command)| *command).or_else(committed);

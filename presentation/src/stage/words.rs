@@ -368,6 +368,11 @@ pub fn says(flight: &crate::state::flights::Flight<'_>, name: Option<&str>) -> S
     }
 }
 
+/// What a proposer says that begins a ballot for one value.
+pub(crate) fn asks_for_promise(proposer: NodeId) -> String {
+    format!("“I need a promise”, says {proposer}")
+}
+
 pub fn slow(ms: u64) -> String {
     format!("+{ms} ms")
 }
@@ -406,6 +411,11 @@ pub fn status(node: &Node) -> String {
         Status::Follows if node.restarted => RESTARTED.to_owned(),
         Status::Follows => String::new(),
     }
+}
+
+/// The status of a node that leads an older epoch than another one. Where nodes decide one value, there is no leader.
+pub(crate) fn outdated(problem: Problem) -> String {
+    if problem == Problem::Consensus { "overtaken" } else { OLD_LEADER }.to_owned()
 }
 
 /// The mark of a node that the learner bets on, as the first one, the second one, and so on.

@@ -33,7 +33,7 @@ use crate::state::cluster::{Cluster, Node, Status};
 use crate::state::sides::SideNote;
 use crate::state::violation::BrokenGuarantee;
 use crate::text::BOLD;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::Session;
 use fit::{Fit, Gutter, LEGIBLE_WIDTH};
 use role::Role;
@@ -115,6 +115,7 @@ fn with_run<T>(session: &Session, shown: u64, viewer: Option<NodeId>, draw: impl
 
 /// What the rows show, before it is laid out.
 struct Rows {
+    problem: Problem,
     cluster: Cluster,
     logs: Logs,
     picture: Picture,
@@ -144,8 +145,8 @@ impl Rows {
     /// Returns the role of each node.
     fn roles(&self, many: bool) -> Vec<Role> {
         let role = |(index, node): (usize, &Node)| {
-            let epoch = self.evidence.epoch_on_disk(node).unwrap_or(node.epoch);
-            Role::of(&self.cluster, &Node { epoch, ..node.clone() }, self.part(index), self.epoch_word(), many)
+            let node = Node { epoch: self.evidence.epoch_on_disk(node).unwrap_or(node.epoch), ..node.clone() };
+            Role::of(&self.cluster, self.problem, &node, self.part(index), self.epoch_word(), many)
         };
         self.nodes().into_iter().enumerate().map(role).collect()
     }
@@ -195,7 +196,8 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         pictures::work(&mut table, &mut sheet, &work);
     }
     let evidence = Evidence::of(world, cluster, shown.max(world.now()));
-    (sheet, Rows { cluster: cluster.clone(), logs, picture, faces, table, work, evidence })
+    let problem = run.session.scenario().protocol.problem;
+    (sheet, Rows { problem, cluster: cluster.clone(), logs, picture, faces, table, work, evidence })
 }
 
 fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {

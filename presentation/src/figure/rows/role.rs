@@ -7,6 +7,7 @@ use crate::stage::layout::Row;
 use crate::stage::words as stage;
 use crate::state::cluster::{Cluster, Node, Status};
 use crate::text::{BOLD, SMALL};
+use consensus_engine::protocol::Problem;
 
 /// The distance of two lines.
 const LINE: i32 = 14;
@@ -20,11 +21,18 @@ pub struct Role {
 impl Role {
     /// Returns what a node does, after its name if the nodes are `many`, and a line with its `part` among liars, its epoch and
     /// its delay.
-    pub fn of(cluster: &Cluster, node: &Node, part: Option<String>, epoch_word: &str, many: bool) -> Role {
+    pub fn of(
+        cluster: &Cluster,
+        problem: Problem,
+        node: &Node,
+        part: Option<String>,
+        epoch_word: &str,
+        many: bool,
+    ) -> Role {
         let mut more = Vec::from_iter(part);
         more.extend((!epoch_word.is_empty() && node.epoch > 0).then(|| stage::epoch(epoch_word, node.epoch)));
         more.extend((node.slow_ms > 0).then(|| stage::slow(node.slow_ms)));
-        let status = if cluster.is_outdated(node) { stage::OLD_LEADER.to_owned() } else { stage::status(node) };
+        let status = if cluster.is_outdated(node) { stage::outdated(problem) } else { stage::status(node) };
         let status = if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status };
         Role { status, more: Vec::from_iter((!more.is_empty()).then(|| more.join(", "))) }
     }

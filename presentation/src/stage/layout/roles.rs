@@ -53,7 +53,7 @@ pub(super) fn lines(
     } else {
         &cluster.nodes[id.index()]
     };
-    let status = if cluster.is_outdated(node) { words::OLD_LEADER.to_owned() } else { words::status(node) };
+    let status = if cluster.is_outdated(node) { words::outdated(content.problem) } else { words::status(node) };
     let mut facts = Vec::new();
     facts.extend(sizes.many.then(|| (id.to_string(), RoleKind::Fact)));
     facts.extend(second.map(|_| (words::face(face), RoleKind::Status)));
