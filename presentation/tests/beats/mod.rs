@@ -1,5 +1,6 @@
 //! The beats of all shipped scenarios and of random runs. Each claim is checked with code that uses the engine only.
 
+mod ballots;
 mod causes;
 mod check;
 mod entries;

@@ -3,8 +3,8 @@
 use super::symbols::{Mark, count_of, mark, value};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::english;
-use consensus_presentation::protocols::paxos::attempts::internal::shows_decision;
-use consensus_presentation::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
+use consensus_presentation::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
+use consensus_presentation::protocols::paxos::attempts::{Attempt, Attempts, Column};
 use consensus_presentation::protocols::paxos::words;
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
                         }
                     </span>
                 }
-                <span class={classes!("accept", frame)}>{ accepted(acceptor, attempt, attempts) }</span>
+                <span class={classes!("accept", frame)}>{ accepted(node, attempt, attempts) }</span>
             </>
         }
     };
@@ -92,7 +92,8 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
     columns(attempts, "", cell, folded)
 }
 
-fn accepted(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Html {
+fn accepted(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html {
+    let acceptor = &attempt.acceptors[node.index()];
     let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
     let look = if decided { "confirmed" } else { "waiting" };
     match (&acceptor.accepted, &attempt.proposes) {
@@ -102,6 +103,7 @@ fn accepted(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Html
         _ if acceptor.too_late && (acceptor.promised || !detailed) => html! {
             <>{ mark(Mark::No) }<span class="hidden">{ words::TOO_LATE }</span></>
         },
+        _ if has_missed_accept(node, attempt, attempts) => html! { <span class="soft">{ words::MISSED }</span> },
         _ if !detailed => html! { <span class="soft">{ words::OPEN }</span> },
         _ => html! {},
     }

@@ -11,8 +11,8 @@ use crate::protocols::ben_or::votes::{Reason, Votes};
 use crate::protocols::broadcast::orders::Orders;
 use crate::protocols::floodset::known_values::Knowledge;
 use crate::protocols::logs::Look;
-use crate::protocols::paxos::attempts::internal::shows_decision;
-use crate::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
+use crate::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
+use crate::protocols::paxos::attempts::{Attempt, Attempts, Column};
 use crate::protocols::words::DECIDES;
 use crate::protocols::work::{Chip, OpenWork};
 use crate::protocols::{ben_or, broadcast, floodset, paxos};
@@ -56,8 +56,8 @@ pub fn attempts(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
                 _ => Symbol::Empty,
             });
         }
-        table.column(said::ACCEPTED, &|node| acceptance(acceptor(node), attempt, attempts));
-        attempt.acceptors.iter().for_each(|acceptor| explain(sheet, &acceptance(acceptor, attempt, attempts)));
+        table.column(said::ACCEPTED, &|node| acceptance(node, attempt, attempts));
+        NodeId::all(attempt.acceptors.len()).for_each(|node| explain(sheet, &acceptance(node, attempt, attempts)));
         if attempt.proposes.is_some() && (attempts.detailed || attempt.chosen) {
             let (title, sentence) = said::outcome(attempt, attempts);
             sheet.notes.push(format!("{}: {}", said::title(attempt), format!("{title} {sentence}").trim_start()));
@@ -91,7 +91,8 @@ fn proposal(attempt: &Attempt, detailed: bool) -> String {
     format!("{} {verb} {}", attempt.proposer, shortened(&value.text))
 }
 
-fn acceptance(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Symbol {
+fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
+    let acceptor = &attempt.acceptors[node.index()];
     let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
     match &acceptor.accepted {
         Some(value) => {
@@ -100,6 +101,7 @@ fn acceptance(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> Sy
         }
         None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
         None if acceptor.too_late && (acceptor.promised || !detailed) => Symbol::No,
+        None if has_missed_accept(node, attempt, attempts) => Symbol::Words(paxos::words::MISSED.to_owned()),
         None => Symbol::Empty,
     }
 }

@@ -4,10 +4,11 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::{NodeState, Past};
 use crate::state::cluster::Cluster;
+use crate::state::run;
 use consensus_engine::internal::BallotOwners;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::protocols::ballot::Ballot;
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -35,7 +36,8 @@ pub struct Acceptor {
     /// Whether the proposer picked its value without this promise.
     pub unheard: bool,
     pub accepted: Option<Label>,
-    /// Whether it cannot accept any more, because it has promised a higher ballot.
+    /// Whether it cannot accept any more, because it has promised a higher ballot. It is `false` if the Accept is lost,
+    /// since then the promise is not why it has not accepted.
     pub too_late: bool,
     /// Whether it has decided the value of this ballot.
     pub knows: bool,
@@ -135,6 +137,18 @@ pub struct Attempts {
 #[doc(hidden)]
 pub mod internal {
     use super::{Acceptor, Attempt, Attempts};
+    use consensus_engine::protocol::NodeId;
+
+    /// Returns whether the Accept of a ballot has never reached a node, which by now takes part in a higher ballot.
+    pub fn has_missed_accept(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
+        let acceptor = &attempt.acceptors[node.index()];
+        let mut higher = attempts.shown().filter(|other| other.ballot > attempt.ballot);
+        let takes_part = |other: &Attempt| {
+            let later = &other.acceptors[node.index()];
+            later.promised || later.accepted.is_some()
+        };
+        attempt.proposes.is_some() && acceptor.accepted.is_none() && !acceptor.too_late && higher.any(takes_part)
+    }
 
     /// Returns whether the column of a ballot shows that an acceptor has decided. A decision stands under the ballots that
     /// have chosen the value. A broken variant can decide without one; then it stands under those that propose it.
@@ -165,9 +179,12 @@ impl Attempts {
                 attempt.acceptors.iter().filter(|acceptor| proposes.is_some() && acceptor.accepted == proposes).count();
             attempt.chosen = attempt.accepted >= need;
             let heard = ballots.heard.get(&attempt.ballot);
+            let reached = ballots.reached_by_accept(attempt.proposer, attempt.ballot);
             for (acceptor, node) in attempt.acceptors.iter_mut().zip(NodeId::all(nodes)) {
                 acceptor.unheard = acceptor.promised && heard.is_some_and(|heard| !heard.contains(node));
-                acceptor.too_late = acceptor.accepted.is_none() && number(node.index(), PROMISED) > attempt.ballot;
+                acceptor.too_late = acceptor.accepted.is_none()
+                    && number(node.index(), PROMISED) > attempt.ballot
+                    && reached.is_none_or(|reached| reached.contains(node));
                 acceptor.knows = proposes.is_some() && label(node.index(), DECIDED) == proposes;
             }
             if attempt.chosen {
@@ -236,6 +253,8 @@ struct Ballots<'a> {
     attempts: BTreeMap<u64, Attempt>,
     /// For each ballot in phase 2, the promises with which its proposer began that phase.
     heard: BTreeMap<u64, NodeSet>,
+    /// The event in which a ballot entered phase 2, by its proposer and its number.
+    proposed_in: BTreeMap<(NodeId, u64), u32>,
     /// By node: its last state.
     last: Vec<Option<&'a NodeState>>,
 }
@@ -245,7 +264,26 @@ impl<'a> Ballots<'a> {
         let proposed = world.monitor().snapshot().proposed.into_iter();
         let proposed = proposed.map(|(_, ballot, _, command)| (ballot, command.value)).collect();
         let owners = BallotOwners::read(&world.scenario().setup()).expect("the settings of a run");
-        Ballots { world, owners, proposed, attempts: BTreeMap::new(), heard: BTreeMap::new(), last: vec![None; nodes] }
+        let (attempts, heard, proposed_in) = Default::default();
+        Ballots { world, owners, proposed, attempts, heard, proposed_in, last: vec![None; nodes] }
+    }
+
+    /// Returns the proposer, and the nodes that the Accept of its ballot has reached or is on its way to. Returns `None` if
+    /// the ballot is not in phase 2.
+    fn reached_by_accept(&self, proposer: NodeId, ballot: u64) -> Option<NodeSet> {
+        let from = *self.proposed_in.get(&(proposer, ballot))?;
+        // The trace does not keep the ballot of a message, but a proposer sends the Accepts of one ballot at a time.
+        let mut later = self.proposed_in.range((proposer, ballot)..=(proposer, u64::MAX)).skip(1);
+        let until = later.next().map_or(u32::MAX, |(_, event)| *event);
+        let messages = &self.world.trace().messages;
+        let sent = messages.from(messages.partition_point(|message| message.sent < from));
+        let reaches = |message: &&MessageRecord| {
+            message.from == proposer
+                && run::message_kind(self.world, message.kind).name == "Accept"
+                && matches!(message.status, MessageStatus::Arrived | MessageStatus::InFlight)
+        };
+        let accepts = sent.take_while(|message| message.sent < until).filter(reaches);
+        Some(accepts.map(|message| message.to).chain([proposer]).collect())
     }
 
     /// Returns a ballot, which begins in `event` if it is new.
@@ -276,6 +314,7 @@ impl<'a> Ballots<'a> {
                 let mut heard = last.map(|last| last.datum(PROMISES).nodes()).unwrap_or_default();
                 heard.insert(world.trace().events[state.event as usize].peer);
                 self.heard.insert(own, heard);
+                self.proposed_in.insert((state.node, own), state.event);
                 let value = self.proposed.get(&own).map(|value| Label::value(*value, world.values()));
                 self.attempt(own, state.event).proposes = value;
             }

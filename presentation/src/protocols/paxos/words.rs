@@ -1,11 +1,11 @@
 //! The messages, the variables and the picture of Paxos in words.
 
-use super::attempts::internal::shows_decision;
+use super::attempts::internal::{has_missed_accept, shows_decision};
 use super::attempts::{Acceptor, Attempt, Attempts};
-use crate::english::{count, number, upper};
+use crate::english::{count, nodes, number, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeRole};
+use consensus_engine::protocol::{Datum, NodeId, NodeRole, NodeSet};
 use consensus_engine::protocols::paxos::Paxos;
 use consensus_engine::protocols::paxos::message::PaxosMessage;
 
@@ -78,6 +78,7 @@ pub const BY: &str = "by";
 pub const AGAIN: [&str; 2] = ["more", "ballots"];
 pub const TOLD: &str = "learned it";
 pub const TOO_LATE: &str = "Too late: this acceptor has promised a higher ballot.";
+pub const MISSED: &str = "missed it";
 pub const OPEN: &str = "not yet";
 
 /// The words before, between and after the values of a proposer: "n4 wanted blue but proposes red".
@@ -126,7 +127,11 @@ pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
         some => format!("{} decided it.", upper(&count(some, "node has", "nodes have"))),
     };
     let Attempt { proposes: Some(value), chosen: true, .. } = attempt else {
-        let short = format!("{accepted}; a quorum is {}.", number(attempts.need));
+        let all = NodeId::all(attempt.acceptors.len());
+        let missed: NodeSet = all.filter(|node| has_missed_accept(*node, attempt, attempts)).collect();
+        let lost =
+            if missed.is_empty() { String::new() } else { format!(" The Accept never reached {}.", nodes(missed)) };
+        let short = format!("{accepted}; a quorum is {}.{lost}", number(attempts.need));
         return (String::new(), if deciders == 0 { short } else { format!("{short} {decided}") });
     };
     (format!("{} is chosen.", upper(&value.text)), format!("{accepted} in one ballot. {decided}"))
