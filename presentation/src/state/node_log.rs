@@ -1,7 +1,7 @@
 //! The log of one node: from its memory while it runs, and from its disk while it is down.
 
 use super::deliveries::delivery;
-use super::origin::has_chosen_step;
+use super::run::is_log;
 use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
 use consensus_engine::simulation::World;
@@ -57,8 +57,8 @@ impl<'a> NodeLog<'a> {
         if world.lying().contains(self.id) {
             // What a Byzantine node takes for committed counts only as far as an honest node has delivered.
             claimed.min(world.frontier())
-        } else if world.writing(self.id) && has_chosen_step(world.scenario().protocol) {
-            // A leader counts its own copy before that is on the disk, where a crash can still lose it.
+        } else if world.writing(self.id) && is_log(world) {
+            // A node counts its own copy before that is on the disk, where a crash can still lose it.
             claimed.min(last_chosen(world))
         } else {
             claimed

@@ -24,7 +24,6 @@ mod threads;
 mod votes;
 
 use super::claim::Reason;
-use super::entry::CommittedLog;
 use super::epochs::EpochHistory;
 use super::item::{Item, Note, Thread, VoteRecord};
 use super::phrases;
@@ -83,7 +82,6 @@ pub struct Reader {
     /// The items that have not been taken yet.
     pub items: Vec<Item>,
     pub epochs: EpochHistory,
-    committed: CommittedLog,
     votes: IndexMap<NodeId, VoteRecord>,
     groups: Groups,
     rounds: Vec<rounds::Round>,
@@ -101,12 +99,10 @@ impl Reader {
         let lies = lies::Lies { has_begun: !world.lying().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
         let (epochs, votes) = Default::default();
-        let committed = CommittedLog::of(&world);
         Reader {
             tracer: Tracer::new(world),
             items,
             epochs,
-            committed,
             votes,
             groups,
             rounds,
@@ -134,7 +130,6 @@ impl Reader {
         let Some(seen) = self.tracer.goes_on().then(|| self.tracer.next()).flatten() else { return false };
         let known = self.items.len();
         self.epochs.record(&seen, self.protocol().problem);
-        self.committed.record(self.tracer.world(), seen.event.node, seen.delivered.iter());
         self.read_arrival(&seen);
         self.read_consent(&seen);
         self.read_loss(&seen);

@@ -3,7 +3,7 @@
 use super::{Reader, Topic};
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Fault, Reason, Support};
-use crate::beats::entry::Entry;
+use crate::beats::entry::{Entry, fates, has_committed_log};
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
 use crate::perspective::Perspective;
@@ -124,7 +124,7 @@ impl Reader {
             && self.results.lagging.contains(node)
             && was_behind
             && summary.last >= world.frontier();
-        let catches_up = is_long_enough && (!self.is_log() || self.committed.is_stored_by(world, node));
+        let catches_up = is_long_enough && (!self.is_log() || has_committed_log(world, node));
         // The call for an election tells that the votes of the old epoch are void.
         let leaves = self.has_echoes() && world.cluster().role(node).is_some_and(NodeRole::in_election);
         let lies = world.lying().contains(node);
@@ -174,8 +174,7 @@ impl Reader {
     /// Adds entries to those that have been removed, and notes what has become of all of them.
     fn removal(&mut self, gone: &[Entry]) -> Note {
         self.results.removed.extend(gone);
-        let with_fate = |entry: &Entry| Some((*entry, self.committed.fate(self.world(), *entry)?));
-        Note::Removed { entries: gone.to_vec(), fates: self.results.removed.iter().filter_map(with_fate).collect() }
+        Note::Removed { entries: gone.to_vec(), fates: fates(self.world(), self.results.removed.iter()) }
     }
 
     /// Finds a node that has become the leader of a log.

@@ -220,9 +220,7 @@ fn tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
         }
         let quorum = cluster.holders(node, position).filter(|quorum| quorum.suffices)?;
         // A tally would suggest that a quorum commits an entry for which the leader does not count copies.
-        let is_older = cluster.log_entry(node, position).is_some_and(|entry| entry.epoch < sent[0].contents.epoch);
-        let counts_own_only = phrases::narration(world.scenario().protocol).own_epoch_only.is_some();
-        if is_older && counts_own_only && !is_broken_variant(world.scenario()) {
+        if cluster.counted_index(node, position) != position {
             return None;
         }
         return Some(Tally { have: quorum.have.union(own), need: quorum.need });

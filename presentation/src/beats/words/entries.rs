@@ -11,7 +11,8 @@ use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use indexmap::IndexSet;
 
 /// What is said about one removed entry and about several, for each fate.
-const FATES: [(EntryFate, &str, &str); 3] = [
+const FATES: [(EntryFate, &str, &str); 4] = [
+    (EntryFate::Chosen, "is chosen all the same", "are chosen all the same"),
     (EntryFate::Committed, "is committed all the same", "are committed all the same"),
     (
         EntryFate::CommittedAsAnother,
