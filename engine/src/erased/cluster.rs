@@ -100,7 +100,8 @@ pub trait Cluster {
     }
     /// Returns the entries after `position` that a crashed node has on its disk. It will know them when it restarts.
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry>;
-    /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also those after an empty slot or a snapshot.
+    /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also the [retained](Inspect::retained_entries) ones
+    /// and those after an empty slot or a snapshot.
     #[doc(hidden)]
     fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
         (after + 1..).zip(self.on_disk(node, after)).collect()
@@ -141,6 +142,11 @@ pub trait Cluster {
     #[doc(hidden)]
     fn accepted_entry(&self, _node: NodeId, _index: u64) -> Option<LogEntry> {
         None
+    }
+    /// See [`Inspect::retained_entries`].
+    #[doc(hidden)]
+    fn retained_entries(&self, _node: NodeId) -> Vec<(u64, LogEntry)> {
+        Vec::new()
     }
     /// See [`Inspect::recovering`].
     fn recovering(&self, node: NodeId) -> bool;
@@ -368,7 +374,8 @@ impl<P: Inspect> Cluster for Nodes<P> {
     fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
         let state = self.restarted(node);
         let last = state.summary(&self.config).last;
-        (after + 1..=last).filter_map(|index| Some((index, state.log_entry(index)?))).collect()
+        let logged = (after + 1..=last).filter_map(|index| Some((index, state.log_entry(index)?)));
+        logged.chain(state.retained_entries()).collect()
     }
 
     fn epoch_on_disk(&self, node: NodeId) -> Option<(u64, Option<NodeId>)> {
@@ -415,6 +422,10 @@ impl<P: Inspect> Cluster for Nodes<P> {
 
     fn accepted_entry(&self, node: NodeId, index: u64) -> Option<LogEntry> {
         self.state(node)?.accepted_entry(&self.members[node.index()].disk, index)
+    }
+
+    fn retained_entries(&self, node: NodeId) -> Vec<(u64, LogEntry)> {
+        self.state(node).map_or_else(Vec::new, P::retained_entries)
     }
 
     fn recovering(&self, node: NodeId) -> bool {

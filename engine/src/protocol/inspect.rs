@@ -85,6 +85,12 @@ pub trait Inspect: Protocol {
     fn accepted_entry(&self, _disk: &Self::Stable, index: u64) -> Option<LogEntry> {
         self.log_entry(index)
     }
+    /// Returns the entries that the node keeps although its log does not reach them, each with its index. Of two with the same
+    /// index, the later one counts.
+    #[doc(hidden)]
+    fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
+        Vec::new()
+    }
     /// Returns the contents of a message that this node has sent. Example: a message of Zab names a transaction by its
     /// zxid, and its sender knows the position.
     fn contents_of(&self, message: &Self::Message) -> Contents {

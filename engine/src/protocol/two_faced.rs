@@ -274,6 +274,10 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
         self.first.accepted_entry(disk, index)
     }
 
+    fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
+        self.first.retained_entries()
+    }
+
     fn contents_of(&self, message: &Self::Message) -> Contents {
         self.face(message.face).contents_of(&message.message)
     }

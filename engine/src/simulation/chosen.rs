@@ -42,7 +42,9 @@ impl ChosenEntries {
             }
             AcceptanceScope::Slot => {
                 for index in delivered + 1..=acceptances.last {
-                    if let (None, Some(entry)) = (self.get(index), entry_at(index)) {
+                    if self.get(index).is_none()
+                        && let Some(entry) = entry_at(index)
+                    {
                         self.count_slot(node, index, entry, acceptances);
                     }
                 }
@@ -61,11 +63,12 @@ impl ChosenEntries {
             return 0;
         }
         *longest = last;
-        let mut lengths: Vec<u64> =
-            voters.iter().filter_map(|voter| self.prefixes.get(&(epoch, voter)).copied()).collect();
+        let of_epoch = self.prefixes.range((epoch, NodeId(0))..(epoch + 1, NodeId(0)));
+        let lengths = of_epoch.filter(|((_, voter), _)| voters.contains(*voter)).map(|(_, length)| *length);
+        let mut lengths = Vec::from_iter(lengths);
+        let Some(spare) = lengths.len().checked_sub(need) else { return 0 };
         lengths.sort_unstable();
-        let quorum_length = lengths.iter().rev().nth(need.saturating_sub(1));
-        quorum_length.map_or(0, |length| last.min(*length))
+        lengths.get(spare).map_or(0, |length| last.min(*length))
     }
 
     fn count_slot(&mut self, node: NodeId, index: u64, entry: LogEntry, acceptances: Acceptances) {

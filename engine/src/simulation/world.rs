@@ -342,7 +342,7 @@ impl World {
         }
     }
 
-    /// Counts what `node` has accepted. Call it whenever its state or its disk has changed.
+    /// Counts what `node` has accepted towards choosing entries.
     #[inline]
     fn count_acceptances(&mut self, node: NodeId) {
         if self.options.trace {
@@ -381,7 +381,10 @@ impl World {
         if matches!(input, Input::Start) && self.lying.contains(node) {
             self.cluster.begin_to_lie(node);
         }
-        self.count_acceptances(node);
+        // Where the log is only in memory, a node accepts in its handler. Elsewhere it accepts when its disk has written.
+        if self.scenario.protocol.liveness_condition == LivenessCondition::RecoveredMajority {
+            self.count_acceptances(node);
+        }
         for effect in &effects {
             if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
                 continue;

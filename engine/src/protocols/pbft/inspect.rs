@@ -81,6 +81,14 @@ impl Inspect for Pbft {
         disk.prepared.get(&index).map(|&(epoch, command)| LogEntry { epoch, command })
     }
 
+    /// A replica keeps what it is prepared for through a view change, and can accept a number after a gap.
+    fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
+        let disk = &self.disk;
+        let prepared = disk.prepared.iter().map(|(number, &(epoch, command))| (*number, LogEntry { epoch, command }));
+        let accepted = disk.accepted.iter().map(|(number, &command)| (*number, LogEntry { epoch: disk.view, command }));
+        prepared.chain(accepted).collect()
+    }
+
     fn data(&self) -> Vec<(&'static str, Datum)> {
         vec![("view", Datum::Number(self.disk.view)), ("executed", Datum::Number(self.executed()))]
     }
