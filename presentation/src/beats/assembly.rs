@@ -281,8 +281,22 @@ fn beat(world: &World, context: &Context<'_>, events: Range<u32>, joined: &Joine
     let mut notes = news(item, earlier);
     notes.extend(context.epochs.departures(item));
     notes.extend(vote_changes(item, context.earlier.iter().chain(earlier).rev()));
+    notes.extend(sent_before(item, earlier));
     let beat = words::beat(world, events, item.claim.clone(), messages, &notes);
     Beat { nodes, support, position, repeats: *again, ..beat }
+}
+
+/// Finds the nodes that have sent an item's messages before those about the same entry that the previous beat has shown.
+fn sent_before(item: &Item, earlier: &[Beat]) -> Option<Note> {
+    let previous = earlier.last().filter(|beat| beat.position.is_some() && beat.position == item.position)?;
+    let (BeatClaim::Sent { kind: own, .. }, BeatClaim::Sent { kind, .. }) = (&item.claim, &previous.claim) else {
+        return None;
+    };
+    let is_overtaken = |message: &&BeatMessage| {
+        previous.messages.iter().any(|shown| shown.from == message.from && shown.id > message.id)
+    };
+    let nodes: NodeSet = item.messages.iter().filter(is_overtaken).map(|message| message.from).collect();
+    (own != kind && !nodes.is_empty()).then_some(Note::SentBefore { nodes, kind: *kind })
 }
 
 /// Returns the notes of an item. Of the notes on earlier commands in the log, it keeps only those that the story has skipped.

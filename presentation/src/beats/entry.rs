@@ -52,7 +52,7 @@ fn cluster_logs(world: &World) -> ClusterLogs<'_> {
     ClusterLogs::of(&Perspective::everything(world), protocols::identity(world.scenario().protocol))
 }
 
-/// Returns the fate of each removed entry, except for no-ops that are not chosen.
+/// Returns the fate of each removed entry.
 pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec<(Entry, EntryFate)> {
     let logs = cluster_logs(world);
     let is_committed_command = |command: Command| {
@@ -64,13 +64,12 @@ pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec
         let fate = match logs.status(entry.position, stored) {
             EntryStatus::Committed | EntryStatus::Known => EntryFate::Committed,
             EntryStatus::Chosen => EntryFate::Chosen,
-            _ if entry.command.is_noop() => return None,
-            _ if is_committed_command(entry.command) => EntryFate::CommittedAsAnother,
+            _ if !entry.command.is_noop() && is_committed_command(entry.command) => EntryFate::CommittedAsAnother,
             _ => EntryFate::Uncommitted,
         };
-        Some((entry, fate))
+        (entry, fate)
     };
-    removed.filter_map(with_fate).collect()
+    removed.map(with_fate).collect()
 }
 
 /// Returns whether a node has every delivered entry, in its log or in a snapshot.

@@ -71,6 +71,8 @@ pub enum Note {
     CutOff { node: NodeId, from: NodeSet },
     /// The node was in this epoch when its handler sent the item's messages.
     ActedIn { node: NodeId, epoch: u64 },
+    /// These nodes have sent their messages before a message of this kind that an earlier beat has shown.
+    SentBefore { nodes: NodeSet, kind: u8 },
     /// The messages have waited for the disk of their sender.
     WaitedForDisk,
     /// The node has acted in an earlier epoch, and is in this one by the end of the beat.
@@ -89,9 +91,9 @@ pub enum Note {
     Relayed { node: NodeId, by: NodeId },
     /// The item also commits the command of this thread.
     Completes(Thread),
-    /// The item's node has removed these `entries`. `fates` covers all that nodes have removed since the last election; of
+    /// The node has removed these `entries`. `fates` covers all that nodes have removed since the last election; of
     /// several such notes, those of the last one hold.
-    Removed { entries: Vec<Entry>, fates: Vec<(Entry, EntryFate)> },
+    Removed { node: NodeId, entries: Vec<Entry>, fates: Vec<(Entry, EntryFate)> },
     /// The node has delivered this message just before, in the same event.
     Waited(Command),
 }

@@ -21,8 +21,8 @@ pub struct NodeLog<'a> {
     pub committed: u64,
     /// The commands up to this index are taken from the node's deliveries. A program that shows a log is drawn from that alone.
     executed: u64,
-    /// The recent entries on the disk, while the node is down.
-    on_disk: BTreeMap<u64, LogEntry>,
+    /// The entries that the log in memory does not list: the retained ones, or those on the disk while the node is down.
+    unlisted: BTreeMap<u64, LogEntry>,
 }
 
 impl<'a> NodeLog<'a> {
@@ -34,13 +34,14 @@ impl<'a> NodeLog<'a> {
             return None;
         }
         let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
-        let mut on_disk = BTreeMap::new();
-        if is_down {
-            on_disk = world.cluster().log_on_disk(id, executed.saturating_sub(EXECUTED_ON_DISK));
-        }
-        let stored = summary.as_ref().map(|summary| summary.last).or(on_disk.keys().next_back().copied());
-        let last = stored.unwrap_or(0).max(executed);
-        let mut log = NodeLog { id, world, last, committed: executed, executed, on_disk };
+        let unlisted = if is_down {
+            world.cluster().log_on_disk(id, executed.saturating_sub(EXECUTED_ON_DISK))
+        } else {
+            world.cluster().retained_entries(id).into_iter().collect()
+        };
+        let last_unlisted = unlisted.last_key_value().map_or(0, |(index, _)| *index);
+        let last = summary.as_ref().map_or(0, |summary| summary.last).max(last_unlisted).max(executed);
+        let mut log = NodeLog { id, world, last, committed: executed, executed, unlisted };
         log.committed = log.last_delivered().max(summary.map_or(0, |summary| log.commit_index(&summary)));
         Some(log)
     }
@@ -76,7 +77,7 @@ impl<'a> NodeLog<'a> {
 
     /// Returns the entry at an index. Its epoch is 0 if that is no longer known.
     pub fn entry(&self, index: u64) -> Option<LogEntry> {
-        let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.on_disk.get(&index).copied());
+        let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.unlisted.get(&index).copied());
         let executed = if index <= self.executed { self.delivered(index) } else { None };
         let Some(command) = executed else { return stored };
         // A snapshot has replaced the entry, or a broken variant has overwritten it.

@@ -20,7 +20,9 @@ fn logged(world: &World, node: NodeId, position: u64) -> Option<String> {
     let delivered = world.application(node).delivered.iter().find(|delivery| delivery.position == position);
     let command = delivered.map(|delivery| delivery.command).or_else(|| {
         let in_log = world.cluster().summary(node)?.last >= position;
-        in_log.then(|| world.cluster().log_entry(node, position)).flatten().map(|entry| entry.command)
+        let retained = || world.cluster().retained_entries(node).into_iter().rfind(|(at, _)| *at == position);
+        let entry = if in_log { world.cluster().log_entry(node, position) } else { retained().map(|(_, entry)| entry) };
+        entry.map(|entry| entry.command)
     })?;
     Some(if command.is_noop() { String::new() } else { colour::name(command, world.values()) })
 }
@@ -101,8 +103,8 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
                 && nodes(after).any(|node| has_delivered(after, node, name))
         }),
         Change::Lose { was_final, nodes, .. } => {
-            // A correct protocol loses a committed entry only with the memory of a node. In a view change, PBFT takes those
-            // out of its log that the node does not know to be committed, and the new view brings them back.
+            // A correct protocol loses a committed entry only with the memory of a node. In a view change, a replica of PBFT
+            // drops those for which it is not prepared, and the new view brings them back.
             let crashed =
                 |node| after.trace().events.iter().any(|own| own.kind == EventKind::Crash && own.node == node);
             !was_final

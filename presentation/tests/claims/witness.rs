@@ -146,7 +146,14 @@ pub fn log(world: &World, node: NodeId) -> Vec<Command> {
         Some(summary) => (1..=summary.last).filter_map(|at| world.cluster().log_entry(node, at)).collect(),
         None => world.cluster().on_disk(node, 0),
     };
-    entries.iter().map(|entry| entry.command).collect()
+    let mut commands: Vec<Command> = entries.iter().map(|entry| entry.command).collect();
+    let retained = match world.cluster().summary(node) {
+        Some(_) => world.cluster().retained_entries(node).into_iter().collect(),
+        None => world.cluster().log_on_disk(node, entries.len() as u64),
+    };
+    let unlisted = retained.into_values().map(|entry| entry.command).filter(|command| !commands.contains(command));
+    commands.extend(Vec::from_iter(unlisted));
+    commands
 }
 
 /// Returns whether the page may call a command by this name.

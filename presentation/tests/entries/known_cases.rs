@@ -3,6 +3,7 @@
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
+use consensus_presentation::beats;
 use consensus_presentation::events::detail::EventDetail;
 use consensus_presentation::figure::{Figure, Options, Request};
 use consensus_presentation::perspective::Perspective;
@@ -101,4 +102,45 @@ fn the_diagram_does_not_explain_the_commit_of_an_older_entry_by_its_own_copies()
     session.run();
     let detail = EventDetail::of(&session, confirmed_at(&session, 2).unwrap()).unwrap();
     assert_eq!(Confirmation::of(&session, &detail).map(|found| found.name), None);
+}
+
+fn narration(name: &str) -> String {
+    let session = open(name);
+    let all = beats::between(&session, 0..session.world().events());
+    Vec::from_iter(all.into_iter().map(|beat| beat.sentence)).join("\n").replace('\u{a0}', " ")
+}
+
+#[test]
+fn a_removed_no_op_shares_the_fate_of_the_entries_after_it() {
+    assert_has(
+        &narration("raft-removed-no-op"),
+        &["(index 13 to 20, term 14) from its log", "They are not committed."],
+    );
+}
+
+#[test]
+fn nodes_that_remove_different_entries_have_a_sentence_each() {
+    assert_has(
+        &narration("multi-paxos-unequal-removals"),
+        &["n3 replaces “x = 5” and B4", "n4 replaces “x = 5” (slot 10)"],
+    );
+}
+
+#[test]
+fn a_prepared_entry_stays_in_sight_during_a_view_change() {
+    let figure = svg(&open("pbft-prepared-in-view-change"), true);
+    assert_has(
+        &figure,
+        &["n2 drops its unprepared copy of entry 6 (x = 5); entry 6 (x = 5) is on n0, n1 and n3, and chosen"],
+    );
+}
+
+#[test]
+fn a_prepare_that_is_narrated_after_a_commit_says_that_it_came_first() {
+    assert_has(&narration("pbft-prepared-in-view-change"), &["n3 did so before it sent COMMIT."]);
+}
+
+#[test]
+fn a_restart_explains_why_messages_are_delivered_again() {
+    assert_has(&narration("lamport-restart"), &["so it gets the earlier messages again."]);
 }

@@ -142,7 +142,10 @@ fn state(node: &NodeDetail, log: &List) -> Html {
 /// The last commands of a node's log. They look as they do in its `log` on the stage. Of those that the stage has moved
 /// past, only the ones that the node knows to be committed have a look.
 fn newest(node: &NodeDetail, log: &List) -> Html {
-    let mut on_stage = log.cells.iter().flatten().filter(|cell| !cell.text.is_empty()).rev();
+    // Before an omitted range, a cell with the same command would be another entry.
+    let cells = if log.before.is_none() { Vec::from_iter(log.cells.iter().flatten()) } else { Vec::new() };
+    let end_of_log = cells.chunk_by(|cell, next| cell.position + 1 == next.position).next_back().unwrap_or_default();
+    let mut on_stage = end_of_log.iter().copied().filter(|cell| !cell.text.is_empty()).rev();
     let cell = |(name, colour, is_known): &(String, Option<u8>, bool)| {
         let off_stage = if *is_known { "confirmed" } else { "named" };
         let look = on_stage.next().filter(|cell| *cell.text == **name).map_or(off_stage, super::logs::look);

@@ -67,7 +67,7 @@ pub fn List(properties: &ListProps) -> Html {
         <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={label}>
             <>{ for list.cells[..shown].iter().enumerate().map(cell) }</>
             if let Some(count) = list.before {
-                <li class="behind"><span>{ words::behind(count) }</span></li>
+                <li class={classes!("behind", skips(shown).then_some("after-gap"))}><span>{ words::behind(count) }</span></li>
             }
         </ol>
     }

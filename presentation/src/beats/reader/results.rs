@@ -164,7 +164,9 @@ impl Reader {
             let (notes, position) = match claim {
                 BeatClaim::StepsDown { .. } if lies => (vec![Note::FirstFace], None),
                 BeatClaim::StepsDown { .. } => (Vec::from_iter(later_epoch.map(Note::LaterEpoch)), None),
-                BeatClaim::Removed { .. } => (vec![self.removal(&gone)], gone.first().map(|entry| entry.position)),
+                BeatClaim::Removed { .. } => {
+                    (vec![self.removal(node, &gone)], gone.first().map(|entry| entry.position))
+                }
                 _ => (Vec::new(), None),
             };
             self.items.push(Item { thread, group, position, messages, notes, ..Item::new(number, node, claim) });
@@ -172,9 +174,9 @@ impl Reader {
     }
 
     /// Adds entries to those that have been removed, and notes what has become of all of them.
-    fn removal(&mut self, gone: &[Entry]) -> Note {
+    fn removal(&mut self, node: NodeId, gone: &[Entry]) -> Note {
         self.results.removed.extend(gone);
-        Note::Removed { entries: gone.to_vec(), fates: fates(self.world(), self.results.removed.iter()) }
+        Note::Removed { node, entries: gone.to_vec(), fates: fates(self.world(), self.results.removed.iter()) }
     }
 
     /// Finds a node that has become the leader of a log.

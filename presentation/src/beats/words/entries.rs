@@ -5,10 +5,10 @@ use crate::beats::entry::{Entry, EntryFate};
 use crate::beats::item::{CommitCause, Note};
 use crate::beats::phrases;
 use crate::beats::template::Blanks;
-use crate::english::upper;
+use crate::english::{lower, upper};
 use crate::state::origin::is_broken_variant;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 
 /// What is said about one removed entry and about several, for each fate.
 const FATES: [(EntryFate, &str, &str); 4] = [
@@ -70,24 +70,28 @@ impl Words<'_> {
 
     /// Returns the name and the sentence for nodes that remove entries from their logs.
     pub(super) fn removal(&self, nodes: NodeSet) -> (String, String) {
-        let mut removed = IndexSet::new();
+        let mut by_node: IndexMap<NodeId, IndexSet<Entry>> = IndexMap::new();
         let mut fates = &[][..];
         for note in self.notes {
-            if let Note::Removed { entries, fates: latest } = note {
-                removed.extend(entries.iter().copied());
+            if let Note::Removed { node, entries, fates: latest } = note {
+                by_node.entry(*node).or_default().extend(entries);
                 fates = latest;
             }
         }
-        let removed = Vec::from_iter(removed);
-        let blanks = Blanks { what: self.entries(&removed), ..Blanks::of(nodes) };
-        let usual = match nodes.len() {
-            1 => "{from} removes {what} from its log, to match the log that it has been sent.",
-            _ => "{from} make their logs match what they have been sent. This removes {what}.",
+        let removed = Vec::from_iter(IndexSet::<Entry>::from_iter(by_node.values().flatten().copied()));
+        // Nodes share a sentence only if they remove the same entries.
+        let mut groups: IndexMap<Vec<Entry>, NodeSet> = IndexMap::new();
+        for (node, entries) in by_node {
+            groups.entry(Vec::from_iter(entries)).or_default().insert(node);
+        }
+        let mut sentences = if groups.len() <= NAMED {
+            groups.iter().map(|(entries, nodes)| self.removes(*nodes, entries)).collect()
+        } else {
+            vec![format!("Between them, {}", lower(&self.removes(nodes, &removed)))]
         };
-        let mut sentences = vec![blanks.fill(self.narration().removal.unwrap_or(usual))];
         for (fate, one, many) in FATES {
             let entries: Vec<Entry> = removed.iter().copied().filter(|entry| fates.contains(&(*entry, fate))).collect();
-            let is_all = entries.len() == removed.len();
+            let is_all = entries.len() == removed.len() && groups.len() == 1;
             sentences.push(match entries.len() {
                 0 => continue,
                 1 if is_all => format!("It {one}."),
@@ -96,7 +100,15 @@ impl Words<'_> {
                 _ => format!("{} {many}.", upper(&self.entries(&entries))),
             });
         }
-        (blanks.fill("{from} remove{s} entries"), sentences.join(" "))
+        (Blanks::of(nodes).fill("{from} remove{s} entries"), sentences.join(" "))
+    }
+
+    fn removes(&self, nodes: NodeSet, entries: &[Entry]) -> String {
+        let usual = match nodes.len() {
+            1 => "{from} removes {what} from its log, to match the log that it has been sent.",
+            _ => "{from} make their logs match what they have been sent. This removes {what}.",
+        };
+        Blanks { what: self.entries(entries), ..Blanks::of(nodes) }.fill(self.narration().removal.unwrap_or(usual))
     }
 
     /// Says which of the commands that are sent are already in earlier entries.

@@ -49,10 +49,14 @@ impl Words<'_> {
                 };
                 (blanks.fill("{from} {has} crashed"), sentence)
             }
-            _ if all(EventKind::Start) => (
-                blanks.fill("{from} restart{s}"),
-                blanks.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}."),
-            ),
+            _ if all(EventKind::Start) => {
+                let mut sentence =
+                    blanks.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}.");
+                if self.protocol.problem == Problem::Broadcast && self.protocol.restarts {
+                    sentence += " A restarted application is empty, so it gets the earlier messages again.";
+                }
+                (blanks.fill("{from} restart{s}"), sentence)
+            }
             [Fault { sides, .. }] if sides.len() == 2 => {
                 let [few, many] = if sides[0].len() <= sides[1].len() { [0, 1] } else { [1, 0] }.map(|at| sides[at]);
                 let other =

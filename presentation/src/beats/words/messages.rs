@@ -8,7 +8,7 @@ use crate::beats::phrases;
 use crate::beats::template::{Blanks, nodes};
 use crate::english::{joined, number, upper};
 use crate::protocols::narration::Part;
-use consensus_engine::protocol::{NodeId, NodeSet, Purpose};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 use indexmap::IndexMap;
 
 impl Words<'_> {
@@ -143,6 +143,15 @@ impl Words<'_> {
             sentences.push(format!("If a refusal comes first, {asker} gives up."));
         }
         let tally = tally.map(|tally| self.tally(asker, answers, tally));
+        // A refusal does not name the entry that the tally counts.
+        let tally = match (tally, claim) {
+            (Some(tally), BeatClaim::Answered { commands, .. })
+                if let (0, Problem::Replication, Some(last)) = (consents, self.protocol.problem, commands.last()) =>
+            {
+                Some(format!("{asker} is counting answers for {}. {tally}", self.commands(&[*last])))
+            }
+            (tally, _) => tally,
+        };
         sentences.splice(index..index, [self.moved_on("answered")].into_iter().chain(tally).chain(given_up));
         sentences.extend([self.left_out(), self.losses()]);
         let of = |yes| NodeSet::from_iter(answers.iter().filter(|own| own.yes == yes).map(|answer| answer.from));

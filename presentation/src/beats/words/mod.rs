@@ -134,7 +134,7 @@ impl Words<'_> {
                 let meaning =
                     [sentence, self.retries(), self.other_face(), self.echoes(*from), remark, self.left_out()]
                         .join(" ");
-                let history = [self.vote_changes(true), self.moved_on("took this step")].join(" ");
+                let history = [self.vote_changes(true), self.sent_before(), self.moved_on("took this step")].join(" ");
                 (name, [meaning, history, self.cut_off(*from), self.losses()].join(" "))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),

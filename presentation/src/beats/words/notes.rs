@@ -86,6 +86,16 @@ impl Words<'_> {
         blanks.fill(&["{from} ", acted, " before {it} moved on to {epoch}.", disk].concat())
     }
 
+    /// Says which nodes have taken this step before the one that the previous beat has shown.
+    pub(super) fn sent_before(&self) -> String {
+        let sentence = |note: &Note| {
+            let Note::SentBefore { nodes, kind } = *note else { return None };
+            let blanks = Blanks { what: phrases::kind_name(self.protocol, kind).to_string(), ..Blanks::of(nodes) };
+            Some(blanks.fill("{from} did so before {it} sent {what}."))
+        };
+        self.notes.iter().find_map(sentence).unwrap_or_default()
+    }
+
     /// Says that the answers of a beat come too late for their asker. Returns `None` if it still waits for them.
     pub(super) fn given_up(&self, claim: &BeatClaim) -> Option<String> {
         let BeatClaim::Answered { kind, asker, epoch, commands, tally, .. } = claim else { return None };

@@ -36,7 +36,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     for (column, position) in logs.columns.iter().enumerate() {
         if logs.skips_before(column) {
             let first_omitted = logs.columns[column - 1] + 1;
-            let has_omitted = |list: &List| list.cells[column..].iter().any(Option::is_some);
+            let has_omitted = |list: &List| list.before.is_some() || list.cells[column..].iter().any(Option::is_some);
             let mark = |node| if has_omitted(list(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
             table.column(OMITTED, &mark);
             sheet.notes.push(omitted(first_omitted, position - 1));

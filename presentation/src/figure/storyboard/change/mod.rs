@@ -191,7 +191,10 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // Each of these is a turn, so it comes first.
     let struck_messages = turns::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
     changes.extend(struck_messages.map(|(_, event)| Change::Faults(vec![event])));
-    for mark in world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)) {
+    let mut marks = Vec::from_iter(world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)));
+    // The trace marks a restart after what the node does when it starts.
+    marks.sort_by_key(|mark| (mark.event, mark.kind != MilestoneKind::Fault));
+    for mark in marks {
         let event = world.trace().events[mark.event as usize];
         match mark.kind {
             MilestoneKind::Fault if event.kind == EventKind::Partition && last_cut == Some(mark.event) => {

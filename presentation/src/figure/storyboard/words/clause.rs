@@ -104,11 +104,12 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Lose { nodes, .. } if nodes.iter().all(|node| is_wiped(node, snapshot)) => {
             doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
         }
-        // In a view change, PBFT keeps such an entry only in its certificates, from which the new view restores it.
+        // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from those.
         Change::Lose { nodes, entries: own, was_final: true }
             if protocol.tolerates_liars() && is_correct_built_in(world.scenario()) =>
         {
-            format!("{} {} aside for the view change", doing(nodes, ["sets", "set"]), entries(own))
+            let verb = ["drops its unprepared copy", "drop their unprepared copies"];
+            format!("{} of {}", doing(nodes, verb), entries(own))
         }
         Change::ProposesAgain { leader, entries: own } => {
             format!("{leader} must propose the chosen {} again", entries(own))
@@ -169,7 +170,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             let named: Vec<Placed> =
                 own.iter().filter(|(_, name)| own.len() > 1 && commands.contains(name)).cloned().collect();
             let named = with(&named) + if named.is_empty() { "" } else { "," };
-            let status = open_status(*chosen, *holders, snapshot);
+            let status = open_status(*chosen, *holders, own.len(), snapshot);
             format!("{}{named} {verb} {only}on {}, {status}", entries(own), nodes(*holders, world))
         }
         Change::Lack { nodes: who, values: own } => {
@@ -179,8 +180,8 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
     }
 }
 
-/// Describes entries that `holders` have and no node has committed.
-fn open_status(is_chosen: bool, holders: NodeSet, snapshot: &Snapshot) -> String {
+/// Describes `count` entries that `holders` have and no node has committed.
+fn open_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, .. } = snapshot;
     let protocol = world.scenario().protocol;
     if is_chosen {
@@ -193,14 +194,14 @@ fn open_status(is_chosen: bool, holders: NodeSet, snapshot: &Snapshot) -> String
         return "not chosen".to_owned();
     }
     let epoch = cluster.epoch_word;
-    let reason = if holders.iter().any(|node| world.writing(node)) {
-        "not every copy is on disk yet".to_owned()
-    } else if protocol.tolerates_liars() {
-        "too few replicas are prepared".to_owned()
+    let (them, their) = if count == 1 { ("it", "its") } else { ("them", "their") };
+    let durably = if holders.iter().any(|node| world.writing(node)) { "durably " } else { "" };
+    let reason = if protocol.tolerates_liars() {
+        format!("too few replicas are {durably}prepared")
     } else if matches!(snapshot.election(), Some(Election::Votes { .. })) {
-        format!("copies made in a later {epoch} do not count")
+        format!("no majority has {durably}stored {them} in {their} own {epoch}")
     } else {
-        format!("the copies were not accepted in one {epoch}")
+        format!("no quorum has {durably}accepted {them} in one {epoch}")
     };
     format!("but not chosen ({reason})")
 }

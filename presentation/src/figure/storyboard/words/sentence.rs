@@ -21,6 +21,9 @@ pub fn sentence(panel: &Panel) -> String {
     }
     // The panel shows these by itself. They go kind by kind, since half of a kind would mislead.
     let is_first = panel.follows.is_none();
+    let names_command =
+        |change: &&Change| matches!(change, Change::Committed(own) if !among(own, &panel.snapshot).is_empty());
+    let commits_are_routine = !changes.iter().any(names_command);
     let routine: [&dyn Fn(&Change) -> bool; 4] = [
         &|change| {
             matches!(change, Change::Round(_) | Change::StepDown(_))
@@ -28,7 +31,7 @@ pub fn sentence(panel: &Panel) -> String {
         },
         &|change| matches!(change, Change::CatchUp(_)),
         &|change| matches!(change, Change::Gain { .. }),
-        &|change| matches!(change, Change::Committed(own) if among(own, &panel.snapshot).is_empty()),
+        &|change| commits_are_routine && matches!(change, Change::Committed(_)),
     ];
     for (kind, is_routine) in routine.iter().enumerate() {
         // Whether the log grows is worth one more clause.
