@@ -5,7 +5,6 @@ use crate::protocols;
 use crate::state::entry_status::{ClusterLogs, EntryStatus, Identity};
 use crate::state::node_log::NodeLog;
 use crate::state::waiting::is_committed;
-use consensus_engine::internal::chosen_entry;
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use consensus_engine::simulation::World;
 
@@ -55,16 +54,12 @@ fn cluster_logs(world: &World) -> ClusterLogs<'_> {
 /// Returns the fate of each removed entry.
 pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec<(Entry, EntryFate)> {
     let logs = cluster_logs(world);
-    let is_committed_command = |command: Command| {
-        let mut committed = (1..=logs.committed).rev().filter_map(|index| chosen_entry(world, index));
-        committed.any(|entry| entry.command == command) || is_committed(world, command)
-    };
     let with_fate = |&entry: &Entry| {
         let stored = LogEntry { epoch: entry.epoch.unwrap_or(0), command: entry.command };
         let fate = match logs.status(entry.position, stored) {
             EntryStatus::Committed | EntryStatus::Known => EntryFate::Committed,
             EntryStatus::Chosen => EntryFate::Chosen,
-            _ if !entry.command.is_noop() && is_committed_command(entry.command) => EntryFate::CommittedAsAnother,
+            _ if !entry.command.is_noop() && is_committed(world, entry.command) => EntryFate::CommittedAsAnother,
             _ => EntryFate::Uncommitted,
         };
         (entry, fate)

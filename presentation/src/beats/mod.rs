@@ -24,7 +24,7 @@
 //! | a vote that differs from the one that was told | The sentence says why the node has withdrawn the earlier one. |
 //! | an election, ballot or command that comes to nothing | Its lost messages have a beat. A cut names the answers that it stops. |
 //! | a crash in the middle of a broadcast | The beat names the nodes that were reached. If the crash comes before the narration, the first decision recalls it. |
-//! | removed entries | The sentence says which entries are not committed, and which were sent again. |
+//! | removed entries | The sentence says which entries are not committed, and which duplicate a committed command. |
 //! | divergence | The narration has the Byzantine node's two commands for the position at which the logs differ. |
 //!
 //! Every fault, every repair and the first violation is a beat. A *fold* is one beat that sums up repetitions. After

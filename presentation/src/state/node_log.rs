@@ -1,6 +1,7 @@
 //! The log of one node: from its memory while it runs, and from its disk while it is down.
 
 use super::deliveries::delivery;
+use super::origin::has_chosen_step;
 use super::run::is_log;
 use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
@@ -57,13 +58,14 @@ impl<'a> NodeLog<'a> {
         let claimed = summary.committed.min(summary.last);
         if world.lying().contains(self.id) {
             // What a Byzantine node takes for committed counts only as far as an honest node has delivered.
-            claimed.min(world.frontier())
-        } else if world.writing(self.id) && is_log(world) {
-            // A node counts its own copy before that is on the disk, where a crash can still lose it.
-            claimed.min(last_chosen(world))
-        } else {
-            claimed
+            return claimed.min(world.frontier());
         }
+        // A node counts its own copy before that is on its disk. If no other node has one, a crash can still lose the entry.
+        let is_alone = is_log(world) && world.members().len() == 1;
+        if world.writing(self.id) && (is_alone || has_chosen_step(world.scenario().protocol)) {
+            return claimed.min(last_chosen(world));
+        }
+        claimed
     }
 
     /// Returns the command that the node has delivered at an index.

@@ -2,13 +2,17 @@
 
 use crate::state::node_log::NodeLog;
 use crate::state::run;
+use consensus_engine::internal::chosen_entry;
 use consensus_engine::protocol::{Command, NodeSet};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 
-/// Returns whether the state machine of some node has applied a command.
+/// Returns whether the state machine of some node has applied a command, even if that node has restarted since.
 pub fn is_committed(world: &World, command: Command) -> bool {
+    let applied = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
+    let mut forgotten = (applied + 1..=world.frontier()).filter_map(|index| chosen_entry(world, index));
     run::nodes(world).any(|node| world.application(node).knows(command))
+        || forgotten.any(|entry| entry.command == command)
 }
 
 /// Returns the commands of clients that these nodes have, in memory or on disk, and that no node has applied.

@@ -258,7 +258,11 @@ fn a_view_change_keeps_a_prepared_command() {
 fn the_entries_of_an_old_leader_have_a_fate() {
     let beats = told(&opened("raft-two-leaders"), 3000);
     let removal = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Removed { .. })).unwrap();
-    assert!(removal.sentence.contains("sent again, and committed as other entries."), "{}", removal.sentence);
+    assert!(
+        removal.sentence.contains("duplicates: their commands are committed in other entries."),
+        "{}",
+        removal.sentence
+    );
 }
 
 #[test]

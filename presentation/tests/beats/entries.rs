@@ -89,7 +89,7 @@ pub fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     if ["It is not committed", "They are not committed"].iter().any(|words| beat.sentence.contains(words)) {
         ensure!(!commands.iter().filter(|command| !command.is_noop()).any(is_committed));
     }
-    if ["It was sent again", "They were sent again"].iter().any(|words| beat.sentence.contains(words)) {
+    if ["It is a duplicate", "They are duplicates"].iter().any(|words| beat.sentence.contains(words)) {
         ensure!(commands.iter().all(is_committed));
     }
     Ok(())

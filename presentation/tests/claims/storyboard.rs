@@ -74,7 +74,7 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
             nodes.iter().all(|node| ended().any(|own| own.node == node))
         }
         Change::NoWinner(epochs) => {
-            epochs.iter().all(|epoch| before.leaderships().iter().all(|own| own.epoch != *epoch))
+            epochs.iter().all(|epoch| after.leaderships().iter().all(|own| own.epoch != *epoch))
         }
         Change::Stale { entries, .. } => {
             entries.iter().all(|(position, _)| *position <= after.frontier() || knows(after, *position))

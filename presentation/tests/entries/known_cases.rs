@@ -1,6 +1,6 @@
 //! Runs in which a picture or its caption once misstated an entry. `runs.tsv` has their links and scenarios.
 
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
 use consensus_presentation::beats;
@@ -10,6 +10,7 @@ use consensus_presentation::perspective::Perspective;
 use consensus_presentation::protocols::logs::{Logs, Look};
 use consensus_presentation::spacetime::{Confirmation, confirmed_at};
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::waiting;
 
 fn open(name: &str) -> Session {
     let mut lines = include_str!("runs.tsv").lines().filter_map(|line| line.split_once('\t'));
@@ -143,4 +144,26 @@ fn a_prepare_that_is_narrated_after_a_commit_says_that_it_came_first() {
 #[test]
 fn a_restart_explains_why_messages_are_delivered_again() {
     assert_has(&narration("lamport-restart"), &["so it gets the earlier messages again."]);
+}
+
+#[test]
+fn a_committed_command_does_not_wait_again_after_a_restart() {
+    let world = open("raft-commit-forgotten").at(289);
+    assert_eq!(waiting::uncommitted(&world, NodeSet::of(NodeId(0))).len(), 0);
+}
+
+#[test]
+fn a_removed_retry_is_a_duplicate_and_is_left_out_of_the_other_positions() {
+    let phrases = ["C4 (position 13, epoch 1) is a duplicate", "(position 11, 12 and 14, epoch 1) are not committed"];
+    assert_has(&narration("zab-removed-retry"), &phrases);
+}
+
+#[test]
+fn a_view_that_gets_its_primary_late_has_a_winner() {
+    assert!(!svg(&open("vr-late-winner"), true).contains("obody wins view 1"));
+}
+
+#[test]
+fn an_entry_that_a_quorum_has_decided_is_committed_while_the_disk_writes() {
+    assert!(!svg(&open("ben-or-log-decided-in-memory"), true).contains("is only on n2, not committed"));
 }

@@ -5,10 +5,13 @@ use crate::beats::entry::{Entry, EntryFate};
 use crate::beats::item::{CommitCause, Note};
 use crate::beats::phrases;
 use crate::beats::template::Blanks;
-use crate::english::{lower, upper};
+use crate::english::{joined, lower, upper};
 use crate::state::origin::is_broken_variant;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use indexmap::{IndexMap, IndexSet};
+
+/// The most numbers that are listed one by one.
+const LISTED: usize = 5;
 
 /// What is said about one removed entry and about several, for each fate.
 const FATES: [(EntryFate, &str, &str); 4] = [
@@ -16,8 +19,8 @@ const FATES: [(EntryFate, &str, &str); 4] = [
     (EntryFate::Committed, "is committed all the same", "are committed all the same"),
     (
         EntryFate::CommittedAsAnother,
-        "was sent again, and committed as another entry",
-        "were sent again, and committed as other entries",
+        "is a duplicate: its command is committed in another entry",
+        "are duplicates: their commands are committed in other entries",
     ),
     (EntryFate::Uncommitted, "is not committed", "are not committed"),
 ];
@@ -133,14 +136,15 @@ impl Words<'_> {
     }
 }
 
-/// Returns the range of some numbers, as in "index 5" or "index 5 to 8".
+/// Names some numbers, as in "index 5 to 8" or "index 5, 6 and 8".
 fn range(word: &str, mut numbers: Vec<u64>) -> String {
     numbers.sort_unstable();
     numbers.dedup();
     match numbers[..] {
         [] => String::new(),
         [only] => format!("{word} {only}"),
-        [first, second] => format!("{word} {first} and {second}"),
-        [first, .., last] => format!("{word} {first} to {last}"),
+        [first, _, .., last] if last - first + 1 == numbers.len() as u64 => format!("{word} {first} to {last}"),
+        [first, .., last] if numbers.len() > LISTED => format!("{word} between {first} and {last}"),
+        _ => format!("{word} {}", joined(&Vec::from_iter(numbers.iter().map(u64::to_string)))),
     }
 }

@@ -79,14 +79,14 @@ impl Storyboard {
         let starts = [0].into_iter().chain(kept.iter().copied());
         let panel = |(index, (start, end)): (usize, (usize, &usize))| Panel {
             snapshot: snapshots[*end].clone(),
-            changes: change::along(&snapshots[start..=*end], index + 1 == kept.len()),
+            changes: change::along(&snapshots[start..=*end], index + 1 == kept.len(), session.world()),
             follows: index.checked_sub(1),
         };
         let mut panels: Vec<Panel> = starts.zip(&kept).enumerate().map(panel).collect();
         if let Some((other, fork)) = otherwise.zip(fork) {
             let ending = reader.read(other, &turns::between(other, fork, None));
             let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
-            let changes = change::along(&ending, true);
+            let changes = change::along(&ending, true, other.world());
             panels.extend(ending.into_iter().last().map(|snapshot| Panel { snapshot, changes, follows }));
         }
         Ok(Storyboard { panels })

@@ -20,7 +20,11 @@ pub const NARRATION: Narration = Narration {
             Use::Remark,
             "The promises that it has received report no command for slot {0}, so that slot gets a no-op.",
         ),
-        told(rule::PROPOSE_AGAIN, Use::Remark, "It proposes again what was accepted for slot {0} in ballot {2}."),
+        told(
+            rule::PROPOSE_AGAIN,
+            Use::Remark,
+            "It proposes the reported values again, beginning with the one for slot {0} from ballot {2}.",
+        ),
     ],
     commit_rules: &[CommitRule {
         rule: rule::COUNT_ACCEPTOR.0,

@@ -13,7 +13,7 @@ use crate::state::entry_status::EntryStatus;
 use crate::state::violation::BrokenGuarantee;
 use crate::state::{requests, run};
 use consensus_engine::protocol::{Effect, NodeId, NodeSet};
-use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind};
+use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -41,7 +41,7 @@ pub enum Change {
     Leads { node: NodeId, epoch: u64 },
     /// The nodes have led, have had no fault since, and no longer lead.
     StepDown(NodeSet),
-    /// Each of these epochs had a candidate and no leader when the next one began.
+    /// Each of these epochs had a candidate when the next one began, and never gets a leader.
     NoWinner(Vec<u64>),
     /// It was the turn of `primary` in this epoch, and that node was down when the next one began.
     Skipped { epoch: u64, primary: NodeId },
@@ -92,10 +92,17 @@ pub enum Change {
 }
 
 /// Returns the changes from the first snapshot to the last one in their order, and then what is open in the last one.
-/// `is_end`: no panel follows.
-pub fn along(snapshots: &[Snapshot], is_end: bool) -> Vec<Change> {
+/// `is_end`: no panel follows. `end` is the end of the run.
+pub fn along(snapshots: &[Snapshot], is_end: bool, end: &World) -> Vec<Change> {
+    // An epoch can still get its leader after another node has begun the next one.
+    let is_won = |epoch: &u64| end.leaderships().iter().any(|leadership| leadership.epoch == *epoch);
+    let holds = |change: &Change| match change {
+        Change::NoWinner(epochs) => !epochs.iter().any(is_won),
+        Change::Skipped { epoch, .. } => !is_won(epoch),
+        _ => true,
+    };
     let mut changes = Vec::new();
-    for change in in_order(snapshots) {
+    for change in in_order(snapshots).into_iter().filter(holds) {
         // Between two faults or leaders, the order of these changes tells nothing.
         let is_summed = matches!(change, Change::NoWinner(_) | Change::Committed(_) | Change::Lose { .. });
         let is_turn = |own: &Change| {
