@@ -82,7 +82,8 @@ impl ChosenEntries {
     /// Records the first delivery at `index`. It decides the entry where no quorum has chosen it: in a protocol that reports no
     /// acceptances, and in a broken variant.
     pub fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
-        if self.get(index).is_none_or(|chosen| chosen.command != command) {
+        // A faulty program can deliver at any index, and a gap must not cost memory.
+        if index <= self.last() + 1 && self.get(index).is_none_or(|chosen| chosen.command != command) {
             let logged = cluster.log_entry(node, index).filter(|entry| entry.command == command);
             self.set(index, Some(logged.unwrap_or(LogEntry { epoch: 0, command })));
         }
@@ -97,5 +98,23 @@ impl ChosenEntries {
             self.entries.push(None);
         }
         self.entries[index as usize - 1] = entry;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::registry;
+    use crate::scenario::{Model, default_scenario};
+
+    #[test]
+    fn a_delivery_after_a_gap_is_not_recorded() {
+        let scenario = default_scenario(registry::ALL[0], Model::Synchronous, 3, 1);
+        let cluster = scenario.protocol.cluster(&scenario.setup()).unwrap();
+        let mut chosen = ChosenEntries::default();
+        for index in [1, 1_000_000] {
+            chosen.note_delivery(&*cluster, NodeId(0), index, Command::NOOP);
+        }
+        assert_eq!(chosen.last(), 1);
     }
 }
