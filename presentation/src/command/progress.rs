@@ -30,9 +30,7 @@ impl CommandProgress {
     pub(super) fn of(world: &World, client: &Client, states: &[Option<NodeState>]) -> CommandProgress {
         let (command, honest) = (client.command, || run::nodes(world).filter(|node| !world.lying().contains(*node)));
         let applied: NodeSet = honest().filter(|node| world.application(*node).knows(command)).collect();
-        let holds = |node: &NodeId| {
-            world.up().contains(*node) && waiting::uncommitted(world, NodeSet::of(*node)).contains(&command)
-        };
+        let holds = |node: &NodeId| waiting::uncommitted(world, NodeSet::of(*node)).contains(&command);
         let most = |only_applied: bool| {
             let count = |node: NodeId| {
                 let recent =

@@ -23,11 +23,13 @@ pub struct Cell {
     pub corner: String,
     /// The colour of a second frame.
     pub frame: Option<Ink>,
+    /// What a screen reader says after its text, such as the status of a log entry.
+    pub description: String,
 }
 
 impl Cell {
     pub fn new(text: &str, colour: Option<u8>, look: Look) -> Cell {
-        Cell { text: shortened(text), colour, look, corner: String::new(), frame: None }
+        Cell { text: shortened(text), colour, look, corner: String::new(), frame: None, description: String::new() }
     }
 
     pub fn value(label: &Label, look: Look) -> Cell {

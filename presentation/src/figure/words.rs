@@ -59,6 +59,7 @@ pub(super) const TOO_LONG_FOR_MERMAID: &str = "the interval is too long for a se
 
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
 pub(super) const ACCEPTED: &str = "accepted";
+pub(super) const ACCEPTED_AND_CHOSEN: &str = "accepted and chosen";
 pub(super) const DECIDED: &str = "accepted and decided";
 pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";

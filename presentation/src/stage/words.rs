@@ -114,7 +114,7 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
 
 /// Returns the words after "Committed" at a commit line.
 pub(crate) fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
-    let is_behind = logs.lines.len() > 1 && logs.lines.iter().any(|other| other.after > line.after);
+    let is_behind = logs.lines.iter().any(|other| other.after > line.after);
     match line {
         Line { after: 0, .. } if logs.earlier => FURTHER_LEFT,
         _ if is_behind => MORE_ELSEWHERE,

@@ -2,7 +2,7 @@
 
 use crate::state::node_log::NodeLog;
 use crate::state::run;
-use consensus_engine::internal::chosen_entry;
+use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, NodeSet};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -10,7 +10,8 @@ use indexmap::IndexSet;
 /// Returns whether the state machine of some node has applied a command, even if that node has restarted since.
 pub fn is_committed(world: &World, command: Command) -> bool {
     let applied = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
-    let mut forgotten = (applied + 1..=world.frontier()).filter_map(|index| chosen_entry(world, index));
+    let mut forgotten =
+        (applied + 1..=world.frontier().min(last_chosen(world))).filter_map(|index| chosen_entry(world, index));
     run::nodes(world).any(|node| world.application(node).knows(command))
         || forgotten.any(|entry| entry.command == command)
 }

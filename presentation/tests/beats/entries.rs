@@ -86,10 +86,16 @@ pub fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     if !is_correct_log(witness.last()) {
         return Ok(());
     }
-    if ["It is not committed", "They are not committed"].iter().any(|words| beat.sentence.contains(words)) {
+    if ["removed entry is not committed", "removed entries are not committed"]
+        .iter()
+        .any(|words| beat.sentence.contains(words))
+    {
         ensure!(!commands.iter().filter(|command| !command.is_noop()).any(is_committed));
     }
-    if ["It is a duplicate", "They are duplicates"].iter().any(|words| beat.sentence.contains(words)) {
+    if ["removed entry is a duplicate", "removed entries are duplicates"]
+        .iter()
+        .any(|words| beat.sentence.contains(words))
+    {
         ensure!(commands.iter().all(is_committed));
     }
     Ok(())

@@ -115,7 +115,7 @@ fn narration(name: &str) -> String {
 fn a_removed_no_op_shares_the_fate_of_the_entries_after_it() {
     assert_has(
         &narration("raft-removed-no-op"),
-        &["(index 13 to 20, term 14) from its log", "They are not committed."],
+        &["(index 13 to 20, term 14) from its log", "The removed entries are not committed."],
     );
 }
 
@@ -166,4 +166,18 @@ fn a_view_that_gets_its_primary_late_has_a_winner() {
 #[test]
 fn an_entry_that_a_quorum_has_decided_is_committed_while_the_disk_writes() {
     assert!(!svg(&open("ben-or-log-decided-in-memory"), true).contains("is only on n2, not committed"));
+}
+
+#[test]
+fn a_log_that_a_crash_erases_is_not_called_dropped() {
+    let figure = svg(&open("vr-log-lost-and-recovered"), true);
+    assert_has(&figure, &["n1 loses its log, which was only in memory"]);
+    assert!(!figure.contains("n1 drops entries 1 to 17"));
+}
+
+#[test]
+fn a_command_that_waits_for_the_next_epoch_is_not_called_committed() {
+    let mut session = open("floodset-log-next-epoch");
+    session.seek(320);
+    assert_has(&svg(&session, false), &["x = 7 (next)"]);
 }

@@ -63,7 +63,7 @@ impl Checker {
             // The oracle misses an acceptance that becomes durable while the next write is under way.
             let oracle_is_exact = world.scenario().disk.max_us == 0;
             let is_true = match shown {
-                Shown::Doomed | Shown::Losable => !is_chosen && !(is_committed && oracle_is_exact),
+                Shown::Doomed | Shown::Losable => !(is_chosen || is_committed && oracle_is_exact),
                 Shown::Final => is_chosen || is_committed || !oracle_is_exact,
                 Shown::Committed => is_committed,
             };

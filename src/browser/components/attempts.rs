@@ -95,7 +95,8 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
 fn accepted(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html {
     let acceptor = &attempt.acceptors[node.index()];
     let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
-    let look = if decided { "confirmed" } else { "waiting" };
+    let undecided = if attempt.chosen { "unheard" } else { "waiting" };
+    let look = if decided { "confirmed" } else { undecided };
     match (&acceptor.accepted, &attempt.proposes) {
         (Some(accepted), _) => value(accepted, look),
         // It has learned the decision without having accepted the value in this ballot.

@@ -97,8 +97,8 @@ impl Words<'_> {
             let is_all = entries.len() == removed.len() && groups.len() == 1;
             sentences.push(match entries.len() {
                 0 => continue,
-                1 if is_all => format!("It {one}."),
-                _ if is_all => format!("They {many}."),
+                1 if is_all => format!("The removed entry {one}."),
+                _ if is_all => format!("The removed entries {many}."),
                 1 => format!("{} {one}.", upper(&self.entries(&entries))),
                 _ => format!("{} {many}.", upper(&self.entries(&entries))),
             });

@@ -22,10 +22,16 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     let newest = cells().map(|cell| cell.epoch).max().unwrap_or(0);
     // A reader of paper cannot ask for the epoch of an entry.
     let numbered = !cluster.epoch_word.is_empty();
+    let key = EntryKey::of(cluster);
     let symbol = |cell: &Option<logs::Cell>| {
         let Some(cell) = cell else { return Symbol::Empty };
         let epoch = if numbered && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
+        let mut description = key.meaning(cell.look).to_owned();
+        if !epoch.is_empty() {
+            description = format!("{}, {description}", stage::epoch(cluster.epoch_word, cell.epoch));
+        }
         Symbol::Cell(Cell {
+            description,
             corner: epoch + if cell.again { AGAIN } else { "" },
             frame: cell.differs.then_some(Ink::Alarm),
             ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
@@ -50,7 +56,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
     }
     let looks = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
     for look in looks.into_iter().filter(|look| cells().any(|cell| cell.look == *look)) {
-        sheet.explain(Symbol::Cell(Cell::sample(look)), EntryKey::of(cluster).meaning(look));
+        sheet.explain(Symbol::Cell(Cell::sample(look)), key.meaning(look));
     }
     let sample = Cell::sample(Look::Confirmed);
     if cells().any(|cell| cell.differs) {

@@ -23,7 +23,6 @@ use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
 use crate::protocols::{ben_or, paxos};
-use crate::stage::entry_key::EntryKey;
 use crate::stage::evidence::Evidence;
 use crate::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
 use crate::stage::scene::Scene;
@@ -257,7 +256,6 @@ fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut:
     let (Rows { cluster, table, evidence, .. }, nodes, epoch_word) = (all, all.nodes(), all.epoch_word());
     let second = all.faces.as_ref().map_or(&[][..], |faces| &faces.second);
     let radius = radius(board);
-    let key = (all.picture == Picture::Lists).then(|| EntryKey::of(cluster));
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
@@ -278,7 +276,7 @@ fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut:
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(index, &|symbol| spoken(symbol, key, epoch_word)), all.part(index));
+        let (symbols, part) = (table.describe(index, &spoken), all.part(index));
         let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
         let name = name + &part.map(|part| format!(", {part}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
@@ -351,18 +349,11 @@ fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, h
     pixels::head(drawing, (x1, y1 - turn), (x1, y1), Ink::Text);
 }
 
-/// Returns a symbol in words. With a `key`, a cell is an entry of a log, which may have its epoch in its corner.
-fn spoken(symbol: &Symbol, key: Option<EntryKey>, epoch_word: &str) -> String {
+/// Returns a symbol in words.
+fn spoken(symbol: &Symbol) -> String {
     match symbol {
-        Symbol::Cell(cell) if let Some(key) = key => {
-            let meaning = key.meaning(cell.look);
-            if !epoch_word.is_empty() && cell.corner.starts_with(|first: char| first.is_ascii_digit()) {
-                format!("{} ({epoch_word} {}, {meaning})", cell.text, cell.corner.trim_end_matches('*'))
-            } else {
-                format!("{} ({meaning})", cell.text)
-            }
-        }
-        Symbol::Cell(cell) => cell.text.clone(),
+        Symbol::Cell(cell) if cell.description.is_empty() => cell.text.clone(),
+        Symbol::Cell(cell) => format!("{} ({})", cell.text, cell.description),
         Symbol::Words(words) | Symbol::Yes(words) => words.clone(),
         Symbol::Lines(lines) => lines.join(" "),
         Symbol::No => paxos::words::TOO_LATE.to_owned(),

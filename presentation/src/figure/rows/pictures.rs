@@ -70,7 +70,11 @@ fn explain(sheet: &mut Sheet, acceptance: &Symbol) {
     match acceptance {
         Symbol::No => sheet.explain(Symbol::No, paxos::words::TOO_LATE),
         Symbol::Cell(cell) => {
-            let meaning = if cell.look == Look::Confirmed { words::DECIDED } else { words::ACCEPTED };
+            let meaning = match cell.look {
+                Look::Confirmed => words::DECIDED,
+                Look::Unheard => words::ACCEPTED_AND_CHOSEN,
+                Look::Waiting | Look::Replaced => words::ACCEPTED,
+            };
             sheet.explain(Symbol::Cell(Cell::sample(cell.look)), meaning);
             if cell.frame.is_some() {
                 sheet.explain(Symbol::Cell(Cell { frame: cell.frame, ..Cell::sample(cell.look) }), words::CHOSEN);
@@ -96,7 +100,8 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
     let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
     match &acceptor.accepted {
         Some(value) => {
-            let cell = Cell::value(value, if decided { Look::Confirmed } else { Look::Waiting });
+            let undecided = if attempt.chosen { Look::Unheard } else { Look::Waiting };
+            let cell = Cell::value(value, if decided { Look::Confirmed } else { undecided });
             Symbol::Cell(Cell { frame: acceptor.frame.map(|_| Ink::Text), ..cell })
         }
         None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
@@ -186,7 +191,11 @@ const CHIPS: usize = 5;
 pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     let of = |node: NodeId| &work.nodes[node.index()];
     let cell = |chip: &Chip| {
-        Symbol::Cell(Cell { corner: chip.detail.clone(), ..Cell::new(&chip.name, chip.colour, chip.look) })
+        Symbol::Cell(Cell {
+            corner: chip.detail.clone(),
+            description: chip.detail.clone(),
+            ..Cell::new(&chip.name, chip.colour, chip.look)
+        })
     };
     let most = work.nodes.iter().map(|work| work.chips.len()).max().unwrap_or(0);
     if work.nodes.iter().all(|work| work.words().is_empty()) {

@@ -81,7 +81,7 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
     let flooded = state.flooded().iter().map(|command| chip(command, "", Look::Waiting));
     let unflooded = state.pending().iter().filter(|command| !state.flooded().contains(command));
     let next = unflooded.filter(|command| !world.application(node).knows(**command));
-    let chips = flooded.chain(next.map(|command| chip(command, "next", Look::Unheard))).collect();
+    let chips = flooded.chain(next.map(|command| chip(command, "next", Look::Waiting))).collect();
     let note = match state.round() {
         0 => "before round 1".to_owned(),
         round => format!("round {round} of {}", state.rounds()),

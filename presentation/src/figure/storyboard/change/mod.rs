@@ -12,7 +12,7 @@ use crate::state::cluster::Status;
 use crate::state::entry_status::EntryStatus;
 use crate::state::violation::BrokenGuarantee;
 use crate::state::{requests, run};
-use consensus_engine::protocol::{Effect, NodeId, NodeSet};
+use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
@@ -60,6 +60,8 @@ pub enum Change {
     Committed(RangeInclusive<u64>),
     /// Each of the nodes had each of the entries, and has not now. `was_final`: they were chosen or committed.
     Lose { nodes: NodeSet, entries: Vec<Placed>, was_final: bool },
+    /// The nodes have crashed, and had their logs only in memory.
+    Forget(NodeSet),
     /// The new leader has proposed these entries in its own epoch. They were chosen before, and not committed.
     ProposesAgain { leader: NodeId, entries: Vec<Placed> },
     /// Each of the nodes lacked several committed entries, and has them now.
@@ -153,6 +155,7 @@ fn absorbs(change: &mut Change, next: &Change) -> bool {
         {
             *nodes = nodes.union(*more);
         }
+        (Forget(own), Forget(more)) => *own = own.union(*more),
         (Round(own), Round(later)) => *own = *later,
         (Committed(own), Committed(more)) => *own = *own.start()..=*more.end(),
         (Promised { ballot, nodes, .. }, Promised { ballot: same, nodes: more, .. }) if ballot == same => {
@@ -301,9 +304,14 @@ fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // What a liar holds means nothing.
     let is_honest = |node: NodeId| !after.world.lying().contains(node);
     let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !after.has(*node, *place, entry));
-    let mut changes = Vec::new();
+    let is_in_memory = after.world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority;
+    let forgetful: NodeSet =
+        gone().map(|(node, ..)| node).filter(|node| is_in_memory && !after.world.up().contains(*node)).collect();
+    let mut changes = Vec::from_iter((!forgetful.is_empty()).then_some(Change::Forget(forgetful)));
     for was_final in [true, false] {
-        let lost = gone().filter(|(.., entry)| (entry.status >= EntryStatus::Chosen) == was_final);
+        let lost = gone().filter(|(node, _, entry)| {
+            !forgetful.contains(*node) && (entry.status >= EntryStatus::Chosen) == was_final
+        });
         let groups = grouped(lost.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
         changes.extend(groups.into_iter().map(|(nodes, entries)| Change::Lose { nodes, entries, was_final }));
     }

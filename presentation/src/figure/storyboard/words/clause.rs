@@ -9,7 +9,7 @@ use crate::protocols::picture::Picture;
 use crate::state::origin::{has_chosen_step, is_correct_built_in};
 use crate::state::run;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
-use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
+use consensus_engine::protocol::NodeSet;
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{Event, EventKind, World};
 use indexmap::IndexSet;
@@ -101,7 +101,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
                 format!("{} {verb} committed{}", span(*own.start(), *own.end()), with(named))
             }
         },
-        Change::Lose { nodes, .. } if nodes.iter().all(|node| is_wiped(node, snapshot)) => {
+        Change::Forget(nodes) => {
             doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
         }
         // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from those.
@@ -204,11 +204,6 @@ fn open_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot: &Snaps
         format!("no quorum has {durably}accepted {them} in one {epoch}")
     };
     format!("but not chosen ({reason})")
-}
-
-/// Returns whether a node is down, in a protocol that keeps no log on disk.
-fn is_wiped(node: NodeId, Snapshot { world, .. }: &Snapshot) -> bool {
-    !world.up().contains(node) && world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority
 }
 
 /// Names faults of one kind.

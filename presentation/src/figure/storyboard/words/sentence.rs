@@ -40,7 +40,6 @@ pub fn sentence(panel: &Panel) -> String {
         }
     }
     let mut clauses: Vec<String> = changes.iter().map(|change| clause(change, &panel.snapshot)).collect();
-    clauses.dedup();
     if clauses.len() > CLAUSES.1 {
         let middle = CLAUSES.1 / 2..clauses.len() - CLAUSES.1 / 2;
         let more = format!("{} follow", count(middle.len(), "change", "other changes"));
