@@ -104,12 +104,12 @@ impl ChosenEntries {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::registry;
-    use crate::scenario::{Model, default_scenario};
+    use crate::scenario::Scenario;
 
     #[test]
     fn a_delivery_after_a_gap_is_not_recorded() {
-        let scenario = default_scenario(registry::ALL[0], Model::Synchronous, 3, 1);
+        let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "synchronous"}, "stop": {"at_ms": 1}}"#;
+        let scenario = Scenario::from_json(json).unwrap();
         let cluster = scenario.protocol.cluster(&scenario.setup()).unwrap();
         let mut chosen = ChosenEntries::default();
         for index in [1, 1_000_000] {
