@@ -2,6 +2,7 @@
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::erased::program::JAVASCRIPT;
+use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::liars::Liars;
 use consensus_engine::protocol::{Problem, ProtocolInfo};
 use consensus_engine::scenario::Scenario;
@@ -41,6 +42,11 @@ pub fn is_correct_built_in(scenario: &Scenario) -> bool {
     let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into());
     let has_few_liars = Liars::read(&scenario.setup()).is_ok_and(|liars| liars.nodes.len() <= tolerated);
     !is_broken_variant(scenario) && !is_script(scenario.protocol) && has_few_liars
+}
+
+/// Returns whether a chosen entry is sure to stay: the protocol is correct, and no node has lost its disk.
+pub fn keeps_chosen_entries(world: &World) -> bool {
+    is_correct_built_in(world.scenario()) && !world.ledger().is_broken(Assumption::StableStorage)
 }
 
 /// Returns whether the protocol may have no leaders at all: it is a leaderless log, or it was written in JavaScript and none of its

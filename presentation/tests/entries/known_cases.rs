@@ -181,3 +181,18 @@ fn a_command_that_waits_for_the_next_epoch_is_not_called_committed() {
     session.seek(320);
     assert_has(&svg(&session, false), &["x = 7 (next)"]);
 }
+
+#[test]
+fn a_lost_disk_is_not_explained_by_a_view_change() {
+    let figure = svg(&open("pbft-lost-disk"), true);
+    assert_has(&figure, &["n2 loses its disk", "n2 drops entries 1 to 4"]);
+    assert!(!figure.contains("unprepared"));
+}
+
+#[test]
+fn a_long_uncommitted_tail_is_captioned_to_its_end() {
+    let session = open("raft-long-uncommitted-tail");
+    let last = session.world().cluster().summary(NodeId(1)).unwrap().last;
+    assert!(last > 2000);
+    assert_has(&svg(&session, true), &[&format!("entries 2 to {last} are only on n1")]);
+}

@@ -256,7 +256,7 @@ fn read_logs(rows: &mut [Row], perspective: &Perspective<'_>) {
     let all = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
     let names = Names::new(world.values());
     for log in &all.logs {
-        for index in 1..=log.last.min(2 * MOST_ENTRIES) {
+        for index in 1..=log.last {
             let Some((entry, status)) = all.entry(log, index) else { continue };
             let (name, colour) = names.of(entry.command);
             let name = if entry.command.is_noop() { "".into() } else { name };

@@ -9,9 +9,8 @@ use crate::state::cluster::{Cluster, Side};
 use crate::state::deliveries::delivery;
 use crate::state::entry_status::{ClusterLogs, EntryStatus};
 use crate::state::node_log::NodeLog;
-use crate::state::origin::is_correct_built_in;
+use crate::state::origin::keeps_chosen_entries;
 use crate::state::waiting::is_committed;
-use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Quorum};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
@@ -57,7 +56,7 @@ impl<'a> LogsBuilder<'a> {
             all,
             names: Names::new(world.values()),
             liars: if perspective.viewer().is_none() { world.lying() } else { NodeSet::default() },
-            is_safe: is_correct_built_in(world.scenario()) && !world.ledger().is_broken(Assumption::StableStorage),
+            is_safe: keeps_chosen_entries(world),
         }
     }
 

@@ -6,7 +6,7 @@ use crate::english::{self, are, count, have, joined, number};
 use crate::figure::storyboard::change::{Change, NAMED, Placed};
 use crate::figure::storyboard::snapshot::Snapshot;
 use crate::protocols::picture::Picture;
-use crate::state::origin::{has_chosen_step, is_correct_built_in};
+use crate::state::origin::{has_chosen_step, keeps_chosen_entries};
 use crate::state::run;
 use crate::state::violation::{BrokenGuarantee, Disagreement};
 use consensus_engine::protocol::NodeSet;
@@ -106,7 +106,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         }
         // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from those.
         Change::Lose { nodes, entries: own, was_final: true }
-            if protocol.tolerates_liars() && is_correct_built_in(world.scenario()) =>
+            if protocol.tolerates_liars() && keeps_chosen_entries(world) =>
         {
             let verb = ["drops its unprepared copy", "drop their unprepared copies"];
             format!("{} of {}", doing(nodes, verb), entries(own))
