@@ -65,6 +65,10 @@ pub mod internal {
         pub use crate::spacetime::axis::*;
     }
 
+    pub mod waves {
+        pub use crate::stage::waves::{Wave, WaveLine, WaveLines};
+    }
+
     pub mod position {
         pub use crate::position::*;
     }

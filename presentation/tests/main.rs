@@ -47,3 +47,4 @@ mod reasons;
 mod released_questions;
 mod steps;
 mod vocabulary;
+mod waves;

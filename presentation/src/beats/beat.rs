@@ -4,7 +4,7 @@ use super::claim::{BeatClaim, Support};
 use super::faces::Face;
 use crate::english;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
-use consensus_engine::protocol::{Command, Contents, FieldValue, NodeId, NodeSet};
+use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, MessageStatus};
 use std::ops::Range;
 
@@ -72,8 +72,7 @@ pub struct BeatMessage {
     pub label: String,
     /// The face of a liar that has sent it, if that is known.
     pub(crate) face: Option<Face>,
-    /// Its fields that are numbers, by their names.
-    pub(crate) numbers: Vec<(&'static str, u64)>,
+    pub(crate) fields: Fields,
 }
 
 impl BeatMessage {
@@ -82,17 +81,25 @@ impl BeatMessage {
         let MessageRecord { from, to, kind, status, .. } = message.record;
         let (id, contents, label) = (message.id, message.contents.clone(), String::new());
         let face = Face::of(message);
-        let number = |(name, value): &(&'static str, FieldValue)| match value {
-            FieldValue::Number(number) => Some((*name, *number)),
-            _ => None,
-        };
-        let numbers = message.fields.iter().filter_map(number).collect();
-        BeatMessage { id, from, to, kind, contents, fate: Fate::of(status), label, face, numbers }
+        BeatMessage {
+            id,
+            from,
+            to,
+            kind,
+            contents,
+            fate: Fate::of(status),
+            label,
+            face,
+            fields: message.fields.clone(),
+        }
     }
 
     /// Returns its round within its epoch, or 0 if it names none.
     pub(super) fn round(&self) -> u64 {
-        self.numbers.iter().find(|(name, _)| *name == "round").map_or(0, |(_, round)| *round)
+        match self.fields.iter().find(|(name, _)| *name == "round") {
+            Some((_, FieldValue::Number(round))) => *round,
+            _ => 0,
+        }
     }
 
     /// Returns the position of its last command in a log, if it names one.

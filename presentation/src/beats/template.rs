@@ -15,7 +15,7 @@
 
 use super::faces::Face;
 use crate::english;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
 
 /// The words for a no-op.
 pub const NO_OP: &str = "a no-op";
@@ -40,8 +40,8 @@ pub struct Blanks<'a> {
     pub kind: &'a str,
     pub reply: &'a str,
     pub operands: &'a [String],
-    /// The fields of the message that are numbers.
-    pub numbers: &'a [(&'static str, u64)],
+    /// The fields of the message.
+    pub fields: &'a [(&'static str, FieldValue)],
 }
 
 impl Blanks<'_> {
@@ -99,10 +99,10 @@ impl Blanks<'_> {
             "its" => form("its", "their"),
             "each" => form("it", "each"),
             "them" => form("it", "them"),
-            _ if name.starts_with('#') => {
-                let field = self.numbers.iter().find(|(field, _)| *field == &name[1..]);
-                field.map_or(0, |(_, number)| *number).to_string()
-            }
+            _ if name.starts_with('#') => match self.fields.iter().find(|(field, _)| *field == &name[1..]) {
+                Some((_, FieldValue::Number(number))) => number.to_string(),
+                _ => "0".to_owned(),
+            },
             _ => {
                 let reflexive = name.strip_suffix(" or itself");
                 let operand = reflexive.unwrap_or(name).parse().ok().and_then(|index: usize| self.operands.get(index));

@@ -18,6 +18,7 @@ pub(crate) mod narration;
 pub mod neutral;
 pub mod past;
 pub mod paxos;
+pub(crate) mod payload;
 pub mod pbft;
 pub mod picture;
 pub mod raft;

@@ -66,6 +66,11 @@ impl Narration {
         self.phrases.iter().any(|(_, phrase)| phrase.part == part)
     }
 
+    /// Returns the part that a kind of message plays, if it has a phrase.
+    pub fn part(&self, kind: &str) -> Option<Part> {
+        self.phrases.iter().find(|(name, _)| *name == kind).map(|(_, phrase)| phrase.part)
+    }
+
     /// Returns how the rule with this name is told.
     pub fn reason(&self, rule: &str) -> Option<&'static ToldRule> {
         self.reasons.iter().find(|told| told.rule.name == rule && told.used != Use::Note)

@@ -18,6 +18,7 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     id: "",
     message: |_| None,
     label: |_| None,
+    vote: None,
     field: |_| None,
     variable: |_, datum, node| (*datum == Datum::Log).then(|| log(node, "log")),
     election: "starts an election",

@@ -20,8 +20,10 @@ pub struct ProtocolView {
     pub id: &'static str,
     /// Returns what a message says, or `None` for the neutral sentence.
     pub message: fn(&Sent<'_>) -> Option<Speech>,
-    /// Returns what stands on a message's arrow after its epoch, or `None` for its commands and its answer.
+    /// Returns the key fields of a message after its epoch, or `None` for its commands and its answer.
     pub label: fn(&Labelled<'_>) -> Option<Vec<String>>,
+    /// Returns what a message votes for, in a word or two, if that is neither its receiver nor the command that it carries.
+    pub vote: Option<fn(&Labelled<'_>) -> Option<String>>,
     /// Returns the label of a message's field. A field without one has only its name in the paper.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,
     /// Returns what a variable says. A variable without a sentence is shown as text under its name.

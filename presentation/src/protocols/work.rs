@@ -16,11 +16,13 @@ pub struct Chip {
     pub detail: String,
     pub colour: Option<u8>,
     pub look: Look,
+    /// Whether a coin has chosen the detail, so that a coin is drawn before it.
+    pub is_tossed: bool,
 }
 
 impl Chip {
     pub(crate) fn new(name: impl Into<String>, detail: impl Into<String>, colour: Option<u8>, look: Look) -> Chip {
-        Chip { name: name.into(), detail: detail.into(), colour, look }
+        Chip { name: name.into(), detail: detail.into(), colour, look, is_tossed: false }
     }
 
     /// Returns all its words.

@@ -7,4 +7,5 @@ pub mod claim;
 pub mod deck;
 pub mod presenter;
 pub mod shapes;
+pub mod stage_words;
 pub mod verdict;

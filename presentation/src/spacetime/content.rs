@@ -92,7 +92,7 @@ impl Message {
     /// Returns what follows its kind in a label, as in "(term 2, A3, face 1)".
     pub fn details(&self) -> String {
         let face = self.face.map(|face| crate::stage::words::face(face as usize));
-        super::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
+        crate::protocols::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
     }
 
     /// Returns what decides its label: its kind, its payload and its face.

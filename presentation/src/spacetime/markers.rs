@@ -1,9 +1,10 @@
 //! The markers of a space–time diagram, and its legend. Each marker differs from the others in shape or line, so none depends
 //! on colour.
 
-use super::{payload, words};
+use super::words;
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use crate::geometry::{Point, Rect, point};
+use crate::protocols::payload;
 use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;

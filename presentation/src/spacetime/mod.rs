@@ -21,7 +21,6 @@ pub(crate) mod layout;
 pub mod leaderless;
 pub(crate) mod markers;
 pub(crate) mod milestones;
-pub(crate) mod payload;
 pub mod rounds;
 pub(crate) mod story;
 pub(crate) mod transcript;

@@ -2,9 +2,10 @@
 
 use super::barrier::{Barrier, Division};
 use super::content::{Mark, MarkKind, Message, Weight};
-use super::{payload, words};
+use super::words;
 use crate::beats::{self, Support, faces::Face};
 use crate::colour::{self, Label};
+use crate::protocols::payload;
 use crate::protocols::{self, narration::Narration, narration::Part};
 use crate::state::deliveries::is_first;
 use crate::state::origin::is_broken_variant;

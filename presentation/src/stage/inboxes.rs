@@ -35,7 +35,7 @@ pub struct Inboxes {
     pub(crate) asked: bool,
     /// In a beat of answers: the node that has asked, how many nodes it has on its side, and how many it needs.
     pub(crate) tally: Option<(NodeId, usize, usize)>,
-    /// The shapes of the moving messages that the legend explains.
+    /// The shapes of the moving messages.
     pub glyphs: BTreeSet<Glyph>,
     /// Whether a lost message is on the stage.
     pub loses: bool,

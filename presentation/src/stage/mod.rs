@@ -8,6 +8,8 @@ mod receiver;
 pub(crate) mod scene;
 pub mod signs;
 pub mod traffic;
+mod votes;
+pub(crate) mod waves;
 pub mod words;
 
 pub use crate::protocols::logs;

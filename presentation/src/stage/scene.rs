@@ -32,7 +32,7 @@ pub struct Scene<'a> {
     pub speed: f64,
     /// The commands on their way from their clients.
     pub requests: &'a [Request],
-    /// Whether the run is being introduced: words follow the first command.
+    /// Whether the run is being introduced: words follow the first command from its client.
     pub introduction: bool,
     /// The names of all values, those on their way from their clients included.
     pub values: &'a Values,
@@ -42,7 +42,7 @@ pub struct Scene<'a> {
     pub message: Option<u32>,
     /// Whether a lesson asks what happens next, so that each message says where it goes.
     pub question: bool,
-    /// Whether the algorithm is open, so that messages carry the paper's names.
+    /// Whether the algorithm is open.
     pub named: bool,
 }
 

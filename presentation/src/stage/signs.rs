@@ -1,7 +1,9 @@
 //! The sign of a message: what it carries, or what it is for.
 
-use crate::colour::Names;
+use crate::colour::{self, Names};
+use crate::state::flights::{Flight, News, command_towards};
 use consensus_engine::protocol::{Contents, Purpose};
+use consensus_engine::simulation::World;
 use std::rc::Rc;
 
 /// The shape of a sign.
@@ -37,12 +39,29 @@ pub struct Sign {
     pub committed: bool,
     /// How many further commands it carries.
     pub more: usize,
+    /// What the message votes for or acknowledges, in a word or two.
+    pub vote: Option<Rc<str>>,
 }
 
 impl Sign {
     /// Returns a sign without a command.
     pub fn bare(glyph: Glyph) -> Sign {
-        Sign { glyph, name: None, colour: None, committed: false, more: 0 }
+        Sign { glyph, name: None, colour: None, committed: false, more: 0, vote: None }
+    }
+
+    /// Returns the sign of a moving message, which shows only what is new to its receiver.
+    pub(super) fn in_flight(world: &World, message: &Flight<'_>, names: &Names<'_>) -> Sign {
+        let carried = || Sign::of(&message.contents, names);
+        match message.news {
+            News::Yes => carried(),
+            News::No => Sign::bare(Glyph::Plain),
+            News::Confirms => {
+                let (from, to) = (message.flight.from, message.flight.to);
+                let committed = command_towards(world, from, to, message.contents.confirmed);
+                let colour = committed.map_or_else(|| carried().colour, |own| colour::colour(own, world.values()));
+                Sign { colour, ..Sign::bare(Glyph::Commit) }
+            }
+        }
     }
 
     /// Returns the sign for the contents of a message.
@@ -64,6 +83,7 @@ impl Sign {
             colour: colour.flatten(),
             committed: first.is_some_and(|(position, _)| (1..=contents.confirmed).contains(position)),
             more: contents.commands.len().saturating_sub(1),
+            vote: None,
         }
     }
 }

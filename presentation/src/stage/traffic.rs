@@ -1,24 +1,26 @@
 //! The messages of one frame, before they are laid out: which move, which wait, and what is written beside them.
 
 use super::inboxes::{Inboxes, Waiting};
-use super::receiver::{self, is_all_to_all};
+use super::receiver::{self, Thinned, is_all_to_all};
 use super::scene::{CLIENT_MS, Scene};
 use super::signs::{Glyph, Sign};
+use super::votes::Vote;
 use super::words;
-use crate::beats::{Beat, Fate};
-use crate::colour::{self, Names};
+use crate::beats::{Beat, BeatMessage, Fate};
+use crate::colour::Names;
 use crate::english::short_seconds;
 use crate::network;
-use crate::state::flights::{Flight, News, command_towards, flights, is_answer, is_delivered, matters};
+use crate::protocols::payload;
+use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matters};
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose, liars};
-use consensus_engine::simulation::{InFlight, MessageStatus, World};
+use consensus_engine::protocol::{NodeId, NodeSet, liars};
+use consensus_engine::simulation::{InFlight, MessageRecord, MessageStatus, World};
 
 /// The most moving messages that are drawn with their signs. More are drawn as arrowheads.
 pub const DETAILED: usize = 80;
 /// The most moving messages that get labels, and the most messages of a beat that get signs.
 const LABELLED: usize = 24;
-/// The most messages with news whose whole ways are drawn while the run stands still.
+/// The most messages with news whose ways are emphasised.
 const TRACED: usize = 9;
 /// How long a message stays visible after a cut link has stopped it, ms, and how far back such messages are searched.
 const STOPPED_MS: f64 = 900.0;
@@ -38,21 +40,22 @@ pub struct Telling<'a> {
     pub pointed: Option<u32>,
     /// The node whose arrows the visitor wants to see in an all-to-all round.
     pub receiver: Option<NodeId>,
-    /// Whether seats show who has heard whom, so that one node's arrows are enough. A figure has no seats.
-    seated: bool,
+    /// Whether the scene is for the page. A figure lists the messages in words, so it draws all of them, with bare signs.
+    is_on_page: bool,
 }
 
 impl<'a> Telling<'a> {
     pub fn new(beat: Option<&'a Beat>, progress: f64, playing: bool) -> Telling<'a> {
-        Telling { beat, progress, playing, pointed: None, receiver: None, seated: true }
+        Telling { beat, progress, playing, pointed: None, receiver: None, is_on_page: true }
     }
 }
 
 /// A message on its way.
 #[derive(Clone, Debug)]
 pub(crate) struct Moving {
-    /// `None` for a message that cannot be selected, because it is no longer in flight.
-    pub id: Option<u32>,
+    pub id: u32,
+    /// Whether it is still in flight, so that its details can be opened.
+    pub is_selectable: bool,
     pub from: NodeId,
     pub to: NodeId,
     pub sign: Sign,
@@ -62,14 +65,14 @@ pub(crate) struct Moving {
     /// Whether nothing will come of it.
     pub idle: bool,
     pub lost: bool,
-    /// Whether its whole way is drawn.
+    /// Whether its way is emphasised, with its colour and an arrowhead. Otherwise the way is a thin line.
     pub traced: bool,
 }
 
 impl Moving {
-    /// Returns a message that cannot be selected, and whose whole way is drawn.
-    fn new(from: NodeId, to: NodeId, sign: Sign, part: f64) -> Moving {
-        Moving { id: None, from, to, sign, part, answer: false, idle: false, lost: false, traced: true }
+    /// Returns a message that cannot be selected, and whose way is emphasised.
+    fn new(id: u32, from: NodeId, to: NodeId, sign: Sign, part: f64) -> Moving {
+        Moving { id, is_selectable: false, from, to, sign, part, answer: false, idle: false, lost: false, traced: true }
     }
 }
 
@@ -120,6 +123,10 @@ pub struct Traffic {
     pub(crate) highlighted: NodeSet,
     /// The message whose details are open.
     pub(crate) selected: Option<u32>,
+    /// The message under the pointer.
+    pub(crate) pointed: Option<u32>,
+    /// The messages of which only those to one node are drawn.
+    pub(crate) thinned: Option<Thinned>,
     /// Whether the messages stand still, so that they can make room for each other.
     pub(crate) still: bool,
 }
@@ -127,7 +134,12 @@ pub struct Traffic {
 impl Traffic {
     /// Returns the messages of a scene. A single node's perspective has none.
     pub fn of(scene: &Scene<'_>, telling: Telling<'_>) -> Traffic {
-        let mut traffic = Traffic { selected: scene.message, still: !telling.playing, ..Traffic::default() };
+        let mut traffic = Traffic {
+            selected: scene.message,
+            pointed: telling.pointed,
+            still: !telling.playing,
+            ..Traffic::default()
+        };
         if scene.perspective.is_some() {
             return traffic;
         }
@@ -137,9 +149,9 @@ impl Traffic {
         match telling.beat {
             Some(beat) => traffic.tell(world, beat, telling, &names),
             None => {
-                let receiver = traffic.keep_one_receiver(scene, telling, &mut moving);
-                traffic.follow(scene, &moving, receiver, &names);
-                traffic.caption(scene, &moving, telling.pointed);
+                traffic.keep_one_receiver(scene, telling, &mut moving);
+                traffic.follow(scene, &moving, telling, &names);
+                traffic.caption(scene, &moving);
                 traffic.add_stopped(scene);
                 traffic.add_requests(scene);
                 traffic.links = links(world);
@@ -193,7 +205,7 @@ impl Traffic {
                     from: flight.from,
                     to: flight.to,
                     kind: run::message_kind(world, flight.kind),
-                    sign: Sign::of(&message.contents, names),
+                    sign: with_vote(world, &message, telling, Sign::of(&message.contents, names)),
                     late,
                     matters: matters(world, &message),
                 });
@@ -217,13 +229,18 @@ impl Traffic {
             told.retain(|message| message.to == receiver || !is_all_to_all(world, message.kind));
         }
         for message in &told {
-            let sign = Sign::of(&message.contents, names);
-            let sign = if told.len() > LABELLED { Sign { glyph: Glyph::Plain, ..sign } } else { sign };
-            let moving = Moving::new(message.from, message.to, sign, progress.clamp(0.0, 1.0));
-            let id = (message.fate == Fate::InFlight).then_some(message.id);
+            let BeatMessage { id, from, to, kind, ref contents, .. } = **message;
+            let mut sign = Sign::of(contents, names);
+            if told.len() > LABELLED {
+                sign.glyph = Glyph::Plain;
+            } else if telling.is_on_page {
+                sign = Vote { kind, from, to, contents, fields: &|| message.fields.clone() }.label(world, sign);
+            }
+            let moving = Moving::new(id, from, to, sign, progress.clamp(0.0, 1.0));
+            let is_selectable = message.fate == Fate::InFlight;
             // The run drops a message at a cut only when it is due.
-            let lost = message.fate == Fate::Lost || id.is_some() && world.network().blocked(message.from, message.to);
-            self.moving.push(Moving { id, lost, answer: run::message_kind(world, message.kind).reply, ..moving });
+            let lost = message.fate == Fate::Lost || is_selectable && world.network().blocked(from, to);
+            self.moving.push(Moving { is_selectable, lost, answer: run::message_kind(world, kind).reply, ..moving });
         }
         let mut captions = Caption::shared(told.iter().map(|message| message.label.as_str()).enumerate());
         let is_crowded = captions.len() > if self.inboxes.waiting.is_empty() { 2 } else { 1 };
@@ -237,66 +254,48 @@ impl Traffic {
         }
     }
 
-    /// Leaves out the messages of an all-to-all round, except for those to one node. Returns that node.
-    fn keep_one_receiver(
-        &mut self,
-        scene: &Scene<'_>,
-        telling: Telling<'_>,
-        moving: &mut Vec<(Flight<'_>, f64)>,
-    ) -> Option<NodeId> {
-        let receiver = receiver::in_play(scene, moving, telling.receiver, self.still).filter(|_| telling.seated)?;
+    /// Leaves out the messages that many nodes send to many others, except for those to one node.
+    fn keep_one_receiver(&mut self, scene: &Scene<'_>, telling: Telling<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
+        if !telling.is_on_page {
+            return;
+        }
+        self.thinned = receiver::in_play(scene, moving, telling.receiver, self.still);
+        let Some(Thinned { receiver, kinds }) = &self.thinned else { return };
         moving.retain(|(Flight { flight, .. }, _)| {
-            flight.to == receiver
-                || scene.message == Some(flight.id)
-                || !is_all_to_all(scene.session.world(), flight.kind)
+            flight.to == *receiver || scene.message == Some(flight.id) || !kinds.contains(&flight.kind)
         });
         if self.still || telling.receiver.is_some() {
-            self.highlighted.insert(receiver);
+            self.highlighted.insert(*receiver);
         }
-        Some(receiver)
     }
 
-    /// Adds the messages that move in free play. Those to `receiver` get their whole ways.
-    fn follow(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], receiver: Option<NodeId>, names: &Names<'_>) {
+    /// Adds the messages that move in free play.
+    fn follow(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], telling: Telling<'_>, names: &Names<'_>) {
         let world = scene.session.world();
-        let traces_all = self.still && moving.iter().filter(|(message, _)| message.news != News::No).count() <= TRACED;
+        let receiver = self.thinned.as_ref().map(|thinned| thinned.receiver);
+        let has_few_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= TRACED;
         for (message, part) in moving {
             let (flight, idle) =
                 (message.flight, !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message));
-            let carried = || Sign::of(&message.contents, names);
-            let mut sign = match message.news {
-                News::Yes => carried(),
-                News::No => Sign::bare(Glyph::Plain),
-                News::Confirms => {
-                    let committed = command_towards(world, flight.from, flight.to, message.contents.confirmed);
-                    let colour = committed.map_or_else(|| carried().colour, |own| colour::colour(own, world.values()));
-                    Sign { colour, ..Sign::bare(Glyph::Commit) }
-                }
-            };
+            let mut sign = Sign::in_flight(world, message, names);
             if idle || moving.len() > DETAILED {
                 sign.glyph = Glyph::Plain;
             }
             let elects = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
-            let is_news = traces_all && message.news != News::No && !idle;
-            let traced = moving.len() <= LABELLED && (elects || is_news || receiver == Some(flight.to));
-            let (id, answer) = (Some(flight.id), is_answer(message.contents.purpose));
-            let moving = Moving::new(flight.from, flight.to, sign, *part);
-            self.moving.push(Moving { id, answer, idle, traced: traced || scene.message == id, ..moving });
+            let is_news = self.still && message.news != News::No && !idle;
+            let is_picked = [scene.message, telling.pointed].contains(&Some(flight.id));
+            let is_emphasised = has_few_news && (elects || is_news) || receiver == Some(flight.to) && !idle;
+            let traced = is_picked || moving.len() <= LABELLED && is_emphasised;
+            let answer = is_answer(message.contents.purpose);
+            let moving =
+                Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, telling, sign), *part);
+            self.moving.push(Moving { is_selectable: true, answer, idle, traced, ..moving });
         }
     }
 
-    /// Adds the words beside the messages that move in free play.
-    fn caption(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], pointed: Option<u32>) {
+    /// Adds the words beside the messages of a question or of a still picture. Words that move cannot be read.
+    fn caption(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)]) {
         let world = scene.session.world();
-        // The introduction follows one command to one node and back. The way to the row after the next has room for words.
-        let leader = world.leaderships().iter().rev().find(|leadership| leadership.to.is_none()).map(|led| led.node);
-        let follower = leader.map(|leader| NodeId(if leader.0 > 1 { leader.0 - 2 } else { leader.0 + 2 }));
-        let is_followed = |(Flight { flight, news, .. }, _): &(Flight<'_>, f64)| {
-            scene.introduction && *news != News::No && [flight.from, flight.to].map(Some).contains(&follower)
-        };
-        let pointed = moving.iter().position(|(message, _)| Some(message.flight.id) == pointed);
-        let quoted = pointed.or_else(|| moving.iter().position(is_followed));
-        self.captions.extend(quoted.map(|index| Caption { text: quote(world, &moving[index].0), of: vec![index] }));
         if moving.len() > LABELLED {
             return;
         }
@@ -305,34 +304,22 @@ impl Traffic {
             let mut all: Vec<_> = moving.iter().map(|(message, _)| message.flight).enumerate().collect();
             all.sort_by_key(|(_, flight)| flight.arrives_at);
             self.captions.extend(all.iter().map(|(index, flight)| Caption { text: due(flight), of: vec![*index] }));
-        } else if scene.named || self.still && quoted.is_none() {
+        } else if self.still {
             // The messages of one kind have one sign, and one label explains it.
             let news = moving.iter().enumerate().filter(|(_, (message, _))| message.news != News::No);
-            let unquoted = news.filter(|(index, _)| !self.moving[*index].idle && Some(*index) != quoted);
+            let effective = news.filter(|(index, _)| !self.moving[*index].idle);
             let names =
-                unquoted.map(|(index, (message, _))| (index, run::message_kind(world, message.flight.kind).name));
+                effective.map(|(index, (message, _))| (index, run::message_kind(world, message.flight.kind).name));
             self.captions.extend(Caption::shared(names));
         }
     }
 
     /// Adds one message of each round that was recently sent across a cut.
     fn add_stopped(&mut self, scene: &Scene<'_>) {
-        let world = scene.session.world();
-        if world.network().whole() {
-            return;
-        }
-        let (trace, lasts) = (world.trace(), (STOPPED_MS * 1000.0 * scene.speed).max(1.0));
         let mut round = None;
-        for message in trace.messages.iter().rev().take(STOPPED_AMONG) {
-            let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
-            let age = scene.shown.saturating_sub(sent) as f64 / lasts;
-            if age > 1.0 {
-                break;
-            }
-            let stopped = matches!(message.status, MessageStatus::LostAtOnce | MessageStatus::InFlight)
-                && world.network().blocked(message.from, message.to);
-            if stopped && round.replace(message.sent) != Some(message.sent) {
-                let moving = Moving::new(message.from, message.to, Sign::bare(Glyph::Plain), (2.0 * age).min(1.0));
+        for (id, message, age) in recently_blocked(scene) {
+            if round.replace(message.sent) != Some(message.sent) {
+                let moving = Moving::new(id, message.from, message.to, Sign::bare(Glyph::Plain), (2.0 * age).min(1.0));
                 self.moving.push(Moving { lost: true, ..moving });
             }
         }
@@ -349,6 +336,33 @@ impl Traffic {
             self.requests.extend((part > 0.0).then_some(Request { to: request.node, face, sign, part, caption }));
         }
     }
+}
+
+/// Returns the sign of a message in flight with what it votes for.
+fn with_vote(world: &World, message: &Flight<'_>, telling: Telling<'_>, sign: Sign) -> Sign {
+    if !telling.is_on_page {
+        return sign;
+    }
+    let InFlight { id, from, to, kind, .. } = *message.flight;
+    let fields = || payload::fields_in_flight(world, id);
+    Vote { kind, from, to, contents: &message.contents, fields: &fields }.label(world, sign)
+}
+
+/// Returns the messages that were recently sent across a cut, the newest first. Each has its id, and its age from 0 to 1.
+pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u32, &'a MessageRecord, f64)> + use<'a> {
+    let (world, shown) = (scene.session.world(), scene.shown);
+    let (trace, lasts) = (world.trace(), (STOPPED_MS * 1000.0 * scene.speed).max(1.0));
+    let searched = if world.network().whole() { 0 } else { STOPPED_AMONG };
+    let with_age = move |id: usize| {
+        let message = &trace.messages[id];
+        let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
+        (id as u32, message, shown.saturating_sub(sent) as f64 / lasts)
+    };
+    let recent = (0..trace.messages.len()).rev().take(searched).map(with_age).take_while(|(.., age)| *age <= 1.0);
+    recent.filter(|(_, message, _)| {
+        matches!(message.status, MessageStatus::LostAtOnce | MessageStatus::InFlight)
+            && world.network().blocked(message.from, message.to)
+    })
 }
 
 /// Returns how far a message has come, from 0 to 1. A late one reaches its inbox at the moment at which it is overdue.
@@ -376,20 +390,6 @@ fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
             moving[index].1 = ahead.fold(moving[index].1, f64::min);
         }
     }
-}
-
-/// Returns what a message says. It does not interpret the messages of a JavaScript protocol.
-fn quote(world: &World, message: &Flight<'_>) -> String {
-    if world.scenario().protocol.source().is_some() {
-        return run::message_kind(world, message.flight.kind).name.to_owned();
-    }
-    if run::problem(world) == Problem::Consensus && message.contents.purpose == Purpose::AskToLead {
-        return words::asks_for_promise(message.flight.from);
-    }
-    let committed = || command_towards(world, message.flight.from, message.flight.to, message.contents.confirmed);
-    let command = message.contents.commands.first().map(|(_, command)| *command).or_else(committed);
-    let name = command.filter(|command| !command.is_noop()).map(|command| colour::name(command, world.values()));
-    words::says(message, name.as_deref())
 }
 
 /// Returns the links from each leader. Where single links are cut, it returns all links: they say which nodes reach each other.

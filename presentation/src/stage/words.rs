@@ -7,11 +7,11 @@ use crate::protocols::logs::{Holders, Line, Logs};
 use crate::protocols::work::OpenWork;
 use crate::stage::signs::Glyph;
 use crate::state::cluster::{Cluster, Node, Status};
-use crate::state::flights::News;
 use crate::state::violation::BrokenGuarantee;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 
 pub use super::entry_key::{KEY, REPLACED};
+pub use crate::released::stage_words::says;
 
 pub const LABEL: &str = "The nodes and their logs";
 /// Follows the key of the seats.
@@ -352,25 +352,17 @@ pub fn writes(name: &str) -> String {
     format!("client {} writes {name}", name.chars().next().unwrap_or_default())
 }
 
-/// What a message says. `name`: the command that it is about.
-pub fn says(flight: &crate::state::flights::Flight<'_>, name: Option<&str>) -> String {
-    let (from, to) = (flight.flight.from, flight.flight.to);
-    match (flight.contents.purpose, flight.news, name) {
-        (_, News::Confirms, Some(name)) => format!("“{name} is committed”, says {from}"),
-        (Purpose::Store, News::Yes, Some(name)) => format!("{name} is on its way to {to}"),
-        (Purpose::CatchUp, News::Yes, _) => format!("what {to} has missed"),
-        (Purpose::Store, News::Yes, None) => format!("“I begin”, says {from}"),
-        (Purpose::Stored, ..) => format!("“I have it”, says {from}"),
-        (Purpose::AskToLead, ..) => format!("“We need a leader”, says {from}"),
-        (Purpose::Support, ..) => format!("“Yes”, says {from}"),
-        (Purpose::Refuse, ..) => format!("“No”, says {from}"),
-        _ => format!("“I am here”, says {from}"),
-    }
+/// Says that a cut link has stopped the messages of a wave.
+pub(crate) const BLOCKED: &str = "blocked";
+
+/// Says what a heartbeat reports about the log.
+pub(crate) fn committed_up_to(position: u64) -> String {
+    format!("committed up to {position}")
 }
 
-/// What a proposer says that begins a ballot for one value.
-pub(crate) fn asks_for_promise(proposer: NodeId) -> String {
-    format!("“I need a promise”, says {proposer}")
+/// Says that the stage leaves out the other messages of a wave.
+pub(crate) fn only_arrows_to(receiver: NodeId) -> String {
+    format!("only those to {receiver} are drawn")
 }
 
 pub fn slow(ms: u64) -> String {

@@ -7,7 +7,7 @@ use consensus_presentation::beats::{BeatMessage, Fate};
 use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::layout::{End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
+use consensus_presentation::stage::layout::{Arc, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
 use consensus_presentation::stage::logs::Look;
 use consensus_presentation::stage::signs::Glyph;
 use std::collections::BTreeSet;
@@ -15,13 +15,14 @@ use std::collections::BTreeSet;
 type Checked = Result<(), String>;
 type Check = fn(&Moment<'_>) -> Checked;
 
-pub const ALL: [(&str, Check); 14] = [
+pub const ALL: [(&str, Check); 15] = [
     ("something is covered", apart),
     ("something is clipped", inside),
     ("a text exceeds its box", texts_fit),
     ("a label stands alone", labels_touch),
     ("a waiting message is out of reach", reachable),
     ("a beat is not drawn", beat_is_drawn),
+    ("a message has no path", paths_are_drawn),
     ("an all-to-all round is a heap", rounds_are_no_heap),
     ("a face has the wrong audience", faces),
     ("a way runs through words", ways_are_clear),
@@ -221,6 +222,25 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
     ensure(flow.highlighted.len() == highlighted, || format!("{:?} are highlighted", flow.highlighted))
 }
 
+/// Each moving message lies on a line from its sender's row to its receiver's.
+fn paths_are_drawn(moment: &Moment<'_>) -> Checked {
+    let flow = &moment.layout.flow;
+    let ways = flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))).map(|way| &way.arc);
+    let arcs: Vec<&Arc> = ways.chain(&flow.paths).collect();
+    for mark in &flow.marks {
+        let Some(id) = mark.message else { continue };
+        let record = moment.world.trace().messages[id as usize];
+        let is_in_row = |at: Point, node| (area_of(moment, node).y..area_of(moment, node).bottom()).contains(&at.y);
+        let mut own =
+            arcs.iter().filter(|arc| is_in_row(arc.at(0.0), record.from) && is_in_row(arc.at(1.0), record.to));
+        let touches = |at: Point| mark.area.grown(moment.room.font / 2.0).contains(Rect::around(at, 0.0, 0.0));
+        ensure(own.any(|arc| (0..=400).any(|step| touches(arc.at(f64::from(step) / 400.0)))), || {
+            format!("{mark:?} for {record:?}")
+        })?;
+    }
+    Ok(())
+}
+
 fn is_all_to_all(moment: &Moment<'_>, kind: u8) -> bool {
     let protocol = moment.world.scenario().protocol;
     let name = protocol.message_kinds()[usize::from(kind)].name;
@@ -365,9 +385,10 @@ fn columns_fit(moment: &Moment<'_>) -> Checked {
     })
 }
 
-/// The legend has a sample for a look or a sign if and only if that is on the stage.
+/// The legend has a sample for a look, or for the sign on a card, if and only if that is on the stage. The lines above the stage
+/// name the moving signs.
 fn legend(moment: &Moment<'_>) -> Checked {
-    let (Layout { board, flow, .. }, content) = (&moment.layout, &moment.content);
+    let (board, content) = (&moment.layout.board, &moment.content);
     let entries: Vec<_> = board.legend.entries.iter().map(|(area, entry)| (entry.words.clone(), *area)).collect();
     first_overlap(&entries)?;
     let room = Rect::new(0.0, 0.0, moment.room.width, board.legend.height);
@@ -383,12 +404,10 @@ fn legend(moment: &Moment<'_>) -> Checked {
         }
     }
     let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());
-    let shown: Vec<Glyph> = cards.chain(flow.marks.iter().map(|mark| &mark.sign)).map(|sign| sign.glyph).collect();
+    let shown: Vec<Glyph> = cards.map(|sign| sign.glyph).collect();
     for glyph in [Glyph::Ask, Glyph::Yes, Glyph::No] {
-        // A sign that has no room on its way is an arrowhead for a moment.
-        let shrunk = shown.contains(&Glyph::Plain) && !shown.contains(&glyph);
         let (explained, there) = (explains(Sample::Sign(glyph)), shown.contains(&glyph));
-        ensure(explained == there || shrunk, || format!("{glyph:?}: explained {explained}, shown {there}"))?;
+        ensure(explained == there, || format!("{glyph:?}: explained {explained}, shown {there}"))?;
     }
     Ok(())
 }

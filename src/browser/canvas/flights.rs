@@ -1,11 +1,14 @@
 //! Paints what moves on the stage, in the places that the layout gives it: ways, signs, labels and countdowns.
 
 use super::{Paint, Scene, Surface, signs};
+use crate::dom;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::geometry::Point;
+use consensus_presentation::internal::waves::{WaveLine, WaveLines};
+use consensus_presentation::player::pace::SLOW;
 use consensus_presentation::stage::inboxes::Inboxes;
 use consensus_presentation::stage::layout::LINE;
-use consensus_presentation::stage::layout::{End, Flow, Gutter, Way, WayKind};
+use consensus_presentation::stage::layout::{Arc, End, Flow, Gutter, Way, WayKind};
 use consensus_presentation::stage::traffic::Traffic;
 use std::cell::{Cell, RefCell};
 use std::f64::consts::{FRAC_PI_2, PI};
@@ -16,6 +19,8 @@ use yew::Callback;
 const NEAR: f64 = 32.0;
 /// The dashes of a way that nothing passes.
 const DASH: &[f64] = &[2.0, 7.0];
+/// The width of a thin path, as a share of the width of a way.
+const PATH_WIDTH: f64 = 0.8;
 /// The opacity of the ring around a node that a beat is about.
 const RING: f64 = 0.22;
 
@@ -24,31 +29,50 @@ const RING: f64 = 0.22;
 pub struct Shared {
     /// The room for messages, from the stage's last layout.
     pub gutter: RefCell<Gutter>,
-    pub pointer: Cell<Option<Point>>,
+    pointer: Cell<Option<Point>>,
+    /// The message that was under the pointer when that last moved. Messages that pass below a resting pointer are ignored.
+    pointed: Cell<Option<u32>>,
     /// What was painted last.
     flow: RefCell<Flow>,
 }
 
 impl Shared {
-    /// Returns the moving message near a point.
+    /// Returns the message in flight near a point.
     pub fn hit(&self, at: Point) -> Option<u32> {
         self.flow.borrow().hit(at, NEAR)
     }
+
+    /// Records the position of the pointer. `None` means that it has left the stage.
+    pub fn point_at(&self, at: Option<Point>) {
+        self.pointer.set(at);
+        self.pointed.set(at.and_then(|at| self.flow.borrow().pointed(at, NEAR)));
+    }
+}
+
+/// What the painter reports to the stage, which shows it as elements.
+#[derive(Clone, Default, PartialEq)]
+pub struct Report {
+    pub inboxes: Inboxes,
+    pub waves: [Option<WaveLine>; 2],
+    pub is_playing: bool,
+    /// Whether the run plays so fast that an animation would outlast the step that it shows.
+    pub is_fast: bool,
 }
 
 /// The painter.
 pub struct Flights {
     surface: Surface,
     shared: Rc<Shared>,
-    /// Gets the waiting messages with each view, and whether time passes.
-    on_inboxes: Callback<(Inboxes, bool)>,
+    /// Gets a report with each view.
+    on_report: Callback<Report>,
+    waves: WaveLines,
     /// The last node that the pointer was on. It stays while the pointer moves on to that node's messages.
     receiver: Option<NodeId>,
 }
 
 impl Flights {
-    pub fn new(surface: Surface, shared: Rc<Shared>, on_inboxes: Callback<(Inboxes, bool)>) -> Flights {
-        Flights { surface, shared, on_inboxes, receiver: None }
+    pub fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> Flights {
+        Flights { surface, shared, on_report, waves: WaveLines::default(), receiver: None }
     }
 }
 
@@ -57,11 +81,17 @@ impl Paint for Flights {
         let mut telling = scene.telling;
         let pointer = self.shared.pointer.get();
         self.receiver = pointer.and_then(|at| self.shared.gutter.borrow().node_at(at).or(self.receiver));
-        telling.pointed = pointer.and_then(|at| self.shared.hit(at));
+        telling.pointed = self.shared.pointed.get();
         telling.receiver = self.receiver.or(telling.receiver);
         let traffic = Traffic::of(scene, telling);
-        if scene.publishes {
-            self.on_inboxes.emit((traffic.inboxes().clone(), telling.playing));
+        // A paused run is painted only when something has changed, such as the pointer.
+        if scene.publishes || !telling.playing {
+            self.on_report.emit(Report {
+                inboxes: traffic.inboxes().clone(),
+                waves: self.waves.update(scene, telling, &traffic, dom::now()),
+                is_playing: telling.playing,
+                is_fast: telling.playing && scene.speed > SLOW,
+            });
         }
         let gutter = self.shared.gutter.borrow();
         let flow = Flow::of(&gutter, &traffic);
@@ -87,6 +117,11 @@ impl Flights {
         ctx.set_global_alpha(1.0);
         // A projector has a larger font, and thicker lines.
         let width = (font / 7.5).max(1.8);
+        ctx.set_stroke_style_str(&palette.way);
+        ctx.set_line_width(PATH_WIDTH * width);
+        ctx.begin_path();
+        flow.paths.iter().for_each(|arc| self.add_arc(arc));
+        ctx.stroke();
         flow.ways.iter().for_each(|way| self.way(scene, way, width));
         signs::paint(&self.surface, palette, &flow.marks);
         if flow.labels.is_empty() && flow.countdowns.is_empty() {
@@ -141,13 +176,8 @@ impl Flights {
             ctx.set_line_width(1.7 * width);
             return signs::cross(&self.surface, arc.at(part), 3.6 * width, &palette.no);
         }
-        let [(first, out, half), (second, back, _)] = arc.quarters();
-        // The canvas measures angles clockwise from the right.
-        let (start, upwards) = (PI + FRAC_PI_2 * half.signum(), half < 0.0);
         ctx.begin_path();
-        let _ = ctx.ellipse_with_anticlockwise(first.x, first.y, out, half.abs(), 0.0, start, PI, !upwards);
-        let _ =
-            ctx.ellipse_with_anticlockwise(second.x, second.y, back, half.abs(), 0.0, PI, 2.0 * PI - start, !upwards);
+        self.add_arc(arc);
         if *kind == WayKind::Cut {
             self.surface.dash(DASH);
             ctx.stroke();
@@ -161,6 +191,18 @@ impl Flights {
             ctx.set_fill_style_str(colour);
             ctx.fill();
         }
+    }
+
+    /// Adds an arc to the current path.
+    fn add_arc(&self, arc: &Arc) {
+        let ctx = &self.surface.ctx;
+        let [(first, out, half), (second, back, _)] = arc.quarters();
+        // The canvas measures angles clockwise from the right.
+        let (start, upwards) = (PI + FRAC_PI_2 * half.signum(), half < 0.0);
+        ctx.move_to(first.x, first.y - half);
+        let _ = ctx.ellipse_with_anticlockwise(first.x, first.y, out, half.abs(), 0.0, start, PI, !upwards);
+        let _ =
+            ctx.ellipse_with_anticlockwise(second.x, second.y, back, half.abs(), 0.0, PI, 2.0 * PI - start, !upwards);
     }
 
     fn stroke(&self, points: impl Iterator<Item = Point>) {

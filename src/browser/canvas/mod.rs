@@ -6,7 +6,7 @@ mod signs;
 mod spacetime;
 mod surface;
 
-pub use flights::{Flights, Shared};
+pub use flights::{Flights, Report, Shared};
 pub use spacetime::{LEFT, OPENING_US, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 

@@ -63,7 +63,7 @@ fn sign(surface: &Surface, palette: &Palette, mark: &Mark) {
     let (at, half, line) = (area.middle(), area.height / 2.0, colour(palette, glyph, mark.sign.colour));
     if mark.pointed {
         let Point { x, y } = mark.direction;
-        let round = matches!(glyph, Glyph::Ask | Glyph::Yes | Glyph::Stored);
+        let round = matches!(glyph, Glyph::Ask | Glyph::Yes | Glyph::Stored) && mark.sign.vote.is_none();
         let edge = if round { half } else { (area.width / 2.0 / x.abs()).min(half / y.abs()) };
         let length = (0.6 * half).max(7.0);
         ctx.begin_path();
@@ -76,12 +76,16 @@ fn sign(surface: &Surface, palette: &Palette, mark: &Mark) {
         Glyph::Command => return command(surface, palette, mark),
         Glyph::Commit => pill(surface, area, 3.0),
         Glyph::No => pill(surface, area.grown(-2.0), 3.0),
-        _ => surface.circle(at.x, at.y, half - 1.0),
+        _ => pill(surface, area.grown(-1.0), half - 1.0),
     }
     match glyph {
         Glyph::Commit => fill_and_stroke(surface, palette.own(mark.sign.colour).0, line),
         Glyph::Stored => fill_and_stroke(surface, &palette.paper, &palette.ink),
         _ => fill_and_stroke(surface, line, line),
+    }
+    if let Some(vote) = &mark.sign.vote {
+        let ink = if glyph == Glyph::Stored { &palette.ink } else { &palette.on_mark };
+        return inscribe(surface, palette, vote, at, mark.font, ink);
     }
     ctx.set_line_width((0.18 * half).max(2.0));
     match glyph {

@@ -2,13 +2,11 @@
 
 use super::symbols::colour_class;
 use crate::actions::use_actions;
-use crate::dom;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::EntryKey;
 use consensus_presentation::stage::logs::{Cell as CellModel, Holders, List as Model, Look};
 use consensus_presentation::stage::words;
 use std::rc::Rc;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -23,8 +21,8 @@ pub struct ListProps {
     pub committed_columns: usize,
     /// For a leader: how many nodes have its first command that is not confirmed.
     pub holders: Option<Holders>,
-    /// Whether the run is playing: then new commands slide from the node to their places.
-    pub moving: bool,
+    /// Whether new entries are animated.
+    pub animates: bool,
     /// Whether the learner answers a question by a click on a command.
     #[prop_or_default]
     pub asked: bool,
@@ -36,10 +34,10 @@ pub struct ListProps {
 /// The list.
 #[component]
 pub fn List(properties: &ListProps) -> Html {
-    let ListProps { list, columns, terms, entry_key, committed_columns, holders, moving, asked, second_face } =
+    let ListProps { list, columns, terms, entry_key, committed_columns, holders, animates, asked, second_face } =
         properties;
     let label = if *second_face { words::second_list(list.node) } else { words::list(list.node) };
-    // What was there before does not arrive now.
+    // Animate only new entries.
     let known = use_mut_ref(|| None::<u64>);
     let last = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
     let before = known.replace(Some(last));
@@ -47,10 +45,10 @@ pub fn List(properties: &ListProps) -> Html {
         |column: usize| column > 0 && columns.get(column).is_some_and(|position| *position > columns[column - 1] + 1);
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
-            let arrives_in = (*moving && before.is_some_and(|before| cell.position > before)).then_some(column);
+            let is_new = *animates && before.is_some_and(|before| cell.position > before);
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
-                <Cell key={key(cell)} cell={cell.clone()} {arrives_in} {holders} asked={asked.then_some(list.node)} term={*terms}
+                <Cell key={key(cell)} cell={cell.clone()} {is_new} {holders} asked={asked.then_some(list.node)} term={*terms}
                     skips={skips(column)} meaning={entry_key.meaning(cell.look)}
                     is_committed={column < *committed_columns && cell.look >= Look::Unheard} />
             }
@@ -81,8 +79,8 @@ fn key(cell: &CellModel) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct CellProps {
     cell: CellModel,
-    /// Its column, if it has just arrived. The other cells are not rendered again when the columns move on.
-    arrives_in: Option<usize>,
+    /// Whether it has just arrived, and is to be animated.
+    is_new: bool,
     holders: Option<Holders>,
     /// The node of the list, if the command can be the answer to a question.
     asked: Option<NodeId>,
@@ -108,17 +106,18 @@ pub fn look(cell: &CellModel) -> &'static str {
 
 /// A command.
 #[component]
-fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips, meaning, is_committed }: &CellProps) -> Html {
-    let (actions, node) = (use_actions(), use_node_ref());
-    use_arrival(&node, *arrives_in);
+fn Cell(CellProps { cell, is_new, holders, asked, term, skips, meaning, is_committed }: &CellProps) -> Html {
+    let actions = use_actions();
+    // The class must outlast the next view, or the animation would be cut short.
+    let arrives = *use_memo((), |()| is_new.then_some("arrives"));
     let position = cell.position;
     let look = look(cell);
     let own = colour_class(cell.colour);
     let term = term.filter(|_| cell.epoch > 0);
     let longer = (cell.text.chars().count() > 4).then_some("longer");
     html! {
-        <li class={classes!("cell", look, own, longer, cell.differs.then_some("differs"),
-            cell.again.then_some("again"), skips.then_some("skips"))} ref={node}
+        <li class={classes!("cell", look, own, longer, arrives, cell.differs.then_some("differs"),
+            cell.again.then_some("again"), skips.then_some("skips"))}
             data-index={cell.position.to_string()}
             data-position={is_committed.then(|| cell.position.to_string())} title={*meaning}>
             if term.is_some() {
@@ -150,15 +149,4 @@ fn Cell(CellProps { cell, arrives_in, holders, asked, term, skips, meaning, is_c
             }
         </li>
     }
-}
-
-/// Lets a new cell slide from its node to its place.
-#[hook]
-fn use_arrival(node: &NodeRef, column: Option<usize>) {
-    let node = node.clone();
-    use_effect_with((), move |()| {
-        let Some((cell, column)) = node.cast::<HtmlElement>().zip(column) else { return };
-        dom::set_style(&cell, "--place", &column.to_string());
-        let _ = cell.class_list().add_1("arrives");
-    });
 }

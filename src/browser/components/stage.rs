@@ -11,6 +11,7 @@ mod place;
 mod pointer;
 mod row;
 mod rows;
+mod waves;
 mod work;
 
 pub use evidence::evidence;
@@ -18,7 +19,7 @@ pub use evidence::evidence;
 use super::columns::use_name_width;
 use super::picture::{self, beside, headings};
 use crate::actions::use_actions;
-use crate::canvas::Shared;
+use crate::canvas::{Report, Shared};
 use crate::dom;
 use crate::state::Tool;
 use consensus_engine::protocol::{NodeId, Problem};
@@ -106,14 +107,15 @@ impl StageProps {
     }
 
     /// Returns the classes by which the style sheet tells the variants of the stage apart.
-    fn classes(&self, sizes: &Sizes, inboxes: &Inboxes, marked: &Marked) -> Classes {
+    fn classes(&self, sizes: &Sizes, report: &Report, marked: &Marked) -> Classes {
         classes!(
             "stage",
             if sizes.many { "many" } else { "few" },
             sizes.compact.then_some("compact"),
             (sizes.head > 0.0).then_some("headed"),
             sizes.term_beside.then_some("term-beside"),
-            inboxes.by_hand.then_some("by-hand"),
+            report.inboxes.by_hand.then_some("by-hand"),
+            report.is_fast.then_some("fast"),
             (sizes.below > 0.0).then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
             (!marked.disagreeing.is_empty()).then_some("disagreement"),
@@ -131,8 +133,8 @@ pub fn Stage(props: &StageProps) -> Html {
     // The node whose inbox is open.
     let opened = use_state_eq(|| None::<NodeId>);
     let shared = use_memo((), |()| Shared::default());
-    let waiting = painter::use_painter(&canvas, &shared);
-    let (inboxes, playing) = (&waiting.0, waiting.1);
+    let report = painter::use_painter(&canvas, &shared);
+    let (inboxes, playing) = (&report.inboxes, report.is_playing);
     let measured = place::use_space(&rows);
     let content = props.content(inboxes, *opened);
     let (terms, open_work) = (content.shows_terms(), content.open_work());
@@ -160,12 +162,15 @@ pub fn Stage(props: &StageProps) -> Html {
         .then(|| NodeId::all(cluster.nodes.len()).map(|node| beside(picture, node, &actions)).collect::<Vec<_>>());
     let pointer = Pointer { actions, shared, rows: rows.clone() };
     let marked = props.marked();
-    let class = props.classes(&board.sizes, inboxes, &marked);
+    let class = props.classes(&board.sizes, &report, &marked);
     let guarantee = broken.as_ref().map(|broken| notes::broken_guarantee(broken, faces.as_ref()));
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { past.clone() }
+            if past.is_none() {
+                <waves::Waves lines={report.waves.clone()} />
+            }
             { headings(picture) }
             <div class="board" ref={rows}>
                 if past.is_none() {
@@ -173,6 +178,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} faces={faces.clone()}
                     evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {marked} tool={*tool} {terms} {playing}
+                    animates={playing && !report.is_fast}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
                 { notes::all(&board) }
                 { commands::all(&board, commands) }

@@ -37,7 +37,7 @@ impl Words<'_> {
                 _ => "entries".to_owned(),
             },
             kind: phrases::kind_name(self.protocol, kind),
-            numbers: &self.messages[0].numbers,
+            fields: &self.messages[0].fields,
             ..Blanks::default()
         };
         if joins {

@@ -7,8 +7,8 @@ use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
 use crate::geometry::{Point, Rect};
+use crate::protocols::payload::{in_parentheses, parts};
 use crate::protocols::work::OpenWork;
-use crate::spacetime::payload::{in_parentheses, parts};
 use crate::stage::layout::{Arc, Board, Card, End, Flow, Way, WayKind};
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{DETAILED, Traffic};
@@ -57,9 +57,8 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
 pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
     let protocol = world.scenario().protocol;
     let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
-    // On paper nothing moves, so only a line tells where a message goes.
-    for arc in flow.marks.iter().filter_map(|mark| mark.untraced).take(DETAILED) {
-        draw_arc(&mut sheet.drawing, &arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
+    for arc in flow.paths.iter().take(DETAILED) {
+        draw_arc(&mut sheet.drawing, arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
     }
     flow.ways.iter().for_each(|way| draw_way(&mut sheet.drawing, way));
     for countdown in &flow.countdowns {

@@ -47,7 +47,8 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
             Some(name) => format!("{name}{more}"),
             None => owner.to_string(),
         };
-        Some(Chip::new(name, detail, colour.flatten(), look))
+        let is_tossed = matches!(state.standing(owner), Standing::Tossed(_));
+        Some(Chip { is_tossed, ..Chip::new(name, detail, colour.flatten(), look) })
     };
     let (doing, kind, subject) = match step.round() {
         0 => {
@@ -67,6 +68,9 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
     let open = run::nodes(world).filter(is_blank).filter(|owner| matches!(state.standing(*owner), Standing::Voting(_)));
     let rest = Some(open.count()).filter(|open| *open > 0);
     let rest = rest.map(|open| Chip::new(format!("+{open}"), "undecided", None, Look::Waiting));
-    let work = Work::new(run::nodes(world).filter_map(chip).chain(rest).collect(), notes);
+    let mut chips: Vec<Chip> = run::nodes(world).filter_map(chip).chain(rest).collect();
+    // Only the first chips may have room, and a coin must not be left out.
+    chips.sort_by_key(|chip| !chip.is_tossed);
+    let work = Work::new(chips, notes);
     Some(work.with_tally(Tally::quorum([kind, kind], have, need), subject))
 }

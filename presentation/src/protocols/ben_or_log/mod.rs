@@ -13,6 +13,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: words::variable,
     label: narration::label,
+    vote: Some(narration::vote),
     narration: narration::NARRATION,
     topic: Some("flp"),
     meanings: &[

@@ -54,19 +54,34 @@ const fn everybody(name: &'static str, sentence: &'static str) -> Phrase {
 
 /// A batch shows its commands. Later messages name each batch by its node.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let votes = |(side, verb): (&str, &str)| match sent.message.field(side)? {
-        FieldValue::List(nodes) | FieldValue::Set(nodes) => {
-            Some(format!("{verb} {}", if side == "in" { batches(nodes)? } else { listed(nodes)? }))
-        }
-        _ => None,
-    };
     match sent.kind {
         "Batch" => Some(vec![sent.commands().unwrap_or_else(|| "empty".to_owned())]),
         "Echo" | "Union" => Some(vec![format!("has {}", batches(sent.within("batches", "of"))?)]),
         _ => {
             let round = format!("round {}", sent.number("round")?);
-            Some([round].into_iter().chain([("in", "keep"), ("out", "not of")].into_iter().filter_map(votes)).collect())
+            let votes =
+                ["in", "out"].into_iter().filter_map(|side| Some(format!("{side}: {}", listed(voted(sent, side))?)));
+            Some([round].into_iter().chain(votes).collect())
         }
+    }
+}
+
+/// Sums up the votes or proposals on all batches, as in "3 in" or "n1 out".
+pub fn vote(sent: &Labelled<'_>) -> Option<String> {
+    sent.field("round")?;
+    Some(match (voted(sent, "in"), voted(sent, "out")) {
+        ([], []) => "none".to_owned(),
+        (included, []) => format!("{} in", included.len()),
+        (_, [excluded]) => format!("{} out", listed([excluded])?),
+        (_, excluded) => format!("{} out", excluded.len()),
+    })
+}
+
+/// Returns the nodes whose batches a message votes "in", or "out".
+fn voted<'a>(sent: &'a Labelled<'_>, side: &str) -> &'a [FieldValue] {
+    match sent.field(side) {
+        Some(FieldValue::List(nodes) | FieldValue::Set(nodes)) => nodes,
+        _ => &[],
     }
 }
 

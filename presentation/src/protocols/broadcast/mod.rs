@@ -14,6 +14,7 @@ const UNACKED: (&str, &str) = ("unacked", "Messages that each node has yet to ac
 const HELD_BACK: (&str, &str) = ("pending", "Messages held back, each with its origin and its number");
 
 const SHARED: ProtocolView = ProtocolView {
+    label: words::label,
     field: words::field,
     variable: words::variable,
     meanings: &[SEEN, UNACKED],

@@ -4,6 +4,7 @@ use super::comparison::Inversion;
 use super::orders::{Orders, Sequence};
 use crate::english::count;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
+use crate::protocols::label::Labelled;
 use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Message};
 
@@ -14,6 +15,14 @@ pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> O
         Message::Relay { envelope, .. } => format!("relays {name}, which {} broadcast, to {to}", envelope.origin),
         Message::Ack { .. } => format!("acknowledges a message from {to}"),
     }))
+}
+
+/// A message names its vector timestamp if it has one, and an acknowledgement the number that it acknowledges.
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+    match sent.kind {
+        "Ack" => Some(vec![format!("for message {} on the link", sent.number("link")?)]),
+        _ => Some(vec![sent.commands()?, format!("VT {}", sent.text("VT")?)]),
+    }
 }
 
 /// Returns the broadcast message that a message carries. Its text can be any word, so it stands in quotation marks.

@@ -44,11 +44,11 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A broadcast shows the pair by which it is sorted, and an acknowledgement its timestamp.
+/// A broadcast shows the pair by which it is sorted, and an acknowledgement its timestamp and its subject.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let (time, sender) = (sent.number("t")?, sent.message.record.from);
+    let (time, sender) = (sent.number("t")?, sent.from);
     Some(match sent.commands() {
         Some(command) => vec![format!("{command}: ({time}, {sender})"), "sorted by (t, sender)".to_owned()],
-        None => vec![format!("t = {time}")],
+        None => vec![format!("t = {time}"), format!("has a message of {}", sent.text("origin")?)],
     })
 }

@@ -38,10 +38,11 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A proposal names its slot, and a refusal what its sender has promised.
+/// A proposal and its acceptance name their slot, and a refusal what its sender has promised.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Accept" => Some(vec![format!("{} in slot {}", sent.commands()?, sent.number("slot")?)]),
+        "Accepted" => Some(vec![format!("slot {}", sent.number("slot")?)]),
         "Nack" => Some(vec![format!("promised {}", sent.number("maxBal")?)]),
         _ => None,
     }

@@ -75,7 +75,7 @@ pub const NARRATION: Narration = Narration {
 
 /// A candidate says where its log ends, and a leader where its entries belong.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let words = match (sent.kind, &sent.message.contents.commands[..]) {
+    let words = match (sent.kind, &sent.contents.commands[..]) {
         ("RequestVote" | "PreVote", _) => match sent.number("lastLogIndex")? {
             0 => "empty log".to_owned(),
             index => format!("log ends at {index} in term {}", sent.number("lastLogTerm")?),
@@ -88,5 +88,5 @@ pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
         }
         _ => return None,
     };
-    (sent.message.contents.purpose != Purpose::Refuse).then(|| vec![words])
+    (sent.contents.purpose != Purpose::Refuse).then(|| vec![words])
 }

@@ -8,6 +8,7 @@ use super::{Presenter, ProtocolView, broadcast, neutral};
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "sequencer",
     message: words::message,
+    label: narration::label,
     field: words::field,
     variable: broadcast::words::variable,
     narration: narration::NARRATION,

@@ -1,5 +1,7 @@
 //! How the beats tell of the fixed sequencer.
 
+use crate::protocols::broadcast;
+use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_engine::protocols::sequencer::pseudocode as rule;
 
@@ -29,3 +31,11 @@ pub const NARRATION: Narration = Narration {
     ],
     ..Narration::NEUTRAL
 };
+
+/// An order names the sequence number that it assigns.
+pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+    match sent.kind {
+        "Order" => Some(vec![format!("{} as no. {}", sent.commands()?, sent.number("seqnum")?)]),
+        _ => broadcast::words::label(sent),
+    }
+}

@@ -9,6 +9,7 @@ use crate::claims::log::Election;
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "vr",
     message: words::message,
+    label: narration::label,
     field: words::field,
     variable: words::variable,
     election: "starts a view change",

@@ -1,5 +1,6 @@
 //! How the beats tell of Viewstamped Replication.
 
+use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_engine::protocols::vr::pseudocode as rule;
 
@@ -52,3 +53,12 @@ pub const NARRATION: Narration = Narration {
     succession: Succession::Views,
     ..Narration::NEUTRAL
 };
+
+/// The messages of normal operation name their op-number.
+pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+    match sent.kind {
+        "PREPARE" => Some(vec![format!("{} as op {}", sent.commands()?, sent.number("n")?)]),
+        "PREPAREOK" => Some(vec![format!("op {}", sent.number("n")?)]),
+        _ => None,
+    }
+}

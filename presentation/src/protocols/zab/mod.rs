@@ -9,6 +9,8 @@ use crate::claims::log::Election;
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "zab",
     message: words::message,
+    label: narration::label,
+    vote: Some(narration::vote),
     field: words::field,
     variable: words::variable,
     election_rule: |_| Some(Election::NewestHistory),

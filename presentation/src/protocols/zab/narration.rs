@@ -1,9 +1,10 @@
 //! How the beats tell of Zab.
 
 use crate::protocols::facts::state_of;
+use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_engine::internal::trace::TraceMessage;
-use consensus_engine::protocol::{FieldValue, NodeId};
+use consensus_engine::protocol::{FieldValue, NodeId, Purpose};
 use consensus_engine::protocols::zab::Zab;
 use consensus_engine::protocols::zab::pseudocode as rule;
 use consensus_engine::simulation::World;
@@ -104,4 +105,21 @@ fn candidate(message: &TraceMessage) -> Option<(NodeId, History)> {
 fn history(world: &World, node: NodeId) -> Option<History> {
     let own = state_of::<Zab>(world, node)?.own_vote();
     Some([own.epoch, own.zxid.epoch, own.zxid.counter].map(u64::from))
+}
+
+/// A vote names its candidate, and a message about a transaction its zxid.
+pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+    let text = match sent.kind {
+        "Notification" => vote(sent)?,
+        "PROPOSE" => format!("{} as zxid {}", sent.commands()?, sent.text("zxid")?),
+        "ACK" | "COMMIT" => format!("zxid {}", sent.text("zxid")?),
+        _ => return None,
+    };
+    Some(vec![text])
+}
+
+/// Returns the candidate of a notification in an election, as in "for n4".
+pub fn vote(sent: &Labelled<'_>) -> Option<String> {
+    let candidate = sent.text("leader")?;
+    (sent.contents.purpose == Purpose::AskToLead).then(|| format!("for {candidate}"))
 }

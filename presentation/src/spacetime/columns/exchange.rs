@@ -4,10 +4,11 @@ use super::closure::closed;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::drawing::Ink;
+use crate::protocols::payload;
 use crate::spacetime::barrier::{Barrier, Division};
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::{NodeAction, NodeActionKind};
-use crate::spacetime::{payload, words};
+use crate::spacetime::words;
 use crate::state::{origin, run};
 use crate::{colour, stage};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
@@ -382,7 +383,8 @@ fn carries(messages: &[&Message], command: Command) -> bool {
 impl Arrow {
     fn of(source: &Source<'_>, message: &Message, round: usize) -> Arrow {
         let (record, trace) = (message.record, source.world.trace());
-        let mut parts = payload::argument(source.world, message.kind, &message.traced);
+        let (contents, fields) = (&message.traced.contents, &message.traced.fields);
+        let mut parts = payload::argument(source.world, message.kind, record.from, contents, fields);
         parts.extend(message.face.map(|face| stage::words::face(face as usize)));
         let is_copy = message.traced.original != message.id;
         parts.extend((message.repeats && !message.kind.reply && !is_copy).then(|| words::AGAIN.to_owned()));

@@ -2,8 +2,9 @@
 
 use super::threads::Topic;
 use crate::english::{count, joined};
+use crate::protocols::payload;
 use crate::protocols::{self, narration::Succession};
-use crate::spacetime::{payload, words};
+use crate::spacetime::words;
 use crate::stage::words as stage;
 use crate::state::entry_status::EntryStatus;
 use consensus_engine::protocol::{Command, NodeId};

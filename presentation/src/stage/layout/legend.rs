@@ -12,14 +12,16 @@ use crate::stage::signs::Glyph;
 use crate::stage::words;
 use crate::text;
 use consensus_engine::protocol::Problem;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The height of a line, the width of a sample with its gap, and the gap between entries, as multiples of the font's size.
 const LINE: f64 = 1.75;
 const SAMPLE: f64 = 1.9;
 const GAP: f64 = 1.3;
-/// The number of lines that a stage wider than a phone has.
+/// The number of lines that are reserved for a log, and the width from which one is enough, as a multiple of the font's size.
 const LINES: usize = 2;
+const WIDE: f64 = 88.0;
 
 /// The entries with their places, from the upper left corner of the legend.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -47,7 +49,8 @@ impl Entry {
         add(has(Look::Replaced), Sample::Replaced, key.meaning(Look::Replaced));
         add(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, NO_OP);
         add(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
-        let mut glyphs = inboxes.glyphs.clone();
+        // The lines above the stage name the moving signs.
+        let mut glyphs = BTreeSet::new();
         for card in rows.iter().flat_map(|row| &row.inbox.cards) {
             let Some(sign) = &card.face.sign else { continue };
             // Only a message without a sign of its own has its kind abbreviated.
@@ -96,7 +99,7 @@ impl Legend {
         entries.sort();
         entries.dedup();
         entries.retain(|entry| entry.width(room.font) <= room.width);
-        let reserved = if content.problem == Problem::Replication { LINES } else { 1 };
+        let reserved = if content.problem == Problem::Replication && room.width < WIDE * room.font { LINES } else { 1 };
         let caption = match content.faces {
             _ if room.is_compact() => None,
             Some(_) => Some(words::CAPTION_WITH_LIARS),

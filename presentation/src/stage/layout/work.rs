@@ -16,6 +16,8 @@ const PADDING: f64 = 6.0;
 const GAP: f64 = 4.0;
 /// The greatest width of a chip's name, as a multiple of the font's size.
 const LONGEST_NAME: f64 = 6.0;
+/// The width of a coin with its margin, as a multiple of the font's size.
+const COIN: f64 = 1.6;
 
 /// The open work of a node in its place.
 #[derive(Clone, Debug, PartialEq)]
@@ -88,7 +90,8 @@ fn first_fitting(notes: &[String], line: Rect, font: f64) -> Option<(Rect, Strin
 
 fn chip_width(chip: &Chip, font: f64) -> f64 {
     let detail = if chip.detail.is_empty() { 0.0 } else { text::width(&format!(" {}", chip.detail), font, false) };
-    (text::width(&chip.name, font, true) + detail + 2.0 * PADDING).ceil()
+    let coin = if chip.is_tossed { COIN * font } else { 0.0 };
+    (text::width(&chip.name, font, true) + coin + detail + 2.0 * PADDING).ceil()
 }
 
 /// Returns the first chips that fit into `width`, and a count of the others.

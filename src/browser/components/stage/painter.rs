@@ -1,27 +1,26 @@
 //! Connects the stage to the painter of its canvas, which runs in each frame, outside Yew.
 
 use crate::actions::use_actions;
-use crate::canvas::{Flights, Shared, Surface};
-use consensus_presentation::stage::inboxes::Inboxes;
+use crate::canvas::{Flights, Report, Shared, Surface};
 use consensus_presentation::stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
-/// Paints what moves for as long as the canvas is there. Returns the messages that wait, and whether time passes.
+/// Paints what moves for as long as the canvas is there. Returns the painter's last report.
 #[hook]
-pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<(Inboxes, bool)> {
+pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Report> {
     let (playback, canvas, shared) = (use_actions().playback, canvas.clone(), shared.clone());
-    let waiting = use_state_eq(|| (Inboxes::default(), false));
-    let setter = waiting.setter();
+    let report = use_state_eq(Report::default);
+    let setter = report.setter();
     use_effect_with((), move |()| {
         let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
         let painter =
-            surface.map(|surface| Flights::new(surface, shared, Callback::from(move |inboxes| setter.set(inboxes))));
+            surface.map(|surface| Flights::new(surface, shared, Callback::from(move |report| setter.set(report))));
         let id = painter.map(|painter| playback.attach(Box::new(painter)));
         move || id.into_iter().for_each(|id| playback.detach(id))
     });
-    waiting
+    report
 }
 
 /// Passes the gutter to the painter whenever it changes. Once the stage `is_measured`, the player gets its number of columns.

@@ -1,5 +1,5 @@
 //! Measures the space of the rows, and gives elements the places and sizes of the layout. The content-security policy refuses
-//! `style` attributes in markup, so effects set them.
+//! `style` attributes in markup, so the program sets them on the elements.
 
 use crate::dom;
 use consensus_presentation::geometry::Rect;
@@ -34,16 +34,23 @@ pub fn use_space(node: &NodeRef) -> Option<Room> {
     *space
 }
 
-/// Sets lengths of an element's style, px, whenever one of them changes.
+/// Sets lengths of an element's style, px, whenever one of them changes. On a busy machine the browser paints between a
+/// rendering and its effects, so an element that exists already gets its lengths together with its content.
 #[hook]
 fn use_lengths(node: &NodeRef, lengths: Vec<(&'static str, f64)>) {
-    let node = node.clone();
-    use_effect_with(lengths, move |lengths| {
+    let (node, applied) = (node.clone(), use_mut_ref(Vec::new));
+    let apply = move || {
         let Some(element) = node.cast::<Element>() else { return };
-        for (property, length) in lengths {
+        if *applied.borrow() == lengths {
+            return;
+        }
+        for (property, length) in &lengths {
             dom::set_style(&element, property, &format!("{length:.2}px"));
         }
-    });
+        applied.borrow_mut().clone_from(&lengths);
+    };
+    apply();
+    use_effect(apply);
 }
 
 /// Passes the sizes that all rows share to the style sheet.

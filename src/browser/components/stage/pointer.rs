@@ -35,8 +35,10 @@ impl Pointer {
                 && closest("button, .tray").is_none()
             {
                 actions.playback.pause();
-                actions.details(Some(Details::Message(id)));
+                return actions.details(Some(Details::Message(id)));
             }
+            // A finger cannot point, so a tap shows the fields of a message that has no details any more.
+            pointer.point_at(pointer.position(&event));
         })
     }
 
@@ -51,7 +53,7 @@ impl Pointer {
     }
 
     fn point_at(&self, at: Option<Point>) {
-        self.shared.pointer.set(at);
+        self.shared.point_at(at);
         self.actions.playback.repaint();
     }
 

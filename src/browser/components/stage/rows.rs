@@ -32,6 +32,8 @@ pub struct RowsProps {
     pub terms: bool,
     /// Whether time passes.
     pub playing: bool,
+    /// Whether new entries are animated.
+    pub animates: bool,
     /// Whether the learner answers a question by a click on a command.
     pub asks_for_command: bool,
     /// Opens the inbox of a node, or closes the open one.
@@ -78,7 +80,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
-                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} moving={*playing}
+                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} animates={props.animates}
                         holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={*asks_for_command && node.status != Status::Crashed} />
                 }
@@ -90,7 +92,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         let face = faces.as_ref()?.second_of(id)?;
         Some(html! {
             <SecondFace key={format!("second-{id}")} node={face.node.clone()} area={row.area} role={row.role.clone()}>
-                <List list={face.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} moving={*playing}
+                <List list={face.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} animates={props.animates}
                     holders={None} second_face=true />
             </SecondFace>
         })

@@ -53,9 +53,10 @@ fn chip((area, chip): &(Rect, Chip)) -> Html {
         Look::Unheard => "plain",
         Look::Confirmed => "firm",
     };
+    let coin = chip.is_tossed.then(|| html! { <i class="tossed"></i> });
     html! {
         <Placed class={classes!("work-chip", look, chip.colour.map(|colour| format!("own-{colour}")))} area={*area}>
-            <span aria-hidden="true"><b>{ &chip.name }</b>{ " " }{ &chip.detail }</span>
+            <span aria-hidden="true"><b>{ &chip.name }</b>{ " " }{ coin }{ &chip.detail }</span>
         </Placed>
     }
 }

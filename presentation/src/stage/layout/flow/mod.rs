@@ -12,12 +12,14 @@ use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{DETAILED, Moving, Traffic};
 use crate::text;
 use labels::Labeller;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The size of an arrowhead that stands for a message, px.
 const SMALL: f64 = 9.0;
 /// The smallest font for the name of a command, px.
 const LEGIBLE: f64 = 11.0;
+/// The greatest share of the gutter's width that the sign of a vote may take.
+const VOTE_SHARE: f64 = 0.8;
 /// The distance between the places that a sign tries on its way, px.
 const STEP: f64 = 6.0;
 
@@ -76,8 +78,8 @@ pub struct Mark {
     /// Whether it is translucent, because it will have no effect or because another message is selected.
     pub faint: bool,
     pub selected: bool,
-    /// Its way, unless that is among [`Flow::ways`].
-    pub(crate) untraced: Option<Arc>,
+    /// The message, also if it has arrived or is lost. A client's command has none.
+    pub message: Option<u32>,
 }
 
 /// The places of all that moves, in the order of painting.
@@ -86,6 +88,8 @@ pub struct Mark {
 pub struct Flow {
     /// The nodes that the beat is about.
     pub highlighted: Vec<Rect>,
+    /// The thin lines on which the messages travel that have no way of their own.
+    pub paths: Vec<Arc>,
     pub ways: Vec<Way>,
     pub countdowns: Vec<Countdown>,
     pub marks: Vec<Mark>,
@@ -137,8 +141,8 @@ impl Flow {
     /// Adds a mark for each moving message, in their order. The places that they take are added to `taken`.
     fn place_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64, taken: &mut Vec<Rect>) {
         let told = traffic.inboxes.told;
-        let has_selected =
-            traffic.selected.is_some() && traffic.moving.iter().any(|message| message.id == traffic.selected);
+        let is_selected = |message: &Moving| message.is_selectable && Some(message.id) == traffic.selected;
+        let has_selected = traffic.moving.iter().any(is_selected);
         let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
         // Many messages share a few ways.
         let mut known = BTreeMap::new();
@@ -146,6 +150,9 @@ impl Flow {
             *known.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, answer && !told, margin))
         };
         let arcs: Vec<Arc> = traffic.moving.iter().map(arc).collect();
+        let untraced = traffic.moving.iter().filter(|message| !message.traced);
+        let links: BTreeSet<_> = untraced.map(|message| (message.from, message.to, message.answer)).collect();
+        self.paths = links.iter().map(|link| known[link]).collect();
         let stops: Vec<Option<f64>> =
             arcs.iter().zip(&traffic.moving).map(|(arc, message)| stop(gutter, arc, message)).collect();
         for (arc, stop) in arcs.iter().zip(&stops) {
@@ -170,8 +177,11 @@ impl Flow {
                     ahead = if other.part > message.part { part.min(ahead) } else { ahead };
                 }
                 let keeps_order = |part: &f64| (behind..=ahead).contains(part);
-                let found = mark.free_part(gutter, arc, stop, wanted, taken).filter(keeps_order).or_else(|| {
-                    mark = Mark::new(gutter, &Sign { glyph: Glyph::Plain, ..message.sign.clone() });
+                // A sign that finds no room gives up its vote, and then its shape.
+                let bare = Sign { vote: None, ..message.sign.clone() };
+                let plain = Sign { glyph: Glyph::Plain, ..bare.clone() };
+                let found = [&message.sign, &bare, &plain].into_iter().find_map(|sign| {
+                    mark = Mark::new(gutter, sign);
                     mark.free_part(gutter, arc, stop, wanted, taken).filter(keeps_order)
                 });
                 part = found.unwrap_or(wanted.max(behind).min(ahead));
@@ -182,10 +192,10 @@ impl Flow {
                 part = first + (part - first) * message.part;
             }
             mark.area = mark.area_at(gutter, arc, part);
-            mark.selected = has_selected && message.id == traffic.selected;
+            mark.selected = is_selected(message) || Some(message.id) == traffic.pointed;
             mark.faint = !mark.selected && (message.idle || has_selected);
-            (mark.id, mark.direction, mark.pointed) = (message.id, arc.direction(part), !told);
-            mark.untraced = (!message.traced).then_some(*arc);
+            (mark.id, mark.message) = (message.is_selectable.then_some(message.id), Some(message.id));
+            (mark.direction, mark.pointed) = (arc.direction(part), !told);
             marks[index] = Some(mark);
             if message.traced {
                 let end = stop.map_or(End::Arrowhead, End::Stop);
@@ -195,9 +205,18 @@ impl Flow {
         self.marks = marks.into_iter().flatten().collect();
     }
 
-    /// Returns the message whose sign is nearest to a point, if one is within `distance`.
+    /// Returns the message in flight whose sign is nearest to a point, if one is within `distance`.
     pub fn hit(&self, at: Point, distance: f64) -> Option<u32> {
-        let near = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), mark.id?)));
+        self.nearest(at, distance, |mark| mark.id)
+    }
+
+    /// Does the same as [`Flow::hit`], but also finds the messages that have arrived or are lost.
+    pub fn pointed(&self, at: Point, distance: f64) -> Option<u32> {
+        self.nearest(at, distance, |mark| mark.message)
+    }
+
+    fn nearest(&self, at: Point, distance: f64, id: fn(&Mark) -> Option<u32>) -> Option<u32> {
+        let near = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), id(mark)?)));
         near.filter(|(own, _)| *own <= distance).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, id)| id)
     }
 }
@@ -225,22 +244,30 @@ impl Mark {
         // A name that cannot be read is left out. The colour still tells whose command it is.
         let name =
             name.map(|name| if font < LEGIBLE { String::new() } else { text::truncated(&name, font, true, room) });
+        let disc = (0.74 * size).max(16.0);
+        // A vote that has no room on its sign is still in the name of its wave.
+        let font = if sign.glyph == Glyph::Command { font } else { font.max(LEGIBLE) };
+        let vote_width = |vote: &str| text::width(vote, font, true) + 0.6 * disc;
+        let vote_room = (VOTE_SHARE * gutter.area.width).min(7.0 * font);
+        let vote = sign.vote.clone().filter(|vote| vote_width(vote) <= vote_room);
         let (width, height) = match sign.glyph {
             Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
             Glyph::Plain => (SMALL, SMALL),
             Glyph::Commit => (0.4 * size, 0.4 * size),
-            Glyph::Ask | Glyph::Yes | Glyph::No | Glyph::Stored => ((0.74 * size).max(16.0), (0.74 * size).max(16.0)),
+            Glyph::Ask | Glyph::Yes | Glyph::No | Glyph::Stored => {
+                (vote.as_deref().map_or(0.0, vote_width).max(disc), disc)
+            }
         };
         Mark {
             id: None,
             area: Rect::new(0.0, 0.0, width, height),
-            sign: Sign { name: name.map(Into::into), ..sign.clone() },
+            sign: Sign { name: name.map(Into::into), vote, ..sign.clone() },
             font,
             direction: Point { x: 1.0, y: 0.0 },
             pointed: true,
             faint: false,
             selected: false,
-            untraced: None,
+            message: None,
         }
     }
 

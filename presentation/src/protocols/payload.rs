@@ -3,11 +3,11 @@
 use crate::colour;
 use crate::english::NO_OP;
 use crate::protocols::{self, label::Labelled, neutral};
-use crate::stage::words as stage;
+use crate::state::names::name_value;
 use crate::state::run;
 use crate::text::shortened;
 use consensus_engine::internal::trace::TraceMessage;
-use consensus_engine::protocol::{Command, Contents, MessageKind, Problem, Purpose};
+use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Problem, Purpose};
 use consensus_engine::simulation::World;
 
 /// The most commands, and the most characters, in a list of commands.
@@ -56,19 +56,39 @@ pub(crate) fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> V
     }
 }
 
-/// Returns all that the argument of a round needs of a message, such as its timestamp.
-pub(crate) fn argument(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<String> {
+/// Returns the key fields of a message, such as its term and the index of its entry. The stage and the diagram of rounds show
+/// them after its name.
+pub(crate) fn argument(
+    world: &World,
+    kind: &MessageKind,
+    from: NodeId,
+    contents: &Contents,
+    fields: &Fields,
+) -> Vec<String> {
     let names = |own: &[Command]| commands(world, own);
-    let label = Labelled { kind: kind.name, message, names: &names };
+    let label = Labelled { kind: kind.name, from, contents, fields, names: &names };
     match (protocols::view(world.scenario().protocol).label)(&label) {
-        Some(own) => epoch(world, &message.contents).into_iter().chain(own).collect(),
-        None => of(world, kind, message),
+        Some(own) => epoch(world, contents).into_iter().chain(own).collect(),
+        None => parts(world, kind, contents),
     }
 }
 
-fn epoch(world: &World, contents: &Contents) -> Option<String> {
+/// Returns the fields of the message with this id, or none if it is not in flight.
+pub(crate) fn fields_in_flight(world: &World, id: u32) -> Fields {
+    let Some((slot, _)) = world.in_flight().find(|(_, flight)| flight.id == id) else { return Fields::new() };
+    let fields = world.cluster().message_data(slot);
+    if !fields.is_empty() {
+        return fields;
+    }
+    // A protocol that is written outside the project may report its fields only as text.
+    let texts = world.cluster().message_fields(slot, &|value| name_value(value, world));
+    texts.into_iter().map(|(name, text)| (name, FieldValue::Text(text))).collect()
+}
+
+/// Returns the epoch of a message in the paper's word, as in "term 2", if the message names one.
+pub(crate) fn epoch(world: &World, contents: &Contents) -> Option<String> {
     let word = world.scenario().protocol.epoch_word.filter(|_| contents.epoch > 0)?;
-    Some(stage::epoch(word, contents.epoch))
+    Some(format!("{word} {}", contents.epoch))
 }
 
 /// Returns the parts that are not empty as a list in parentheses, or nothing if all are empty.

@@ -1,0 +1,20 @@
+//! The words for a moving message. The stage uses the paper's names instead: see `stage::waves`.
+
+use crate::state::flights::{Flight, News};
+use consensus_engine::protocol::Purpose;
+
+/// What a message says. `name`: the command that it is about.
+pub fn says(flight: &Flight<'_>, name: Option<&str>) -> String {
+    let (from, to) = (flight.flight.from, flight.flight.to);
+    match (flight.contents.purpose, flight.news, name) {
+        (_, News::Confirms, Some(name)) => format!("“{name} is committed”, says {from}"),
+        (Purpose::Store, News::Yes, Some(name)) => format!("{name} is on its way to {to}"),
+        (Purpose::CatchUp, News::Yes, _) => format!("what {to} has missed"),
+        (Purpose::Store, News::Yes, None) => format!("“I begin”, says {from}"),
+        (Purpose::Stored, ..) => format!("“I have it”, says {from}"),
+        (Purpose::AskToLead, ..) => format!("“We need a leader”, says {from}"),
+        (Purpose::Support, ..) => format!("“Yes”, says {from}"),
+        (Purpose::Refuse, ..) => format!("“No”, says {from}"),
+        _ => format!("“I am here”, says {from}"),
+    }
+}

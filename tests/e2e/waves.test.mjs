@@ -1,0 +1,78 @@
+// The lines that name the messages on the stage, and the stage at a high speed.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, assertQuiet, button, drawn, goesOn, headless, moment, open, says, setUp, speed } from "./lib.mjs";
+
+let stage;
+before(async () => (stage = await setUp()));
+after(() => stage?.tearDown());
+
+const PHONE = { width: 390, height: 844 };
+
+test("each protocol names its messages in a fixed place on a phone", async () => {
+  for (const { id, messages } of JSON.parse(headless("list")).protocols) {
+    const page = await open(stage, { address: `?protocol=${id}`, viewport: PHONE });
+    const shown = await page.waitForFunction(() => {
+      const wave = document.querySelector(".wave");
+      if (!wave?.textContent.includes("→")) return null;
+      const [lines, text] = [wave.closest(".waves"), wave.lastElementChild].map((element) => element.getBoundingClientRect());
+      return { name: wave.querySelector("b").textContent, isInside: text.right <= lines.right + 1, bottom: lines.bottom };
+    });
+    const { name, isInside, bottom } = await shown.jsonValue();
+    assert(messages.includes(name), `${id}: ${name}`);
+    assert(isInside && bottom < PHONE.height / 2, `${id}: the line ends at ${bottom} px`);
+    assertQuiet(page);
+    await page.context().close();
+  }
+});
+
+test("pointing at a message shows all its fields, and moves nothing", async () => {
+  const page = await open(stage, { address: "?protocol=paxos", reducedMotion: "reduce" });
+  await button(page, "Next beat").click();
+  await says(page.locator(".waves"), /Prepare n0 → all · ballot 5/);
+  await assertAccessible(page);
+  const board = await page.locator(".board").boundingBox();
+  const node = await page.locator("#node-2").boundingBox();
+  const pointed = page.locator(".wave.pointed");
+  for (let x = node.x; x > board.x && !(await pointed.count()); x -= 20) {
+    await page.mouse.move(x, node.y - node.height / 2);
+    await drawn(page);
+  }
+  await says(pointed, /^Prepare n0 → n\d · bal = 5$/);
+  assert.deepEqual(await page.locator(".board").boundingBox(), board);
+  await page.mouse.move(0, 0);
+  await says(page.locator(".waves"), /Prepare n0 → all · ballot 5/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+/** Watches some frames. Returns how far any entry was from its column, px, and whether any was animated. */
+const watchEntries = (page, frames) =>
+  page.evaluate(async (frames) => {
+    const seen = { offset: 0, isAnimated: false };
+    for (let frame = 0; frame < frames; frame += 1) {
+      await new Promise(requestAnimationFrame);
+      for (const cell of document.querySelectorAll(".rows .cell")) {
+        const { left, width } = cell.getBoundingClientRect();
+        const column = cell.parentElement.getBoundingClientRect().left + cell.offsetLeft + cell.offsetWidth / 2;
+        seen.offset = Math.max(seen.offset, Math.abs(left + width / 2 - column));
+        seen.isAnimated ||= cell.getAnimations().length > 0;
+      }
+    }
+    return seen;
+  }, frames);
+
+test("an entry appears in its column, and at a high speed without an animation", async () => {
+  const page = await open(stage, { address: "?protocol=zab" });
+  await speed(page, "10 times slower");
+  let seen;
+  do {
+    seen = await watchEntries(page, 30);
+    assert(seen.offset < 2, `an entry is ${seen.offset} px from its column`);
+  } while (!seen.isAnimated);
+  await speed(page, "Real time");
+  await goesOn(page, (await moment(page)).event + 500);
+  assert.deepEqual((await watchEntries(page, 30)).isAnimated, false);
+  assertQuiet(page);
+  await page.context().close();
+});
