@@ -170,7 +170,7 @@ impl Page<'_> {
     fn strip(&mut self, sheet: &mut Sheet, columns: Range<usize>) -> Strip {
         let (lane, nodes) = (lane(self.world), usize::from(self.world.scenario().nodes));
         let lane = if nodes >= CLOSE.0 && columns.len() < self.plan.columns() { lane.min(CLOSE.1) } else { lane };
-        let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines() as f64 + OUTSIDE;
+        let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines(columns.clone()) as f64 + OUTSIDE;
         let clients = self.plan.exchange.has_clients().then_some(top - 6.0);
         let first = clients.map_or(top, |y| y + 38.0);
         // The sides of the last partition lie together.

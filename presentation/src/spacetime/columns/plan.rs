@@ -120,9 +120,9 @@ impl Plan {
         self.columns[columns].iter().map(|column| column.width).sum()
     }
 
-    /// Returns the most lines of a heading.
-    pub fn heading_lines(&self) -> usize {
-        self.columns.iter().map(|column| 1 + column.details.len()).max().unwrap_or(0)
+    /// Returns the most lines of a heading among `columns`.
+    pub fn heading_lines(&self, columns: Range<usize>) -> usize {
+        self.columns[columns].iter().map(|column| 1 + column.details.len()).max().unwrap_or(0)
     }
 
     /// Returns the width of a step's box; 0 if it has none.

@@ -66,7 +66,7 @@ impl History {
         let (first, last) = window.extremes();
         let clients = plan.exchange.has_clients().then_some(first - CLIENTS);
         let rows: Vec<f64> = window.rows.iter().copied().chain(clients).collect();
-        let headings = (line_height(font) + 1.0) * plan.heading_lines() as f64;
+        let headings = (line_height(font) + 1.0) * plan.heading_lines(0..plan.columns()) as f64;
         let top = (clients.map_or(first - OUTSIDE, |y| y - OUTSIDE / 2.0) - headings).max(0.0);
         let area = Rect::from_edges(0.5, top, window.size.0 - 0.5, last + OUTSIDE);
         let frame = Frame { area, rows: &rows, spans, align: Align::Right, told: &moment.told };
