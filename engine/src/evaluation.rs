@@ -11,7 +11,7 @@ mod stretch;
 pub use actual::actual;
 pub use stretch::{Stretch, Stretches};
 
-use crate::diagnosis::diagnose;
+use crate::diagnosis::{diagnose, stall};
 use crate::protocol::{Command, NodeId, NodeSet};
 use crate::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
 use crate::simulation::{EventKind, World};
@@ -270,8 +270,12 @@ impl<'a> Moment<'a> {
                 searched::has_status(world, name.text(), status).unwrap_or(self.negated)
             }
             Condition::Network { whole } => world.network().whole() == *whole,
-            Condition::Stalled(cause) => {
-                diagnose(world).is_some_and(|diagnosis| cause.as_deref().is_none_or(|cause| diagnosis.cause == cause))
+            Condition::Stalled(None) => diagnose(world).is_some(),
+            // A file can name what the nodes wait for, or the root cause that a report gives.
+            Condition::Stalled(Some(cause)) => {
+                let diagnosis = diagnose(world);
+                diagnosis.as_ref().is_some_and(|found| found.cause == cause)
+                    || stall::reported(world, diagnosis).is_some_and(|found| found.cause == cause)
             }
             Condition::Broken(None) => {
                 !world.ledger().is_clean()

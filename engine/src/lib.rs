@@ -119,6 +119,10 @@ pub mod internal {
         pub use crate::audit::*;
     }
 
+    pub mod stall {
+        pub use crate::diagnosis::stall::{Explanation, RootCause, Stall, UnavailablePrimaries};
+    }
+
     pub mod trace {
         pub use crate::trace::*;
     }

@@ -14,7 +14,7 @@ pub use history::history;
 pub use present::{FaultReport, MessageReport, TimerReport};
 pub use streamed::StreamedReport;
 
-use crate::diagnosis::diagnose;
+use crate::diagnosis::{diagnose, stall};
 use crate::properties::{Property, Status};
 use crate::protocol::NodeId;
 use crate::scenario::{ENGINE, Scenario, json};
@@ -144,7 +144,7 @@ pub struct PropertyReport {
     pub status: &'static str,
     /// The event that decided the status.
     pub event: Option<u32>,
-    /// The reason, in one sentence.
+    /// The reason, in a sentence or a few.
     pub why: Option<String>,
 }
 
@@ -212,7 +212,7 @@ impl Report {
             },
             properties: properties.collect(),
             assumptions: assumptions(world),
-            stalled: stalled.map(|diagnosis| StallReport {
+            stalled: stall::reported(world, stalled).map(|diagnosis| StallReport {
                 cause: diagnosis.cause,
                 why: diagnosis.why,
                 nodes: diagnosis.nodes.iter().map(|node| node.0).collect(),

@@ -70,6 +70,12 @@ pub enum Cause {
     OlderEntry,
     /// The steps of a manual run have ended, and only its clients go on.
     ClientRetries,
+    /// It is the turn of a primary that is down, paused, recovering or cut off.
+    UnavailablePrimary,
+    /// A leader without a quorum is still heard, so its followers do not replace it.
+    OldLeader,
+    /// The only nodes that reach a quorum have older logs than their voters.
+    OutdatedLog,
 }
 
 impl Cause {
@@ -108,6 +114,9 @@ impl Cause {
             Cause::LongDelays => "long delays",
             Cause::OlderEntry => "waiting for a newer entry",
             Cause::ClientRetries => "retries after the script",
+            Cause::UnavailablePrimary => "the next primary is unavailable",
+            Cause::OldLeader => "an old leader is still heard",
+            Cause::OutdatedLog => "the candidates' logs are outdated",
             Cause::NoProgress => "no progress",
         }
     }

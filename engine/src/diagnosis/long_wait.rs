@@ -64,7 +64,7 @@ pub fn in_scenario(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds a leader that the longest-waiting client does not reach.
-fn unreached_leader(world: &World) -> Option<Diagnosis> {
+pub fn unreached_leader(world: &World) -> Option<Diagnosis> {
     let client = world.clients().longest_waiting()?;
     let node = world.out_of_reach(client).filter(|node| world.leadership(*node).is_some())?;
     let info = world.scenario().protocol;
@@ -85,7 +85,7 @@ fn unreached_leader(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds an assumption about time that the scenario breaks.
-fn timing(world: &World) -> Option<Diagnosis> {
+pub fn timing(world: &World) -> Option<Diagnosis> {
     let breach = world.timing_breaches().into_iter().next()?;
     let cause = match breach.assumption {
         TimingAssumption::LongTimeouts => Cause::ShortTimeouts,
@@ -203,9 +203,6 @@ fn in_protocol(world: &World, since: u64) -> Reason {
             let step = if write_ms == step_ms { "write to the disk" } else { "message" };
             (Cause::LongDelays, format!("Each {step} can take {step_ms} ms"), running)
         }
-        None => {
-            let reason = format!("The nodes have delivered no new command for {} ms", (world.now() - since) / 1000);
-            (Cause::NoProgress, reason, running)
-        }
+        None => (Cause::NoProgress, "The nodes have delivered no new command for a long time".to_owned(), running),
     }
 }

@@ -15,6 +15,7 @@ mod missing_answers;
 mod older_entry;
 mod retries;
 mod rounds;
+pub(crate) mod stall;
 mod stopped_broadcast;
 mod synchronization;
 mod timeouts;

@@ -52,7 +52,7 @@ pub fn too_short(world: &World) -> Option<Diagnosis> {
 /// A timeout setting and its range in this run.
 pub(super) struct Timeout {
     name: &'static str,
-    low_ms: u64,
+    pub low_ms: u64,
     pub high_ms: u64,
 }
 

@@ -127,9 +127,18 @@ impl Clients {
 
     /// The client that has waited longest for a reply, and keeps asking.
     pub(crate) fn longest_waiting(&self) -> Option<ClientId> {
+        Some(self.oldest_retried()?.command.client)
+    }
+
+    /// Returns the time since which a client that keeps asking has waited for a reply, µs.
+    pub(crate) fn waiting_since(&self) -> Option<u64> {
+        Some(self.oldest_retried()?.invoked.0)
+    }
+
+    fn oldest_retried(&self) -> Option<&ClientOperation> {
         let clients = self.regular.iter().chain(self.one_shot.iter()).filter(|client| client.retries);
         let index = clients.filter_map(|client| client.waiting).min()?;
-        Some(self.history[index as usize].command.client)
+        Some(&self.history[index as usize])
     }
 
     #[inline]

@@ -21,7 +21,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("scenario", &["protocol", "protocols", "erased", "properties"]),
     ("simulation", &["protocol", "erased", "properties", "scenario"]),
     ("trace", &["protocol", "scenario", "simulation"]),
-    ("diagnosis", &["protocol", "scenario", "simulation"]),
+    ("diagnosis", &["protocol", "erased", "scenario", "simulation"]),
     ("catalogue", &["protocol", "protocols", "erased"]),
     ("report", &["protocol", "properties", "scenario", "simulation", "diagnosis"]),
     ("checker", &["protocol", "erased", "properties", "scenario", "simulation"]),

@@ -107,6 +107,12 @@ impl World {
         self.scenario.settings.iter().find(|(given, _)| *given == name).map(|(_, value)| *value)
     }
 
+    /// Returns the value of a flag, or `None` if the protocol does not have it.
+    pub(crate) fn flag(&self, name: &str) -> Option<bool> {
+        let declared = self.scenario.protocol.settings.iter().find(|setting| setting.name == name)?;
+        Some(self.given(name).unwrap_or_else(|| declared.default_value()) == SettingValue::Flag(true))
+    }
+
     /// The clock drift that leases tolerate, in parts per million. `None` if the protocol does not use leases.
     pub(super) fn lease_drift(&self) -> Option<u32> {
         self.scenario.protocol.lease_drift(&self.scenario.settings)

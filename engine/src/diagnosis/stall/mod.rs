@@ -1,0 +1,192 @@
+//! The root cause of a stall. A [`Diagnosis`] says what the nodes wait for at one moment, which changes with every election.
+//! A [`Stall`] follows from the faults, the network and the settings, so it stays the same until one of them changes or
+//! the run makes progress.
+
+mod leaders;
+mod root_cause;
+mod words;
+
+pub use root_cause::{RootCause, UnavailablePrimaries};
+pub use words::Explanation;
+
+use super::{Cause, Diagnosis, all_nodes, long_wait, needed_node, timeouts};
+use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
+use crate::scenario::{Model, Verb};
+use crate::simulation::World;
+
+/// A wait is longer than an ordinary change of leader if it exceeds this many timeouts, plus this many messages and writes.
+const FAILOVER_TIMEOUTS: u64 = 2;
+const FAILOVER_STEPS: u64 = 10;
+/// A report names a stall once a client has waited for this many messages.
+const REPORTED_STEPS: u64 = 3;
+
+/// A stall and its explanation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Stall {
+    /// The root cause.
+    pub cause: RootCause,
+    /// The root cause in sentences.
+    pub explanation: Explanation,
+    /// The root cause with its name, its nodes, and the change that ends it.
+    pub diagnosis: Diagnosis,
+}
+
+impl Stall {
+    /// Returns the stall of a run, if it has one. `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
+    pub fn of(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Stall> {
+        let cause = root_cause(world, diagnosis)?;
+        let explanation = Explanation::of(world, &cause);
+        let diagnosis = to_diagnosis(world, &cause, explanation.text());
+        Some(Stall { cause, explanation, diagnosis })
+    }
+}
+
+/// Returns the stall that a report names: its root cause if that is known, and otherwise what the nodes wait for.
+/// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
+pub(crate) fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
+    let patience = REPORTED_STEPS * world.network().late_after();
+    let has_waited = world.clients().waiting_since().is_some_and(|since| world.now() - since > patience);
+    // The causes rest on the rules of the built-in protocols.
+    if world.scenario().protocol.source().is_some() || diagnosis.is_none() && !has_waited {
+        return diagnosis;
+    }
+    match Stall::of(world, diagnosis.as_ref()) {
+        Some(stall) if stall.cause != RootCause::NoFault || diagnosis.is_none() => Some(stall.diagnosis),
+        _ => diagnosis,
+    }
+}
+
+fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+    let protocol = world.scenario().protocol;
+    let is_starting = world.events() < u32::from(world.scenario().nodes);
+    let has_decided = protocol.problem == Problem::Consensus && world.frontier() > 0;
+    if is_starting || has_decided {
+        return None;
+    }
+    if let Some(blocked) = blocked_broadcast(world).or_else(|| diagnosis.filter(|found| found.stuck).cloned()) {
+        return Some(RootCause::Blocked(blocked));
+    }
+    // Under a manual scheduler time says nothing, and synchronous rounds end by the clock without waiting for a message.
+    if world.network().manual() || protocol.timing == TimingModel::Synchronous || !has_work(world) {
+        return None;
+    }
+    if world.scenario().nodes > 1 && world.is_held_up() {
+        return Some(RootCause::Adversary);
+    }
+    if world.scenario().nodes > 1 && world.is_unstable() {
+        return Some(RootCause::Unstable);
+    }
+    if let Some(old_leader) = leaders::old_leader(world) {
+        return Some(old_leader);
+    }
+    if !is_overdue(world) {
+        return leaders::unavailable_primaries(world);
+    }
+    // Under a lasting disturbance, the views keep passing an unavailable primary, which is not the cause then.
+    lasting_disturbance(world, diagnosis)
+        .or_else(|| leaders::unavailable_primaries(world))
+        .or_else(|| by_default(world))
+}
+
+/// Finds a node that a broadcast cannot do without, whether or not a message waits for it yet.
+fn blocked_broadcast(world: &World) -> Option<Diagnosis> {
+    let protocol = world.scenario().protocol;
+    if protocol.problem == Problem::Broadcast && protocol.liveness_condition == LivenessCondition::AllNodes {
+        return all_nodes::find(world);
+    }
+    needed_node(world, world.needed_node()?)
+}
+
+/// Returns whether the run has anything to wait for. A log needs its leader even while no client waits.
+fn has_work(world: &World) -> bool {
+    world.scenario().protocol.problem == Problem::Replication
+        || !world.clients().all_answered()
+        || world.in_flight().next().is_some()
+}
+
+/// Returns whether a client has waited, without a fault or a new delivery, for longer than a change of leader takes. Coins
+/// can take any number of rounds, so a randomised protocol is never overdue.
+fn is_overdue(world: &World) -> bool {
+    let Some(asked_at) = world.clients().waiting_since() else { return false };
+    let since = asked_at.max(world.advanced_at()).max(world.stable_since());
+    let timeout = timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000);
+    let step = world.network().late_after() + world.scenario().disk.max_us;
+    let is_long = world.now().saturating_sub(since) > FAILOVER_TIMEOUTS * timeout + FAILOVER_STEPS * step;
+    is_long && !world.scenario().protocol.model().randomised
+}
+
+/// Finds a fault or a setting that explains a long wait.
+fn lasting_disturbance(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+    if !world.lying().is_empty() && !world.can_progress() {
+        return Some(RootCause::Byzantine(world.lying()));
+    }
+    let is_steady = |found: &&Diagnosis| matches!(found.kind, Cause::HeldMessage | Cause::OlderEntry);
+    let diagnosed = diagnosis.filter(is_steady).cloned();
+    if let Some(found) = diagnosed.or_else(|| long_wait::unreached_leader(world)).or_else(|| long_wait::timing(world)) {
+        return Some(RootCause::Diagnosed(found));
+    }
+    if let Some(outdated) = leaders::outdated_candidates(world) {
+        return Some(outdated);
+    }
+    let slowed = slowed_nodes(world);
+    if !slowed.is_empty() {
+        return Some(RootCause::Slowed(slowed));
+    }
+    let needs_quorum = world.scenario().protocol.problem != Problem::Broadcast;
+    (needs_quorum && has_partial_cuts(world)).then_some(RootCause::PartialCuts)
+}
+
+/// Returns the cause of a long wait that no fault explains. Only a log can be overdue then: the client of another protocol
+/// keeps waiting for its own node, which may be absent.
+fn by_default(world: &World) -> Option<RootCause> {
+    if world.scenario().protocol.problem != Problem::Replication {
+        return None;
+    }
+    let is_asynchronous = world.network().config().model == Model::Asynchronous;
+    Some(if is_asynchronous { RootCause::UnboundedDelays } else { RootCause::NoFault })
+}
+
+/// Returns the running nodes that are slowed down, or that send over a slow link.
+fn slowed_nodes(world: &World) -> NodeSet {
+    let network = world.network();
+    let has_slow_link = |node: NodeId| network.slow_links().iter().any(|(from, ..)| *from == node);
+    world.running().iter().filter(|node| network.slowness(*node, *node) > 0 || has_slow_link(*node)).collect()
+}
+
+/// Returns whether the cuts between running nodes are more than a partition into separate groups.
+fn has_partial_cuts(world: &World) -> bool {
+    let (network, running) = (world.network(), world.running());
+    running.iter().any(|from| {
+        let group = network.neighbors(from, running);
+        running.iter().any(|to| !network.blocked(from, to) && network.neighbors(to, running) != group)
+    })
+}
+
+/// Returns the steps that remove every slowdown of `nodes`.
+fn speed_up(world: &World, nodes: NodeSet) -> Vec<Verb> {
+    let network = world.network();
+    let slow = nodes.iter().filter(|node| network.slowness(*node, *node) > 0).map(|node| Verb::Slow { node, by_us: 0 });
+    let links = network.slow_links().iter().filter(|(from, ..)| nodes.contains(*from));
+    slow.chain(links.map(|&(from, to, _)| Verb::SlowLink { from, to, by_us: 0 })).collect()
+}
+
+fn to_diagnosis(world: &World, cause: &RootCause, why: String) -> Diagnosis {
+    let running = world.running();
+    let (kind, nodes, change) = match *cause {
+        RootCause::Blocked(ref found) | RootCause::Diagnosed(ref found) => return found.clone(),
+        RootCause::Adversary => (Cause::LateMessages, running, vec![Verb::StopAdversary]),
+        RootCause::Unstable => (Cause::LateMessages, running, vec![Verb::Stabilize]),
+        RootCause::UnavailablePrimaries(ref skipped) => (Cause::UnavailablePrimary, skipped.primaries, Vec::new()),
+        RootCause::OldLeader { leader, followers, .. } => {
+            (Cause::OldLeader, followers.union(NodeSet::of(leader)), vec![Verb::Heal])
+        }
+        RootCause::OutdatedCandidates { candidates, .. } => (Cause::OutdatedLog, candidates, vec![Verb::Heal]),
+        RootCause::Byzantine(nodes) => (Cause::Liars, nodes, Vec::new()),
+        RootCause::Slowed(nodes) => (Cause::LateMessages, nodes, speed_up(world, nodes)),
+        RootCause::PartialCuts => (Cause::DisturbedElections, running, vec![Verb::Heal]),
+        RootCause::UnboundedDelays => (Cause::LateMessages, running, Vec::new()),
+        RootCause::NoFault => (Cause::NoProgress, running, Vec::new()),
+    };
+    Diagnosis { change, ..Diagnosis::pending(kind, why, nodes) }
+}

@@ -1,0 +1,295 @@
+//! The sentences about a stall. They name only what stays the same while its cause lasts: no count, no epoch of an
+//! election, and no candidate of the moment.
+
+use super::leaders;
+use super::root_cause::{RootCause, UnavailablePrimaries};
+use crate::diagnosis::{Cause, Diagnosis, be, capitalized, have, liars, names, timeouts};
+use crate::erased::AnyProtocol;
+use crate::protocol::known_settings::CHECK_QUORUM;
+use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
+use crate::scenario::{Verb, bounds};
+use crate::simulation::World;
+
+const HEALING_ENDS_IT: &str = "Healing the network would end the stall.";
+
+/// A stall in sentences. A part is empty if there is nothing to say.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Explanation {
+    /// What has stalled.
+    pub title: String,
+    /// The root cause.
+    pub reason: String,
+    /// Who waits for what.
+    pub waiting: String,
+    /// What would end the stall.
+    pub ending: String,
+}
+
+impl Explanation {
+    pub(super) fn of(world: &World, cause: &RootCause) -> Explanation {
+        let protocol = world.scenario().protocol;
+        match *cause {
+            RootCause::Blocked(ref found) | RootCause::Diagnosed(ref found) => diagnosed(protocol, found),
+            RootCause::Adversary => with_other_faults(world, adversary(protocol), "Stopping the adversary"),
+            RootCause::Unstable => with_other_faults(world, unstable(world), "A stable network"),
+            RootCause::UnavailablePrimaries(ref skipped) => unavailable_primaries(world, skipped),
+            RootCause::OldLeader { leader, followers, rejected } => old_leader(world, leader, followers, rejected),
+            RootCause::OutdatedCandidates { candidates, voters } => outdated_candidates(protocol, candidates, voters),
+            RootCause::Byzantine(_) => Explanation {
+                title: stalls(protocol, "too few nodes are honest"),
+                reason: liars::reason(world),
+                waiting: "The honest nodes wait for matching answers from a quorum.".to_owned(),
+                ending: String::new(),
+            },
+            RootCause::Slowed(nodes) => Explanation {
+                title: stalls(protocol, "messages are slow"),
+                reason: format!("The messages of {} are slowed down.", names(nodes)),
+                waiting: format!("{}.", who_waits(protocol)),
+                ending: "Removing the slowdown would end the stall.".to_owned(),
+            },
+            RootCause::PartialCuts => partial_cuts(world),
+            RootCause::UnboundedDelays => Explanation {
+                title: stalls(protocol, "messages and timers are late"),
+                reason: "In an asynchronous network, any message or timer can be late.".to_owned(),
+                waiting: format!("{}.", who_waits(protocol)),
+                ending: "The stall ends when enough messages happen to be on time.".to_owned(),
+            },
+            RootCause::NoFault => no_fault(world),
+        }
+    }
+
+    /// Returns the sentences below the title as one text.
+    pub fn text(&self) -> String {
+        let parts = [&self.reason, &self.waiting, &self.ending].map(String::as_str);
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Returns the sentence that says that the repairs in `change` would lead to `outcome`, or `None` if there is no repair.
+fn remedy(change: &[Verb], outcome: &str) -> Option<String> {
+    let (mut restarted, mut resumed) = (NodeSet::default(), NodeSet::default());
+    let mut repairs = Vec::new();
+    for verb in change {
+        match *verb {
+            Verb::Heal => repairs.push("healing the network".to_owned()),
+            Verb::Restart { node, .. } => _ = restarted.insert(node),
+            Verb::Resume { node } => _ = resumed.insert(node),
+            _ => {}
+        }
+    }
+    for (action, nodes) in [("resuming", resumed), ("restarting", restarted)] {
+        if !nodes.is_empty() {
+            repairs.push(format!("{action} {}", names(nodes)));
+        }
+    }
+    (!repairs.is_empty()).then(|| capitalized(&format!("{} would {outcome}.", repairs.join(" and "))))
+}
+
+/// Returns the name of what a stall holds up.
+fn progress(protocol: &AnyProtocol) -> &'static str {
+    match protocol.problem {
+        Problem::Replication => "the log",
+        Problem::Consensus => "the decision",
+        Problem::Broadcast => "delivery",
+    }
+}
+
+/// Returns a title with the cause as a clause.
+fn stalls(protocol: &AnyProtocol, cause: &str) -> String {
+    capitalized(&format!("{} stalls: {cause}.", progress(protocol)))
+}
+
+/// Returns whether the nodes give up a leader or a ballot after a timeout.
+fn uses_timeouts(protocol: &AnyProtocol) -> bool {
+    protocol.timing == TimingModel::PartiallySynchronous
+}
+
+/// Returns who waits for what while messages are late, as a clause.
+fn who_waits(protocol: &AnyProtocol) -> String {
+    match (protocol.problem, protocol.liveness_condition) {
+        (Problem::Replication, _) if uses_timeouts(protocol) => {
+            format!("The nodes wait for a stable {}", protocol.leader_word())
+        }
+        (Problem::Consensus, _) if uses_timeouts(protocol) => "The proposers wait for answers from a quorum".to_owned(),
+        (Problem::Replication | Problem::Consensus, _) => "Each node waits for the votes of a quorum".to_owned(),
+        (Problem::Broadcast, LivenessCondition::Setting(_)) => "The nodes wait for the sequencer’s numbers".to_owned(),
+        (Problem::Broadcast, LivenessCondition::AllNodes) => "Each node waits to hear from every other one".to_owned(),
+        (Problem::Broadcast, _) => "Each node waits for the messages of the others".to_owned(),
+    }
+}
+
+fn milliseconds(low: u64, high: u64) -> String {
+    if low == high { format!("{low} ms") } else { format!("{low} to {high} ms") }
+}
+
+fn diagnosed(protocol: &AnyProtocol, found: &Diagnosis) -> Explanation {
+    let outcome = match found.kind {
+        Cause::NoQuorum | Cause::LostDisk => "restore a quorum".to_owned(),
+        _ => format!("let {} go on", progress(protocol)),
+    };
+    Explanation {
+        title: capitalized(&format!("{} stalls.", progress(protocol))),
+        reason: found.why.clone(),
+        waiting: String::new(),
+        ending: remedy(&found.change, &outcome).unwrap_or_default(),
+    }
+}
+
+/// Replaces the promised ending if another fault can keep the run stalled after `repair`.
+fn with_other_faults(world: &World, explanation: Explanation, repair: &str) -> Explanation {
+    if world.can_progress() && super::slowed_nodes(world).is_empty() {
+        return explanation;
+    }
+    Explanation { ending: format!("{repair} may not be enough, because other faults remain."), ..explanation }
+}
+
+fn adversary(protocol: &AnyProtocol) -> Explanation {
+    let (progress, waiting) = (progress(protocol), who_waits(protocol));
+    if protocol.model().randomised {
+        return Explanation {
+            title: format!("An adversary slows {progress} down."),
+            reason: "The adversary delays every message, but it cannot predict the coins.".to_owned(),
+            waiting: format!("{waiting}, which arrive in the end."),
+            ending: "Stopping the adversary would restore the usual speed.".to_owned(),
+        };
+    }
+    let reason = if uses_timeouts(protocol) {
+        let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
+        format!("The adversary delays each {leader}’s messages until the others time out and start a new {epoch}.")
+    } else {
+        "The adversary delays every message, but must deliver it in the end.".to_owned()
+    };
+    Explanation {
+        title: format!("An adversary stalls {progress}."),
+        reason,
+        waiting: format!("{waiting}."),
+        ending: "Stopping the adversary would end the stall.".to_owned(),
+    }
+}
+
+fn unstable(world: &World) -> Explanation {
+    let (protocol, network) = (world.scenario().protocol, world.network());
+    let (progress, waiting, epoch) = (progress(protocol), who_waits(protocol), protocol.epoch_word());
+    let holds_up = |reason: String| Explanation {
+        title: format!("The network is unstable, and holds up {progress}."),
+        reason,
+        waiting: format!("{waiting}."),
+        ending: "This ends when the network stabilises (GST).".to_owned(),
+    };
+    let Some(lateness) = network.lateness().filter(|lateness| lateness.share_ppm == bounds::MILLION) else {
+        let fate = if network.config().loss_ppm > 0 { "late or lost" } else { "late" };
+        let effect =
+            if uses_timeouts(protocol) { format!(", and a timeout starts a new {epoch}") } else { String::new() };
+        return holds_up(format!("Before GST, any message can be {fate}{effect}."));
+    };
+    let delays = milliseconds(lateness.min_us / 1000, lateness.max_us / 1000);
+    let timeout = timeouts::longest(world).filter(|timeout| timeout.high_ms * 1000 < lateness.min_us);
+    let Some(timeout) = timeout.filter(|_| uses_timeouts(protocol)) else {
+        return holds_up(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000));
+    };
+    // The timeouts of the other protocols grow, so one of their elections can succeed.
+    let reason = if protocol.model().commits_own_epoch {
+        "Votes arrive after the election timeout, so no candidate wins.".to_owned()
+    } else {
+        format!("Answers arrive after the timeouts, so the nodes keep starting new {epoch}s.")
+    };
+    let timeout = milliseconds(timeout.low_ms, timeout.high_ms);
+    Explanation {
+        title: format!("The network is unstable, and {progress} stalls."),
+        waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
+        ..holds_up(reason)
+    }
+}
+
+fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> Explanation {
+    let UnavailablePrimaries { first_view, primaries, successor } = *skipped;
+    let successor_view = first_view + primaries.len() as u64;
+    let state = if primaries.is_disjoint(world.up()) {
+        format!("{} crashed", have(primaries))
+    } else if primaries.iter().all(|node| world.paused(node)) {
+        format!("{} paused", be(primaries))
+    } else if primaries.is_subset(world.running().intersection(world.recovered())) {
+        "cannot reach a quorum".to_owned()
+    } else {
+        "cannot take part".to_owned()
+    };
+    let (subject, role) = match primaries.len() {
+        1 => ("the next primary", format!("the primary of view {first_view}")),
+        2 => ("the next primaries", format!("the primaries of views {first_view} and {}", successor_view - 1)),
+        _ => ("the next primaries", format!("the primaries of views {first_view} to {}", successor_view - 1)),
+    };
+    Explanation {
+        title: stalls(world.scenario().protocol, &format!("{subject} {state}")),
+        reason: format!("{}, {role}, {state}, so all must time out again.", names(primaries)),
+        waiting: "The replicas wait for a new primary, and take turns in a fixed order.".to_owned(),
+        ending: format!("{successor} can take over in view {successor_view}."),
+    }
+}
+
+fn old_leader(world: &World, leader: NodeId, followers: NodeSet, rejected: NodeSet) -> Explanation {
+    let protocol = world.scenario().protocol;
+    let word = protocol.leader_word();
+    let (hear, they, plural) = if followers.len() == 1 { ("hears", "it", "s") } else { ("hear", "they", "") };
+    let effect = if rejected.is_empty() {
+        format!("{they} see{plural} no reason to replace it")
+    } else {
+        format!("{they} reject{plural} the pre-votes of {}", names(rejected))
+    };
+    let stays = match world.flag(CHECK_QUORUM) {
+        Some(false) => format!(" Without {CHECK_QUORUM}, it never steps down."),
+        _ => protocol.model().deaf_leader.map(|gap| format!(" {gap}")).unwrap_or_default(),
+    };
+    Explanation {
+        title: stalls(protocol, &format!("the {word} has no quorum")),
+        reason: format!("{} still {hear} the old {word} {leader}, so {effect}.", names(followers)),
+        waiting: format!("{leader} waits for answers that the cut links stop.{stays}"),
+        ending: HEALING_ENDS_IT.to_owned(),
+    }
+}
+
+fn outdated_candidates(protocol: &AnyProtocol, candidates: NodeSet, voters: NodeSet) -> Explanation {
+    let (reach, its) = if candidates.len() == 1 { ("reaches", "its") } else { ("reach", "their") };
+    let (logs, reject) = if voters.len() == 1 { ("has a newer log", "rejects") } else { ("have newer logs", "reject") };
+    Explanation {
+        title: stalls(protocol, "no candidate can win"),
+        reason: format!(
+            "Only {} {reach} a quorum, but {} {logs}, and {reject} {its} requests for votes.",
+            names(candidates),
+            names(voters)
+        ),
+        waiting: format!("The nodes wait for a {}.", protocol.leader_word()),
+        ending: HEALING_ENDS_IT.to_owned(),
+    }
+}
+
+fn partial_cuts(world: &World) -> Explanation {
+    let protocol = world.scenario().protocol;
+    let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
+    let available = leaders::available(world);
+    let only = match available.len() {
+        count if count == 0 || available == world.running() => String::new(),
+        1 => format!(", and only {} reaches a quorum", names(available)),
+        _ => format!(", and only {} reach a quorum", names(available)),
+    };
+    Explanation {
+        title: stalls(protocol, "some links are cut"),
+        reason: format!("Nodes that do not hear a {leader} keep calling for a new {epoch}."),
+        waiting: format!("{}{only}.", who_waits(protocol)),
+        ending: HEALING_ENDS_IT.to_owned(),
+    }
+}
+
+fn no_fault(world: &World) -> Explanation {
+    let waiting = if world.scenario().variant == "correct" {
+        "The nodes wait for a timeout before they try again."
+    } else {
+        "This variant skips one of the protocol’s rules."
+    };
+    Explanation {
+        title: capitalized(&format!("{} stalls.", progress(world.scenario().protocol))),
+        reason: "A quorum is up and connected, but has not committed the commands that wait.".to_owned(),
+        waiting: waiting.to_owned(),
+        ending: String::new(),
+    }
+}
