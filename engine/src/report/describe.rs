@@ -42,7 +42,7 @@ pub fn describe(world: &World, event: &Event) -> String {
         EventKind::Destabilize if asynchronous => "the network begins to delay messages".to_owned(),
         EventKind::Destabilize => "the network becomes unstable".to_owned(),
         EventKind::Stabilize if asynchronous => "the network returns to its usual delays".to_owned(),
-        EventKind::Stabilize => "the network stabilizes".to_owned(),
+        EventKind::Stabilize => "the network stabilises".to_owned(),
         EventKind::StartAdversary => "an adversary begins to withhold messages".to_owned(),
         EventKind::StopAdversary => "the adversary releases all messages".to_owned(),
     }

@@ -68,7 +68,7 @@ impl LiarClaim {
         match *self {
             LiarClaim::Lie(liars) => format!("{} {} Byzantine.", nodes(liars), are(liars)),
             LiarClaim::Audiences([NodeSet(0), _] | [_, NodeSet(0)]) => {
-                "All honest nodes hear the same copy of a Byzantine node.".to_owned()
+                "A Byzantine node runs two copies, but all honest nodes hear the same one.".to_owned()
             }
             LiarClaim::Audiences([first, second]) => {
                 let hear = if first.len() == 1 { "hears" } else { "hear" };

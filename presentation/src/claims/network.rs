@@ -47,7 +47,7 @@ impl NetworkClaim {
         };
         match *self {
             NetworkClaim::Bounded { delta } => format!(
-                "No message takes longer than Δ = {}, so an expected message that is overdue means a crash.",
+                "No message takes longer than Δ = {}, so an overdue message means a crash.",
                 short_seconds(delta)
             ),
             NetworkClaim::Unbounded => {

@@ -81,7 +81,7 @@ impl OrderClaim {
             OrderClaim::StopsWithout(absent) => format!("Without {}, delivery stalls.", nodes(absent)),
             OrderClaim::Unheard { from, to } => format!("{to} cannot hear {from}, so its deliveries stall."),
             OrderClaim::UnequalSets => {
-                "Rounds end by the clock, so a node ended an epoch without a command that another one appended.".to_owned()
+                "Rounds end by the clock, so one node appended a command that had not reached another node in time.".to_owned()
             }
             OrderClaim::Skipped(messages) => {
                 format!("{} delivered, but the nodes’ sequences differ.", upper(&count(messages, "message", "messages")))

@@ -49,7 +49,7 @@ impl PaxosClaim {
                 format!("{proposer} wanted {wanted}. It had to propose {value}.")
             }
             PaxosClaim::Adopts { proposer, acceptor, value, .. } => format!(
-                "{acceptor}’s promise reported {value}, with the highest ballot that {proposer} heard of. It might have been chosen, so {proposer} had to propose it."
+                "{acceptor}’s promise reported {value}, the newest accepted value that {proposer} heard of. That value might be chosen already, so {proposer} had to propose it."
             ),
             PaxosClaim::Free { proposer, value, .. } => {
                 format!(

@@ -67,8 +67,8 @@ impl RoundClaim {
                 }
             }
             RoundClaim::CoinRule { proposals } => format!(
-                "A node proposes a value if it hears that a majority of all nodes report it, and {} it. A node that hears of no proposed value tosses a coin.",
-                count(proposals, "such proposal decides", "such proposals decide")
+                "A node proposes a value that a majority reports. It decides after {}, and tosses a coin if it hears no proposed value.",
+                count(proposals, "such proposal", "matching proposals")
             ),
             RoundClaim::Took { rounds, coins } => {
                 let coins = if coins == 0 { "no coin".to_owned() } else { count(coins, "coin", "coins") };
