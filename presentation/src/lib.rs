@@ -54,7 +54,7 @@ mod text;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::blame::Culprit;
-    pub use crate::claims::{decision::DuelClaim, statement::Statement};
+    pub use crate::claims::{decision::DuelClaim, stall::StallClaim, statement::Statement};
     pub use crate::clients::incidents::Incident;
     pub use crate::headline::summary::Summary;
     pub use crate::network::subjects::{is_about_clocks, is_about_delays};

@@ -47,7 +47,7 @@ pub enum LogClaim {
     Waiting { leader: NodeId, commands: usize },
     /// No running node leads. `first`: none ever has.
     NoLeader { first: bool },
-    /// This node was the last one to be elected, and no longer leads.
+    /// This node no longer leads, and no leadership has begun or ended since its own one ended.
     NoLongerLeads(NodeId),
     /// The rule by which a leader commits.
     CommitRule(QuorumSize),
@@ -142,16 +142,14 @@ impl LogClaim {
                 format!("A node that does not hear from the {leader_word} suspects a crash, and starts {election}.")
             }
             LogClaim::Challenger { node, epoch } if has_views => {
-                format!("{node} has moved on to view {epoch}, and takes part in the view change.")
+                format!("{node} has moved on to view {epoch}, and waits for its {leader_word}.")
             }
             LogClaim::Challenger { node, epoch } => {
-                format!(
-                    "{node} has moved on to {epoch_word} {epoch}, and takes part in the election of its {leader_word}."
-                )
+                format!("{node} has moved on to {epoch_word} {epoch}, and wants a new {leader_word} elected.")
             }
             LogClaim::SteppedDown { leader, by } => {
                 format!(
-                    "{by} is in a newer {epoch_word}. When {leader} heard of a newer {epoch_word}, it stepped down."
+                    "{by} is in a newer {epoch_word}. {leader} stepped down because its own {epoch_word} is out of date."
                 )
             }
             LogClaim::NothingLost => "No committed command was lost.".to_owned(),
@@ -185,12 +183,10 @@ fn election_rule(election: Election, quorum: &str) -> String {
             format!("A node that hears from no leader starts a ballot. With the promises of {quorum}, it leads.")
         }
         Election::NewestHistory => format!(
-            "Each node votes for the newest history that it hears of. The winner leads once that history is on {quorum}."
+            "Each node votes for the node with the newest history. The winner leads once it has copied that history to {quorum}."
         ),
         Election::Turns => {
-            format!(
-                "The nodes take turns: if the primary is silent, the next one takes over with the logs of {quorum}."
-            )
+            format!("The nodes take turns as primary. The next one takes over once it has heard from {quorum}.")
         }
     }
 }

@@ -12,6 +12,7 @@ pub mod nodes;
 pub mod order;
 pub mod paxos;
 pub mod rounds;
+pub(crate) mod stall;
 pub(crate) mod statement;
 pub mod verdict;
 
@@ -25,5 +26,6 @@ pub use nodes::NodeClaim;
 pub use order::OrderClaim;
 pub use paxos::PaxosClaim;
 pub use rounds::RoundClaim;
+pub(crate) use stall::StallClaim;
 pub(crate) use statement::Statement;
 pub use verdict::Verdict;

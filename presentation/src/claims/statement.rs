@@ -2,7 +2,7 @@
 
 use super::{
     BroadcastClaim, DecisionClaim, LiarClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim, RoundClaim,
-    Verdict, decision::DuelClaim,
+    StallClaim, Verdict, decision::DuelClaim,
 };
 use consensus_engine::protocol::ProtocolInfo;
 
@@ -34,6 +34,7 @@ statement!(
     Broadcast(BroadcastClaim),
     Order(OrderClaim),
     Liars(LiarClaim),
+    Stall(StallClaim),
     Verdict(Verdict)
 );
 
@@ -51,6 +52,7 @@ impl Statement {
             Statement::Broadcast(claim) => claim.sentence(),
             Statement::Order(claim) => claim.sentence(),
             Statement::Liars(claim) => claim.sentence(),
+            Statement::Stall(claim) => claim.sentence(),
             Statement::Verdict(claim) => claim.sentence(protocol),
         }
     }

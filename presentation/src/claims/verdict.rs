@@ -57,6 +57,7 @@ impl Verdict {
             Verdict::Unmet => "This is not what the scenario expects.".to_owned(),
             Verdict::Stuck(Cause::Gap) => "The log has a gap, and no entry after it is executed.".to_owned(),
             Verdict::Stuck(Cause::ForgottenCommit) => "A follower waits for a commit that never comes.".to_owned(),
+            Verdict::Stuck(Cause::NoQuorum) => "No quorum: too few nodes hear each other.".to_owned(),
             Verdict::Stuck(_) => "The run is stuck.".to_owned(),
             Verdict::Because(sentence) => format!("{}.", upper(sentence.trim_end_matches('.'))),
         }

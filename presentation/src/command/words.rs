@@ -133,8 +133,9 @@ pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &Worl
         (title, format!("Its serial number is unchanged, so the nodes can detect a duplicate. {so_far}"))
     } else if client.is_stranded {
         let retry = if is_log { ", so you will send it again after a timeout" } else { "" };
+        let fault = if world.up().contains(node) { "has restarted" } else { "has crashed" };
         (
-            format!("{node} has crashed, and you have no reply."),
+            format!("{node} {fault}, and you have no reply."),
             format!("You cannot tell whether your command took effect{retry}. {so_far}"),
         )
     } else if !applied.is_empty() {

@@ -9,49 +9,37 @@ use crate::protocols::broadcast::orders::Orders;
 use crate::state::run;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::properties::{Assumption, Name};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 
-pub(super) fn summary(situation: Situation<'_>, orders: &Orders, diagnosis: Option<&Diagnosis>) -> Summary {
+/// Explains why a broadcast cannot go on without a change. Returns `None` if the diagnosis is not about a broadcast.
+pub(super) fn blocked(situation: Situation<'_>, diagnosis: &Diagnosis) -> Option<Summary> {
+    let world = situation.world;
+    Some(match diagnosis.kind {
+        Cause::NodeMissing => {
+            let mut claims = OrderClaim::about(world).into_iter();
+            Summary::titled(claims.next()?).saying(situation.absences()).saying(claims)
+        }
+        Cause::SequencerDown | Cause::SequencerPaused => {
+            let crashed = diagnosis.kind == Cause::SequencerDown;
+            Summary::titled(BroadcastClaim::SequencerStopped { sequencer: world.needed_node()?, crashed })
+                .saying([BroadcastClaim::NoFailover])
+        }
+        Cause::SequencerCutOff => Summary::titled(BroadcastClaim::WithoutSequencer(diagnosis.nodes))
+            .saying(can_go_on(situation, run::running(world).difference(diagnosis.nodes))),
+        Cause::MissingMessage | Cause::NothingInFlight => {
+            Summary::titled(BroadcastClaim::Stranded(diagnosis.nodes)).saying(situation.absences())
+        }
+        _ => return None,
+    })
+}
+
+/// Describes a broadcast that can go on.
+pub(super) fn summary(situation: Situation<'_>, orders: &Orders) -> Summary {
     let Situation { world, cluster } = situation;
     let running = run::running(situation.world);
     let heal = Suggestion::heal(world);
-    match OrderClaim::about(world)[..] {
-        [OrderClaim::StopsWithout(absent), ref why] => {
-            return Summary::titled(OrderClaim::StopsWithout(absent))
-                .saying(situation.absences())
-                .saying([why.clone()])
-                .suggesting(Suggestion::restart(cluster.crashed()).or(Suggestion::resume(world)));
-        }
-        [ref unheard @ OrderClaim::Unheard { .. }, ref why] => {
-            return Summary::titled(unheard.clone()).saying([why.clone()]).suggesting(heal);
-        }
-        _ => {}
-    }
-    if let Some(sequencer) = world.needed_node().filter(|node| world.started(*node)) {
-        if !running.contains(sequencer) {
-            let crashed = !world.up().contains(sequencer);
-            let (node, disk_lost) = (sequencer, false);
-            let back = if crashed { Verb::Restart { node, disk_lost } } else { Verb::Resume { node } };
-            return Summary::titled(BroadcastClaim::SequencerStopped { sequencer, crashed })
-                .saying([BroadcastClaim::NoFailover])
-                .suggesting([Suggestion::verb(back)]);
-        }
-        let with = situation.reached(sequencer, running);
-        if with != running {
-            return Summary::titled(BroadcastClaim::WithoutSequencer(running.difference(with)))
-                .saying(can_go_on(situation, with))
-                .saying(behind(situation, orders))
-                .suggesting(heal);
-        }
-    }
-    if let Some(stuck) = diagnosis.filter(|cause| matches!(cause.kind, Cause::MissingMessage | Cause::NothingInFlight))
-    {
-        return Summary::titled(BroadcastClaim::Stranded(stuck.nodes))
-            .saying(situation.absences())
-            .saying(behind(situation, orders));
-    }
     let group = world.largest_group(running);
     if let Some(cut) = situation.partition() {
         return Summary::titled(cut)
@@ -128,8 +116,11 @@ fn behind(situation: Situation<'_>, orders: &Orders) -> Option<BroadcastClaim> {
 }
 
 /// Returns why no client broadcasts any more. Each client stays with one node, and waits until that has delivered its message.
-fn silence(situation: Situation<'_>) -> Option<BroadcastClaim> {
+pub(super) fn silence(situation: Situation<'_>) -> Option<BroadcastClaim> {
     let Situation { world, cluster } = situation;
+    if run::problem(world) != Problem::Broadcast {
+        return None;
+    }
     let clients = world.scenario().clients?.count as usize;
     let senders: NodeSet = NodeId::all(cluster.nodes.len()).take(clients).collect();
     if !senders.is_empty() && senders.is_subset(cluster.crashed()) {

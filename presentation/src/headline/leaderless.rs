@@ -4,7 +4,7 @@ use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::{network, words};
-use crate::claims::{LogClaim, NetworkClaim, OrderClaim, Statement};
+use crate::claims::{LogClaim, OrderClaim, Statement};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use crate::state::safety::rests_on_bounds;
@@ -15,11 +15,8 @@ use consensus_engine::simulation::World;
 pub(super) fn summary(situation: Situation<'_>) -> Summary {
     let Situation { world, cluster } = situation;
     let (claims, running) = (OrderClaim::about(world), run::running(situation.world));
-    let goes_on = claims.iter().any(|claim| matches!(claim, OrderClaim::GoesOn { .. }));
     let mut news = situation.cut().into_iter().chain(situation.absences()).map(Statement::from);
     let title = match network::trouble(world) {
-        // Every epoch takes long then, which is no stall.
-        Some(NetworkClaim::Adversary { .. }) if goes_on => NetworkClaim::Adversary { stalled: false }.into(),
         Some(trouble) => trouble.into(),
         None => news.next().unwrap_or_else(|| match Faults::of(world).last() {
             None => LogClaim::Opening(cluster.nodes.len()).into(),

@@ -15,7 +15,7 @@ use crate::{colour, interventions, protocols};
 use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::{EventKind, LeadershipInterval, World};
 
 /// The lesson on what happens in a network that is cut: the last thing that the page suggests to try.
 const TWO_LEADERS: &str = "two-leaders";
@@ -28,19 +28,17 @@ pub(super) fn summary(situation: Situation<'_>, logs: &Logs) -> Summary {
     let has_quorum = |leader: &&Node| reached(situation, leader.id) >= situation.quorum().need;
     let (able, unable): (Vec<&Node>, Vec<&Node>) = leaders.iter().copied().partition(has_quorum);
     let repair = Suggestion::heal(world).or(Suggestion::resume(world));
-    let summary = match (&able[..], &unable[..], network::trouble(world)) {
-        (_, _, Some(trouble)) if world.network().whole() => troubled(situation, &faults, trouble),
+    let summary = match (&able[..], &unable[..]) {
         // The diagnosis expects a recovering node to complete the quorum.
         _ if run::taking_part(situation.world).len() < situation.quorum().need && !situation.absences().is_empty() => {
             Summary::titled_all(situation.absences())
         }
-        ([], [], _) => leaderless(situation, &faults).suggesting(repair),
-        ([], [loser, ..], _) => Summary::titled(LogClaim::CannotCommit(loser.id))
+        ([], []) => leaderless(situation, &faults).suggesting(repair),
+        ([], [loser, ..]) => Summary::titled(LogClaim::CannotCommit(loser.id))
             .saying([reaches(situation, loser.id)])
             .saying(recovering(situation))
-            .saying(waiting(world, loser.id))
             .suggesting(repair),
-        ([winner], [loser, ..], _) => Summary::titled(LogClaim::SeveralLead(leading))
+        ([winner], [loser, ..]) => Summary::titled(LogClaim::SeveralLead(leading))
             .and(LogClaim::OnlyQuorum(winner.id))
             .saying([reaches(situation, loser.id)])
             .saying(recovering(situation))
@@ -72,31 +70,10 @@ fn recovering(situation: Situation<'_>) -> Option<NodeClaim> {
     situation.absences().into_iter().find(|claim| matches!(claim, NodeClaim::Recovering(_)))
 }
 
-/// Returns how many commands wait in the log of a leader, if any does.
-pub(super) fn waiting(world: &World, leader: NodeId) -> Option<LogClaim> {
-    let commands = waiting::uncommitted(world, NodeSet::of(leader)).len();
-    (commands > 0).then_some(LogClaim::Waiting { leader, commands })
-}
-
-/// An adversary or an unstable network makes messages late.
-fn troubled(situation: Situation<'_>, faults: &Faults, trouble: NetworkClaim) -> Summary {
-    let world = situation.world;
-    let cause = match trouble {
-        NetworkClaim::Adversary { .. } => Some(NetworkClaim::Strategy),
-        _ => network::late(world),
-    };
-    let summary = Summary::titled(trouble).stressing(elections::reason(situation, faults, None)).saying(cause);
-    let coins = world.is_held_up().then(|| Suggestion::new(words::UNSTOPPABLE, Try::Open("ben-or-log-adversary")));
-    summary
-        .saying(faults.harmless(world).then_some(NetworkClaim::Faultless))
-        .saying(situation.absences())
-        .suggesting(coins)
-}
-
 fn leaderless(situation: Situation<'_>, faults: &Faults) -> Summary {
     let Situation { world, cluster } = situation;
     let quorum = situation.quorum();
-    let last = world.leaderships().last().map(|leadership| leadership.node);
+    let last = last_leadership(world).map(|leadership| leadership.node);
     let question = LogClaim::NoLeader { first: last.is_none() };
     if let Some(cut) = situation.partition() {
         return Summary::titled(cut).and(question).saying([LogClaim::SideRule(quorum)]).saying(recovering(situation));
@@ -121,9 +98,15 @@ fn leaderless(situation: Situation<'_>, faults: &Faults) -> Summary {
     Summary::titled_all(gone).and(question).stressing(why).saying(rule)
 }
 
+/// Returns the leadership that has ended last. A deposed leader can outlast its successor. The leadership of a paused node
+/// does not end, so it counts from its start.
+fn last_leadership(world: &World) -> Option<&LeadershipInterval> {
+    run::recent_leaderships(world).max_by_key(|leadership| (leadership.to.unwrap_or(leadership.from), leadership.epoch))
+}
+
 /// Says why the last leader stepped down, if it heard of a newer epoch.
 fn stepped_down(situation: Situation<'_>) -> Option<LogClaim> {
-    let last = situation.world.leaderships().last()?;
+    let last = last_leadership(situation.world)?;
     network::last_event_at(situation.world, last.node, last.to?).filter(|kind| *kind == EventKind::Arrive)?;
     // It may have heard of the newer epoch from a node that had only heard of it, too.
     let is_ahead = |node: &&Node| node.status == Status::Asks && node.epoch > last.epoch;

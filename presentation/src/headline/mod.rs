@@ -12,6 +12,7 @@ mod log;
 mod network;
 mod paxos;
 pub(crate) mod program;
+mod stall;
 pub(crate) mod suggestion;
 pub(crate) mod summary;
 pub mod words;
@@ -30,6 +31,7 @@ use crate::state::names::name_commands;
 use crate::state::violation::{self, BrokenGuarantee};
 use crate::state::{origin, run};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
+use consensus_engine::internal::stall::Stall;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
@@ -86,7 +88,7 @@ impl Headline {
             suggestion: summary.suggestions.first().cloned(),
             second: summary.suggestions.get(1).cloned(),
             broken: broken.map(|guarantee| (guarantee.name, guarantee.event)),
-            stalled: diagnosis.map(|diagnosis| diagnosis.cause),
+            stalled: summary.stall.as_ref().map(|stall| &stall.diagnosis).or(diagnosis).map(|found| found.cause),
             announcement: match broken {
                 Some(guarantee) => say(&[Verdict::Violated(guarantee.name).into()]),
                 None if summary.title.iter().any(restless) => String::new(),
@@ -120,11 +122,7 @@ impl Summary {
                 Summary::titled(Verdict::Unmet).saying([Verdict::Because(goal.unwrap_or_else(|| why.clone()))])
             }
             _ if origin::is_script(world.scenario().protocol) => program::summary(situation, picture),
-            _ if !world.lying().is_empty() => liars::summary(situation, diagnosis),
-            _ => {
-                let summary = network::offer(world, running(situation, logs, picture, diagnosis));
-                network::with_hindsight(session.head(), summary)
-            }
+            _ => network::with_hindsight(session.head(), ongoing(situation, logs, picture, diagnosis)),
         }
     }
 }
@@ -173,8 +171,20 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     liars::blame(world, summary)
 }
 
-/// Tells what is going on in a run that has broken no guarantee.
-fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
+/// Describes a run that has broken no guarantee.
+fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
+    let world = situation.world;
+    // Late messages hold up nothing while no node has anything to send.
+    let is_idle = || broadcast::silence(situation).is_some() || decision::without_proposers(situation).is_some();
+    match Stall::of(world, diagnosis) {
+        Some(stall) if stall.diagnosis.stuck || !is_idle() => network::offer(world, stall::summary(situation, stall)),
+        _ if !world.lying().is_empty() => liars::summary(situation, diagnosis),
+        _ => network::offer(world, progressing(situation, logs, picture, diagnosis)),
+    }
+}
+
+/// Describes a run that has no stall with a lasting cause.
+fn progressing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
     let world = situation.world;
     let (decided, trouble) = (run::has_decided(world), network::trouble(world));
     // While messages are late, the network is the cause, and its remedy is offered.
@@ -186,15 +196,14 @@ fn running(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         let remedy = if summary.suggestions.is_empty() { own_cause.and_then(Suggestion::remedy) } else { None };
         summary.stressing(reason).suggesting(remedy)
     };
-    let summary = match (diagnosis.filter(|cause| cause.stuck && !decided), picture) {
-        (_, Picture::Orders(orders)) => broadcast::summary(situation, orders, diagnosis),
-        (Some(diagnosis), _) => return stuck(situation, diagnosis),
-        (None, Picture::Lists) if run::is_log(world) => {
+    let summary = match picture {
+        Picture::Orders(orders) => broadcast::summary(situation, orders),
+        Picture::Lists if run::is_log(world) => {
             let is_leaderless = world.scenario().protocol.is_leaderless_log();
             let summary = if is_leaderless { leaderless::summary(situation) } else { log::summary(situation, logs) };
             return explained(summary).saying(outside);
         }
-        (None, _) => decision::without_proposers(situation).unwrap_or_else(|| match picture {
+        _ => decision::without_proposers(situation).unwrap_or_else(|| match picture {
             Picture::Attempts(attempts) => {
                 let summary = paxos::summary(situation, attempts, Faults::of(world).harmless(world));
                 decision::sum_up_duel(situation, diagnosis, summary)
@@ -227,27 +236,4 @@ fn is_hidden(cause: Cause) -> bool {
             | Cause::LongDelays
             | Cause::NoProgress
     )
-}
-
-/// Tells why nothing can be committed or decided without a change.
-fn stuck(situation: Situation<'_>, diagnosis: &Diagnosis) -> Summary {
-    let Situation { world, cluster } = situation;
-    let back = || Some(Suggestion::new(words::BEFORE_CRASH, Try::Seek(Faults::of(world).last_crash()?.0)));
-    let way_out = Suggestion::remedy(diagnosis).or_else(back);
-    // Where all send to all, it is not enough that one node reaches a quorum.
-    let is_torn = origin::commits_all_to_all(world.scenario().protocol)
-        && world.largest_neighborhood(run::taking_part(situation.world)).len() >= world.quorum();
-    if diagnosis.kind != Cause::NoQuorum || is_torn {
-        let summary = Summary::titled(Verdict::Stuck(diagnosis.kind)).saying([Verdict::Because(diagnosis.why.clone())]);
-        return summary.suggesting(way_out);
-    }
-    let too_few =
-        NodeClaim::TooFew { taking_part: run::taking_part(situation.world).len(), quorum: situation.quorum() };
-    let leader = if run::is_log(world) { cluster.leaders().first().map(|leader| leader.id) } else { None };
-    Summary::titled(NodeClaim::NoQuorum)
-        .stressing(Some(too_few))
-        .saying_faults(situation)
-        .saying(diagnosis.change.is_empty().then_some(NodeClaim::Irrecoverable))
-        .saying(leader.and_then(|leader| log::waiting(world, leader)))
-        .suggesting(way_out)
 }

@@ -3,44 +3,28 @@
 use super::faults::Faults;
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
-use crate::claims::{DecisionClaim, NetworkClaim, NodeClaim, Statement};
+use crate::claims::{DecisionClaim, NetworkClaim, Statement};
 use crate::setup;
 use crate::state::cluster::Status;
 use crate::state::run;
 use crate::state::safety::rests_on_bounds;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
 
-/// A run stalls when a client has waited for this many times the delay of a late message, and nothing was delivered.
-const STALL: u64 = 3;
 /// The number of last messages among which late ones are searched.
 const RECENT_MESSAGES: usize = 4000;
 
-/// Returns who or what makes messages late at present: an adversary, or the time before GST.
+/// Returns who or what makes messages late at present: an adversary, or the time before GST. If that stalls the run,
+/// the summary of the stall says so instead.
 pub(super) fn trouble(world: &World) -> Option<NetworkClaim> {
     if world.network().manual() {
         return None;
     }
     if world.is_held_up() {
-        return Some(NetworkClaim::Adversary { stalled: stalls(world) });
+        return Some(NetworkClaim::Adversary { stalled: false });
     }
-    world.is_unstable().then(|| NetworkClaim::Unstable { stalled: stalls(world) })
-}
-
-fn stalls(world: &World) -> bool {
-    // Synchronous rounds end by the clock: they miss a late message, and never wait for it.
-    if rests_on_bounds(world.scenario().protocol) {
-        return false;
-    }
-    let trace = world.trace();
-    let delivered = trace.milestones.iter().rev().find(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }));
-    if delivered.is_some() && run::problem(world) == Problem::Consensus {
-        return false;
-    }
-    let delivered = delivered.map_or(0, |mark| trace.events[mark.event as usize].at);
-    let invoked = run::pending_operations(world).map(|operation| operation.invoked.0).min();
-    invoked.is_some_and(|invoked| world.now() - invoked.max(delivered) > STALL * world.network().late_after())
+    world.is_unstable().then_some(NetworkClaim::Unstable { stalled: false })
 }
 
 /// Returns what the model promises about delays, while that is the whole truth.
@@ -79,8 +63,11 @@ pub(super) fn with_hindsight(head: &World, mut summary: Summary) -> Summary {
     summary
 }
 
-/// Returns how many messages are late, if any is.
+/// Returns how many messages are late, if any is and the protocol's safety rests on timely ones.
 pub(super) fn late(world: &World) -> Option<NetworkClaim> {
+    if !rests_on_bounds(world.scenario().protocol) {
+        return None;
+    }
     let late = world.in_flight().filter(|(_, flight)| world.was_late(flight.id)).count();
     (late > 0).then_some(NetworkClaim::Late(late))
 }
@@ -172,11 +159,10 @@ pub(super) fn offer(world: &World, mut summary: Summary) -> Summary {
     let Some(step) = setup::network_step(world).map(Suggestion::verb) else { return summary };
     // A decision is final, whatever the network does afterwards.
     let decided = run::has_decided(world);
-    let is_stuck = matches!(
-        summary.title[..],
-        [Statement::Nodes(NodeClaim::NoQuorum) | Statement::Decision(DecisionClaim::ProposersDown(_))]
-    );
+    let is_stuck =
+        summary.stall.is_some() || matches!(summary.title[..], [Statement::Decision(DecisionClaim::ProposersDown(_))]);
     match trouble(world) {
+        Some(_) if summary.suggestions.contains(&step) => {}
         Some(_) if !decided && !is_stuck => summary.suggestions.insert(0, step),
         Some(_) => summary.suggestions.push(step),
         None if !decided && !is_stuck && is_quiet(world, &summary) => summary.suggestions.push(step),

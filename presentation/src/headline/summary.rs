@@ -6,6 +6,7 @@ use crate::claims::nodes::{NodeClaim, QuorumSize};
 use crate::colour::Label;
 use crate::state::cluster::Cluster;
 use crate::state::run;
+use consensus_engine::internal::stall::Stall;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
@@ -27,6 +28,8 @@ pub struct Summary {
     pub facts: Vec<Fact>,
     /// The things to try, the best one first.
     pub suggestions: Vec<Suggestion>,
+    /// The stall that the claims explain, if there is one.
+    pub stall: Option<Stall>,
 }
 
 impl Summary {

@@ -200,6 +200,7 @@ impl Player {
         };
         if let Some(limit) = limit {
             self.telling = Some(StoryCursor { reached: 1, automatic: true, limit, ..StoryCursor::new(story) });
+            self.end_narration_in_stall();
         }
     }
 
@@ -240,6 +241,7 @@ impl Player {
                 }
             }
         }
+        self.end_narration_in_stall();
     }
 
     /// Goes at once to the beat that is being approached, with its messages in their places.

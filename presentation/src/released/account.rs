@@ -25,7 +25,7 @@ impl Account {
 }
 
 impl From<Summary> for Account {
-    fn from(Summary { title, stress, body, facts, suggestions }: Summary) -> Account {
+    fn from(Summary { title, stress, body, facts, suggestions, .. }: Summary) -> Account {
         let [title, body] = [title, body].map(|claims| claims.into_iter().map(Claim::from).collect());
         Account { title, stress: stress.map(Claim::from), body, facts, suggestions }
     }

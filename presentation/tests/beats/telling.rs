@@ -93,7 +93,7 @@ fn after_a_crash_each_log_in_each_network_is_followed_until_it_grows_and_back() 
 #[test]
 fn the_election_tells_itself_and_then_the_run_plays_on() {
     for id in LOGS {
-        let mut player = player(log(id));
+        let mut player = player(setup::first_run(&setup::opening(), registry::find(id).unwrap()));
         player.play();
         crash_leader(&mut player);
         let titles = frames(&mut player, |player| !player.told().is_empty());

@@ -47,7 +47,7 @@ fn a_node_that_returns_with_a_newer_term_is_named_as_the_reason() {
     while session.world().leadership(leader).is_some() {
         assert!(session.step());
     }
-    assert_says(&mut session, &[&format!("{cut_off} is in a newer term"), "it stepped down"], &[]);
+    assert_says(&mut session, &[&format!("{cut_off} is in a newer term"), "stepped down because"], &[]);
 }
 
 #[test]
@@ -147,7 +147,6 @@ fn each_network_is_named_as_a_cause() {
                 }
             };
             follow(&mut session, Some(start));
-            until(&mut session, "was alive, but was suspected");
             until(&mut session, stalls);
             follow(&mut session, None);
             until(&mut session, recovers);

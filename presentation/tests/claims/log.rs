@@ -65,7 +65,11 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
         LogClaim::NoLeader { first } => {
             ensure!(!witness.running().iter().any(leads) && first == world.leaderships().is_empty())
         }
-        LogClaim::NoLongerLeads(node) => ensure!(!leads(node) && world.leaderships().last().unwrap().node == node),
+        LogClaim::NoLongerLeads(node) => {
+            let all = || world.leaderships().iter();
+            let ended = all().filter(|led| led.node == node).filter_map(|led| led.to).max().ok_or("it never led")?;
+            ensure!(!leads(node) && all().all(|led| led.to.unwrap_or(led.from) <= ended));
+        }
         LogClaim::CommitRule(quorum) | LogClaim::SideRule(quorum) => size(quorum, world)?,
         LogClaim::ElectionRule(election, quorum) => {
             size(quorum, world)?;

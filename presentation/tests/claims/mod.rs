@@ -20,8 +20,10 @@ mod nodes;
 mod order;
 mod pictures;
 mod remedies;
+mod root_causes;
 mod stage;
 mod stalls;
+mod steady;
 mod storyboard;
 pub mod visitor;
 mod witness;
@@ -29,7 +31,7 @@ mod wording;
 
 use consensus_presentation::claims::{LiarClaim, OrderClaim};
 use consensus_presentation::internal::Statement;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use visitor::Moment;
 
 /// The outcome of a check: the error says what is true instead.
@@ -72,6 +74,7 @@ fn check(claim: &Statement, moment: &Moment<'_>) -> Checked {
         Statement::Broadcast(claim) => broadcast::check(claim, moment),
         Statement::Order(claim) => order::check(claim, moment),
         Statement::Liars(claim) => liars::check(claim, moment),
+        Statement::Stall(claim) => root_causes::check(claim, moment),
         Statement::Verdict(claim) => stage::verdict(claim, moment),
     }
 }
@@ -161,6 +164,27 @@ fn what_visitors_are_told_about_a_lying_leader_is_true() {
 }
 
 #[test]
+fn what_is_said_about_long_stalls_is_true() {
+    let (mut findings, mut causes) = (Findings::default(), BTreeSet::new());
+    let first = setting("FIRST_VISITOR", 0);
+    for seed in first..first + setting("VISITORS", 240) {
+        // The checks run on from a moment, so each visit is checked once for each cause.
+        let mut seen = BTreeSet::new();
+        visitor::visit_and_wait(seed, 4_000_000, |moment| {
+            let stall = moment.view.headline.stalled.and_then(|_| moment.summary().stall);
+            if stall.is_some_and(|stall| seen.insert(stall.diagnosis.cause)) {
+                findings.examine(moment);
+            }
+        });
+        causes.append(&mut seen);
+    }
+    visitor::watch(steady::rejected_pre_vote(), |moment| findings.examine(moment));
+    findings.assert_none();
+    let rare = ["the next primary is unavailable", "an old leader is still heard"];
+    assert!(rare.iter().all(|cause| causes.contains(cause)) && causes.len() >= 7, "{causes:?}");
+}
+
+#[test]
 fn what_visitors_with_rare_runs_are_told_is_true() {
     let mut findings = Findings::default();
     // Each of them has found a false statement.
@@ -177,7 +201,7 @@ fn what_is_said_while_an_adversary_deposes_leaders_is_true() {
         visitor::watch_adversary(protocol, |moment| findings.examine(moment));
     }
     findings.assert_none();
-    assert!(findings.checked.contains_key("Network::TakenForDead"));
+    assert!(findings.checked.contains_key("Stall::Stalled"));
 }
 
 #[test]

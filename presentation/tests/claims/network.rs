@@ -114,11 +114,11 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-fn last_event(world: &World, kind: EventKind) -> Option<usize> {
+pub fn last_event(world: &World, kind: EventKind) -> Option<usize> {
     (0..world.events() as usize).rfind(|number| world.trace().events[*number].kind == kind)
 }
 
-fn is_unstable(world: &World) -> bool {
+pub fn is_unstable(world: &World) -> bool {
     let config = world.scenario().network;
     match (last_event(world, EventKind::Destabilize), last_event(world, EventKind::Stabilize)) {
         (None, None) => world.now() < config.gst_us,

@@ -3,9 +3,11 @@
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::{Checked, witness};
+use consensus_engine::diagnosis::Cause;
+use consensus_engine::internal::stall::RootCause;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Action, Verb};
-use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim};
+use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
 use consensus_presentation::headline::Try;
 
 /// Returns whether a title says that the run stands still.
@@ -15,7 +17,6 @@ fn is_stall(claim: &Claim) -> bool {
         claim,
         Claim::Nodes(NodeClaim::NoQuorum)
             | Claim::Log(LogClaim::CannotCommit(_))
-            | Claim::Network(NetworkClaim::Unstable { stalled: true } | NetworkClaim::Adversary { stalled: true })
             | Claim::Decision(DecisionClaim::ProposersDown(_))
             | Claim::Broadcast(SequencerStopped { .. } | WithoutSequencer(_) | SendersDown(_) | ClientsWait)
     )
@@ -24,8 +25,15 @@ fn is_stall(claim: &Claim) -> bool {
 pub fn check(moment: &Moment<'_>) -> Checked {
     let account = &moment.view.headline.account;
     let is_delay = |action: &Action| matches!(action, Action::Step(Verb::Stabilize | Verb::StopAdversary));
-    let about_delays = matches!(account.title[0], Claim::Network(_));
-    let mut remedied = !account.title.iter().any(is_stall) || moment.world.network().manual();
+    let cause = moment.summary().stall.map(|stall| stall.cause);
+    let about_delays = matches!(cause, Some(RootCause::Adversary | RootCause::Unstable));
+    let lacks_a_node = matches!(&cause, Some(RootCause::Blocked(found)) if found.kind == Cause::NodeMissing);
+    let has_remedy = about_delays || lacks_a_node || account.title.iter().any(is_stall);
+    // The headline then promises only a quorum, or says that its remedy may not be enough.
+    let is_slowed = moment.witness.all.iter().any(|node| moment.world.network().slowness(node, node) > 0);
+    let has_other_faults =
+        is_slowed || !moment.world.lying().is_empty() || about_delays && !moment.world.can_progress();
+    let mut remedied = !has_remedy || has_other_faults || moment.world.network().manual();
     for suggestion in account.suggestions.iter().take(2) {
         let Try::Act(actions) = &suggestion.what else { continue };
         let mut future = Future::of(moment);
@@ -44,7 +52,7 @@ pub fn check(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-fn goes_on(moment: &Moment<'_>, future: &mut Future) -> bool {
+pub fn goes_on(moment: &Moment<'_>, future: &mut Future) -> bool {
     let world = future.session.world();
     if world.scenario().protocol.problem != Problem::Replication {
         // The remedy removes the obstacle. A node may still have to be given something to do.

@@ -3,7 +3,7 @@
 use crate::claims::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Scenario, Verb, link};
+use consensus_engine::scenario::{Links, Model, Scenario, Verb, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
 use consensus_presentation::details::Details;
@@ -60,6 +60,8 @@ const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Mod
 
 /// The number of times that a visitor looks at the page.
 const LOOKS: u32 = 16;
+/// The least time between two looks of a visitor who only watches, µs.
+const GLANCE_US: u64 = 20_000;
 
 struct Visit {
     seed: u64,
@@ -148,6 +150,63 @@ fn play_visit(seed: u64, mut random: Random, scenario: Scenario, mut examine: im
         }
         let perspective = (random.below(20) == 0).then(|| NodeId(random.below(nodes.into()) as u8));
         visit.look(ViewOptions { columns: random.within(4, 20), perspective, ..OPTIONS }, &mut examine);
+    }
+}
+
+/// Plays a visit in which the visitor makes a few changes at once, and then only watches for a time, µs. A fifth of the
+/// visitors of a log with a leader have made that leader Byzantine.
+pub fn visit_and_wait(seed: u64, watch_us: u64, mut examine: impl FnMut(&Moment<'_>)) {
+    let (mut random, protocols) = (Random::stream(seed, 2), registry::ALL.len() as u64);
+    let (protocol, model) = (registry::ALL[(seed % protocols) as usize], MODELS[(seed / protocols % 3) as usize]);
+    let mut scenario = setup::run_of(protocol, model, random.within(3, 7) as u8, seed);
+    let change_at = if scenario.clients.is_some() { random.within(1_000_000, 4_000_000) } else { random.below(60_000) };
+    if random.below(3) == 0 {
+        // The page's links fail in both directions, and its Raft has no pre-vote.
+        scenario.network.links = Links::AnyOrder;
+        scenario.settings.retain(|(name, _)| *name != "pre_vote");
+    }
+    if random.below(5) == 0 {
+        let mut session = Session::new(scenario.clone()).unwrap();
+        session.advance(change_at);
+        scenario = setup::liars::with_lying_leader(&session).map_or(scenario, |recording| recording.scenario);
+    }
+    let mut visit = Visit::new(seed, scenario);
+    visit.play(visit.session.scenario().nodes.into());
+    while visit.session.next_at().is_some_and(|at| at <= change_at) {
+        visit.play(1);
+    }
+    for _ in 0..random.within(1, 3) {
+        for verb in disruption(&mut random, visit.session.world()) {
+            if visit.session.perform(verb) {
+                visit.witness.observe(visit.session.world());
+            }
+        }
+    }
+    let until = visit.session.world().now() + watch_us;
+    visit.session.prolong(until);
+    let mut looked_at = 0;
+    while visit.session.next_at().is_some_and(|at| at <= until) {
+        visit.play(1);
+        if visit.session.world().now() >= looked_at + GLANCE_US {
+            looked_at = visit.session.world().now();
+            visit.look(ViewOptions { details: None, ..OPTIONS }, &mut examine);
+        }
+    }
+}
+
+/// Returns steps that are likely to stall a run.
+fn disruption(random: &mut Random, world: &World) -> Vec<Verb> {
+    let all = || NodeId::all(world.scenario().nodes.into());
+    let any = NodeId(random.below(world.scenario().nodes.into()) as u8);
+    let node = all().find(|node| world.leadership(*node).is_some()).filter(|_| random.below(3) > 0).unwrap_or(any);
+    let others = all().filter(|other| *other != node);
+    match random.below(10) {
+        0 => others.map(|from| Verb::Cut { from, to: node }).collect(),
+        1 => others.filter(|_| random.below(3) > 0).map(|to| Verb::Cut { from: node, to }).collect(),
+        2 => all().filter(|_| random.below(2) == 0).map(|node| Verb::Crash { node }).collect(),
+        3 => vec![Verb::Slow { node, by_us: random.within(1, 20) * 100_000 }],
+        4 => Vec::from_iter(setup::network_step(world)),
+        _ => Vec::from_iter(whim(random, world)),
     }
 }
 

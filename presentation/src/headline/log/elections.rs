@@ -23,7 +23,7 @@ pub(super) fn explain(situation: Situation<'_>, faults: &Faults, leader: Option<
 
 /// Returns why the latest leader is being replaced, or why `leader` has replaced it. Once that election has failed, or if the
 /// sentence would be about `leader` itself, it returns the election that is going on now.
-pub(super) fn reason(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Option<Statement> {
+fn reason(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Option<Statement> {
     let suspicion = network::suspicion(situation, faults)?;
     let (NetworkClaim::TakenForDead { leader: deposed, .. } | NetworkClaim::GaveUp { leader: deposed }) = suspicion
     else {

@@ -1,0 +1,127 @@
+//! Checks the root causes of stalls against the trace, and by running on.
+
+use crate::claims::future::Future;
+use crate::claims::visitor::Moment;
+use crate::claims::witness::{self, linked};
+use crate::claims::{Checked, network, remedies};
+use consensus_engine::internal::stall::{RootCause, UnavailablePrimaries};
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::{Model, Verb};
+use consensus_engine::simulation::EventKind;
+use consensus_presentation::internal::StallClaim;
+
+pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
+    match claim {
+        StallClaim::Stalled { cause, .. } => root_cause(cause, moment),
+        StallClaim::AwaitQuorum(waiting) => {
+            ensure!(*waiting == moment.witness.taking_part(moment.world) && available(moment).is_empty());
+            Ok(())
+        }
+        _ => panic!("{claim:?} has no check"),
+    }
+}
+
+/// Returns the nodes that take part and reach a quorum.
+fn available(moment: &Moment<'_>) -> NodeSet {
+    let Moment { world, witness, .. } = *moment;
+    let reaches_quorum = |node: &NodeId| witness.reached(world, *node).len() >= witness::quorum(world);
+    witness.taking_part(world).iter().filter(reaches_quorum).collect()
+}
+
+fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, .. } = *moment;
+    let last = |kind| network::last_event(world, kind);
+    let available = available(moment);
+    let is_leaderless = available.iter().all(|node| world.leadership(node).is_none());
+    match *cause {
+        RootCause::Adversary => ensure!(last(EventKind::StartAdversary) > last(EventKind::StopAdversary)),
+        RootCause::Unstable => ensure!(network::is_unstable(world)),
+        RootCause::UnavailablePrimaries(ref skipped) => {
+            ensure!(is_leaderless && ["vr", "pbft"].contains(&world.scenario().protocol.id));
+            unavailable_primaries(skipped, moment)?;
+        }
+        RootCause::OldLeader { leader, followers, rejected } => {
+            ensure!(is_leaderless && world.leadership(leader).is_some() && followers.is_disjoint(rejected));
+            ensure!(followers.iter().all(|follower| !world.network().blocked(leader, follower)));
+            // No node is elected while the old leader stays.
+            let future = Future::of(moment).later();
+            let leaderships = future.session.world().leaderships();
+            let end = leaderships.iter().take(world.leaderships().len()).rfind(|led| led.node == leader);
+            let next = leaderships.get(world.leaderships().len());
+            let is_disturbed = world.scripted() || world.network().lateness().is_some();
+            ensure!(
+                is_disturbed || next.is_none_or(|next| end.and_then(|led| led.to).is_some_and(|to| to <= next.from))
+            );
+            ends_after(&[Verb::Heal], moment)?;
+        }
+        RootCause::OutdatedCandidates { candidates, voters } => {
+            ensure!(is_leaderless && candidates == available && !voters.is_empty());
+            ensure!(Future::of(moment).later().session.world().leaderships().len() == world.leaderships().len());
+            ends_after(&[Verb::Heal], moment)?;
+        }
+        RootCause::Byzantine(liars) => {
+            ensure!(!liars.is_empty() && liars == world.lying());
+            has_waited(moment)?;
+        }
+        RootCause::Slowed(slowed) => {
+            let is_slowed = |node| witness.all.iter().any(|other| world.network().slowness(node, other) > 0);
+            ensure!(!slowed.is_empty() && slowed.iter().all(is_slowed));
+            has_waited(moment)?;
+        }
+        RootCause::PartialCuts => {
+            let running = witness.running();
+            ensure!(running.iter().any(|one| running.iter().any(|other| !linked(world, one, other))));
+            has_waited(moment)?;
+            ends_after(&[Verb::Heal], moment)?;
+        }
+        RootCause::UnboundedDelays => {
+            ensure!(world.scenario().network.model == Model::Asynchronous);
+            has_waited(moment)?;
+        }
+        RootCause::NoFault => {
+            ensure!(witness.running().len() >= witness::quorum(world));
+            has_waited(moment)?;
+        }
+        RootCause::Diagnosed(ref diagnosis) => ensure!(!diagnosis.why.is_empty()),
+        _ => panic!("{cause:?} has no check"),
+    }
+    Ok(())
+}
+
+/// The named views belong to nodes that cannot lead, so none of them begins.
+fn unavailable_primaries(skipped: &UnavailablePrimaries, moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, .. } = *moment;
+    let primary = |view: u64| NodeId((view % witness.all.len() as u64) as u8);
+    let views = skipped.first_view..skipped.first_view + skipped.primaries.len() as u64;
+    ensure!(views.clone().map(primary).collect::<NodeSet>() == skipped.primaries);
+    ensure!(primary(views.end) == skipped.successor && available(moment).contains(skipped.successor));
+    ensure!(skipped.primaries.is_disjoint(available(moment)));
+    let is_recovering = skipped.primaries.iter().any(|node| world.cluster().recovering(node));
+    let future = Future::of(moment).later();
+    let mut later = future.session.world().leaderships().iter().skip(world.leaderships().len());
+    ensure!(is_recovering || !later.any(|led| views.contains(&led.epoch)), "one of the views begins");
+    Ok(())
+}
+
+/// A client has waited for longer than ten messages, and no new command was delivered in that time.
+fn has_waited(moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, .. } = *moment;
+    let since = world.now() - 10 * world.network().late_after();
+    let mut operations = world.clients().history().iter();
+    ensure!(operations.any(|operation| operation.answered.is_none() && operation.invoked.0 < since));
+    let delivered_by = |at: u64| {
+        let deliveries = witness.deliveries.iter().filter(|delivery| delivery.at <= at);
+        witness::distinct(deliveries.map(|delivery| delivery.command)).len()
+    };
+    // The honest nodes of a run with Byzantine ones can deliver different commands at one index.
+    ensure!(!world.lying().is_empty() || delivered_by(since) == delivered_by(world.now()));
+    Ok(())
+}
+
+/// The run goes on after the steps, unless a Byzantine node takes away that promise.
+fn ends_after(steps: &[Verb], moment: &Moment<'_>) -> Checked {
+    let mut future = Future::of(moment).calm();
+    ensure!(steps.iter().all(|verb| future.perform(verb.clone())));
+    ensure!(!moment.world.lying().is_empty() || remedies::goes_on(moment, &mut future), "{steps:?} does not end it");
+    Ok(())
+}

@@ -1,0 +1,233 @@
+//! A stall has one explanation, which stays on the screen for as long as its cause lasts.
+
+use crate::claims::known_cases::{assert_says, view};
+use crate::claims::visitor::{self, Moment};
+use consensus_engine::internal::stall::RootCause;
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Model, Scenario, Verb};
+use consensus_engine::session::Session;
+use consensus_presentation::claims::{BroadcastClaim, LogClaim, OrderClaim};
+use consensus_presentation::headline::Headline;
+use consensus_presentation::internal::Statement;
+use consensus_presentation::player::Player;
+use consensus_presentation::setup;
+use consensus_presentation::view::ViewOptions;
+use std::collections::BTreeSet;
+
+/// The time for which a visitor watches after the last change, µs.
+const WATCH_US: u64 = 8_000_000;
+/// The time without progress after which the headline must have settled on a cause, µs.
+const SETTLED_US: u64 = 4_000_000;
+
+fn text(headline: &Headline) -> String {
+    format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1)
+}
+
+fn reports_progress(claim: &Statement) -> bool {
+    use LogClaim::{Committed, Leads, LeadsNow, LeadsWithout, Opening, StillLeads};
+    matches!(
+        claim,
+        Statement::Log(Opening(_) | Committed(_) | Leads(_) | LeadsNow(_) | StillLeads(_) | LeadsWithout { .. })
+            | Statement::Broadcast(BroadcastClaim::Opening(_) | BroadcastClaim::Delivered { .. })
+            | Statement::Order(OrderClaim::Skipped(_))
+    )
+}
+
+/// The headline at one moment of a run in which the visitor does nothing.
+struct Sample {
+    /// The time since the last fault, the last new delivery and the first request that still waits, µs.
+    waited: u64,
+    /// The time of the last fault, µs.
+    fault_at: u64,
+    /// The time of the last new delivery, µs.
+    progress_at: u64,
+    root_cause: Option<RootCause>,
+    /// Whether the title reports progress.
+    has_progress_title: bool,
+    text: String,
+    description: String,
+}
+
+impl Sample {
+    fn of(moment: &Moment<'_>) -> Sample {
+        let Moment { world, witness, view, .. } = *moment;
+        let is_log = world.scenario().protocol.problem == Problem::Replication;
+        let mut seen = BTreeSet::new();
+        let commands = witness.deliveries.iter().filter(|delivery| !delivery.command.is_noop());
+        let news = commands.filter(|delivery| seen.insert(delivery.command) || !is_log);
+        let progress_at = news.last().map_or(0, |delivery| delivery.at);
+        let pending = world.clients().history().iter().find(|operation| operation.answered.is_none());
+        let is_over = view.headline.broken.is_some()
+            || world.scenario().protocol.problem == Problem::Consensus && !witness.deliveries.is_empty();
+        let asked_at = pending.filter(|_| !is_over).map_or(world.now(), |operation| operation.invoked.0);
+        let summary = moment.summary();
+        let lying_since = if world.lying().is_empty() { 0 } else { world.liars().from_us };
+        let fault_at = world.stable_since().max(lying_since);
+        Sample {
+            progress_at,
+            has_progress_title: summary.title.iter().any(reports_progress),
+            root_cause: summary.stall.map(|stall| stall.cause),
+            waited: world.now().saturating_sub(progress_at.max(asked_at).max(fault_at)),
+            fault_at,
+            text: text(&view.headline),
+            description: moment.describe(),
+        }
+    }
+}
+
+/// Returns whether the cause of `sample` has been shown before, and was then replaced, within the same stall.
+fn has_returned(earlier: &[Sample], sample: &Sample) -> bool {
+    let is_same_stall = |other: &&Sample| (other.fault_at, other.progress_at) == (sample.fault_at, sample.progress_at);
+    let has_cause = |other: &Sample| other.root_cause == sample.root_cause;
+    let mut before_cause = earlier.iter().rev().take_while(is_same_stall).skip_while(|other| has_cause(other));
+    sample.root_cause.is_some() && before_cause.any(has_cause)
+}
+
+/// Returns the first way in which the samples of one visit show an unsteady explanation.
+fn unsteadiness(samples: &[Sample]) -> Option<String> {
+    samples.windows(2).enumerate().find_map(|(index, pair)| {
+        let [before, after] = pair else { return None };
+        if before.fault_at != after.fault_at {
+            return None;
+        }
+        let is_settled = before.waited >= SETTLED_US && after.waited >= SETTLED_US;
+        let fault = if is_settled && after.has_progress_title {
+            "the title of a long stall reports progress"
+        } else if before.root_cause.is_some() && before.root_cause == after.root_cause && before.text != after.text {
+            "the text changes although the cause stays"
+        } else if has_returned(&samples[..=index], after) {
+            "a cause returns without any progress or fault in between"
+        } else if is_settled && before.text != after.text {
+            "the text of a long stall changes"
+        } else {
+            return None;
+        };
+        Some(format!("{fault}:\n    {}\n    {}\n    {}", before.text, after.text, after.description))
+    })
+}
+
+#[test]
+fn a_stall_keeps_its_text_while_the_visitor_does_nothing() {
+    let (mut wrong, mut stalled) = (Vec::new(), BTreeSet::new());
+    let first = super::setting("FIRST_VISITOR", 0);
+    for seed in first..first + super::setting("VISITORS", 240) {
+        let mut samples = Vec::new();
+        visitor::visit_and_wait(seed, WATCH_US, |moment| {
+            samples.push(Sample::of(moment));
+            if samples.last().is_some_and(|sample| sample.waited >= SETTLED_US) {
+                stalled.insert(moment.world.scenario().protocol.id);
+            }
+        });
+        wrong.extend(unsteadiness(&samples));
+    }
+    assert!(wrong.is_empty(), "{} visits:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(stalled.len() >= 10, "only {stalled:?} have stalled");
+}
+
+/// Returns the page's run of a protocol in a network without late messages, after it has made some progress.
+fn running(protocol: &str, model: Model) -> Session {
+    let mut scenario = setup::run_of(registry::find(protocol).unwrap(), model, 5, 113);
+    setup::set_late_messages(&mut scenario, None);
+    let mut session = Session::new(scenario).unwrap();
+    session.advance(setup::OPENING_US);
+    session
+}
+
+/// Plays on for a time, µs, and returns the texts of the headline in their order, without repetitions.
+fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
+    let until = session.world().now() + us;
+    let mut texts = vec![text(&view(session).headline)];
+    while session.next_at().is_some_and(|at| at <= until) && session.step() {
+        texts.push(text(&view(session).headline));
+    }
+    texts.dedup();
+    texts
+}
+
+#[test]
+fn an_unstable_network_has_one_explanation() {
+    for protocol in ["raft", "multi-paxos", "zab", "vr", "pbft", "ben-or-log", "sequencer", "lamport", "causal"] {
+        let mut session = running(protocol, Model::PartiallySynchronous);
+        assert!(session.perform(setup::destabilize(session.world()).unwrap()));
+        let texts = texts_during(&mut session, 5_000_000);
+        assert!(texts.len() == 1 && texts[0].starts_with("The network is unstable"), "{protocol}: {texts:#?}");
+        assert!(protocol != "raft" || texts[0].contains("Votes arrive after the election timeout"), "{texts:?}");
+    }
+}
+
+#[test]
+fn no_heading_reports_progress_under_an_adversary() {
+    for protocol in ["raft", "multi-paxos", "zab", "vr", "pbft", "ben-or-log", "sequencer", "lamport", "fifo"] {
+        let mut session = running(protocol, Model::Asynchronous);
+        assert!(session.perform(Verb::StartAdversary));
+        let texts = texts_during(&mut session, 3_000_000);
+        assert!(texts.len() == 1 && texts[0].starts_with("An adversary"), "{protocol}: {texts:#?}");
+    }
+}
+
+#[test]
+fn a_crashed_primary_of_the_next_view_is_the_cause() {
+    let mut session = running("vr", Model::Synchronous);
+    let cut_off = Verb::Partition { groups: vec![NodeSet::of(NodeId(3))] };
+    for verb in [Verb::Crash { node: NodeId(0) }, Verb::Crash { node: NodeId(1) }, cut_off] {
+        assert!(session.perform(verb));
+    }
+    session.advance(4_000_000);
+    assert!(session.perform(Verb::Heal));
+    let texts = texts_during(&mut session, 100_000);
+    let cause = "n1, the primary of view 1, has crashed, so all must time out again.";
+    assert!(texts.len() == 1 && texts[0].contains(cause), "{texts:#?}");
+    assert!(session.report().stalled.unwrap().why.contains(cause));
+    session.advance(8_000_000);
+    assert_says(&mut session, &["n2 leads"], &["time out again"]);
+}
+
+/// Returns a run of Raft in which one follower hears the old leader, and reaches two nodes that do not.
+pub fn rejected_pre_vote() -> Scenario {
+    let file = include_str!("../../../engine/tests/testdata/verdicts/bridge-rejects.json");
+    Scenario { title: String::new(), ..Scenario::from_json(file).unwrap() }
+}
+
+#[test]
+fn the_page_and_the_report_name_a_rejected_pre_vote() {
+    let mut session = Session::new(rejected_pre_vote()).unwrap();
+    session.advance(2_000_000);
+    let texts = texts_during(&mut session, 13_000_000);
+    let cause = "n0 still hears the old leader n3, so it rejects the pre-votes of n1 and n2.";
+    assert!(texts.len() == 1 && texts[0].contains(cause) && texts[0].contains("check_quorum"), "{texts:#?}");
+    let why = session.report().stalled.unwrap().why;
+    assert!(texts[0].contains(&why), "{why}");
+}
+
+fn player(session: Session) -> Player {
+    Player::new(session, ViewOptions { columns: 12, details: None, top: 0, perspective: None }, || 0.0)
+}
+
+#[test]
+fn no_narrated_election_replaces_the_explanation() {
+    let mut player = player(running("raft", Model::PartiallySynchronous));
+    let unstable = setup::destabilize(player.session().world()).unwrap();
+    player.play();
+    assert!(player.act(Action::Step(unstable)));
+    let explanation = text(&player.view().headline);
+    let leader = player.session().world().leaderships().last().unwrap().node;
+    assert!(player.act(Action::Step(Verb::Crash { node: leader })));
+    for frame in 0..600 {
+        assert_eq!(text(&player.view().headline), explanation, "frame {frame}");
+        player.advance(f64::from(frame) * 16.0);
+    }
+}
+
+#[test]
+fn a_restarted_node_is_not_called_crashed() {
+    let mut player = player(running("raft", Model::Synchronous));
+    let node = player.session().world().leaderships().last().unwrap().node;
+    assert!(player.act(Action::Step(Verb::Propose { node, value: "x".to_owned() })));
+    for (verb, state) in [(Verb::Crash { node }, "crashed"), (Verb::Restart { node, disk_lost: false }, "restarted")] {
+        assert!(player.act(Action::Step(verb)));
+        // Choosing a speed ends the narration of the crash.
+        player.set_speed(3);
+        assert_eq!(player.view().headline.title, format!("{node} has {state}, and you have no reply."));
+    }
+}
