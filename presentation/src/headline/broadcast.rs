@@ -84,15 +84,17 @@ fn ordered(situation: Situation<'_>, orders: &Orders) -> Summary {
     let unpromised = (!protocol.promises.contains(&Name::TotalOrder.text())).then_some(BroadcastClaim::NoOrderPromised);
     let suggestion = match world.needed_node() {
         Some(node) => Suggestion::act(interventions::crash_the(protocol.leader_word()), [Verb::Crash { node }]),
-        None if unpromised.is_none() => Suggestion::verb(Verb::Crash { node: last }),
-        None if inversion.is_some() => Suggestion::new(words::NUMBER_THEM, Try::Protocol("sequencer")),
-        None => Suggestion::new(words::DISAGREE, Try::Open("fifo-two-orders")),
+        None => Suggestion::demonstration(world).unwrap_or_else(|| Suggestion::verb(Verb::Crash { node: last })),
     };
+    let lacks_order = unpromised.is_some() && inversion.is_some();
+    let total_order = lacks_order.then(|| Suggestion::new(words::NUMBER_THEM, Try::Protocol("sequencer")));
+    let is_intact = cluster.crashed().is_empty() && world.started(last);
     Summary::titled(title(situation, orders))
         .saying(inversion)
         .saying(world.needed_node().map(BroadcastClaim::SequencerRule).or(unpromised))
         .saying(OrderClaim::about(world))
-        .suggesting((cluster.crashed().is_empty() && world.started(last)).then_some(suggestion))
+        .suggesting(is_intact.then_some(suggestion))
+        .suggesting(total_order)
 }
 
 /// Returns the claim that a connected group goes on, where the protocol guarantees that.

@@ -9,6 +9,8 @@ use crate::protocols::floodset::known_values::Knowledge;
 
 /// The variant that stops one round too early.
 const ROUND_LESS: &str = "one-round-less";
+/// The scenario in which crashes hide a value until the last round.
+const HIDDEN_VALUE: &str = "floodset-rounds";
 
 /// Tells about the round or the decision, and about a value that was hidden.
 pub(crate) fn summary(situation: Situation<'_>, known: &Knowledge) -> Summary {
@@ -20,15 +22,24 @@ pub(crate) fn summary(situation: Situation<'_>, known: &Knowledge) -> Summary {
             Some(RoundClaim::Hidden { by: Hider::Crashes(_), .. }) if sound => {
                 Suggestion::new(words::STOP_EARLIER, Try::BreakRule(ROUND_LESS, 0))
             }
-            _ => Suggestion::new(words::HIDE, Try::Open("floodset-rounds")),
+            _ => Suggestion::new(words::HIDE, Try::Open(HIDDEN_VALUE)),
         };
         return decided.stressing(hidden).suggesting([suggestion]);
     }
     if round == 0 || situation.world.frontier() > 0 {
-        return decision::summary(situation);
+        return decision::summary(situation).suggesting(hide_a_value(situation));
     }
     let rule = if sound { Some(RoundClaim::FloodGoal) } else { situation.correct().then_some(RoundClaim::FloodRule) };
-    Summary::titled(RoundClaim::Floods(round)).stressing(hidden).saying(rule).saying_faults(situation)
+    Summary::titled(RoundClaim::Floods(round))
+        .stressing(hidden)
+        .saying(rule)
+        .saying_faults(situation)
+        .suggesting(hide_a_value(situation))
+}
+
+/// Returns the way to the run in which crashes hide a value, unless a node has crashed in this one.
+fn hide_a_value(situation: Situation<'_>) -> Option<Suggestion> {
+    situation.cluster.crashed().is_empty().then(|| Suggestion::new(words::HIDE, Try::Open(HIDDEN_VALUE)))
 }
 
 /// Returns the value that a node has lacked longest. A crash is the cause only if no message was late or lost.

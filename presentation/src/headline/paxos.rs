@@ -12,6 +12,9 @@ use consensus_engine::simulation::{EventKind, World};
 /// The variant whose proposers do not repeat a value that was accepted before.
 const OWN_VALUE: &str = "own-value";
 
+/// The scenario in which an adversary prevents every decision.
+const NO_DECISION: &str = "paxos-adversary";
+
 /// The number of events that a decision gets before the run ends.
 const DECISION_EVENTS: u64 = 500;
 
@@ -23,7 +26,7 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
     if let Some(decided) = decision::decided(situation) {
         let (label, name) = match world.scenario().network.scheduler {
             Scheduler::Adversary => (words::WITH_COINS, "ben-or-coin"),
-            Scheduler::Random | Scheduler::Manual => (words::NEVER, "paxos-adversary"),
+            Scheduler::Random | Scheduler::Manual => (words::NEVER, NO_DECISION),
         };
         let why = attempts.chosen().and_then(|chosen| reason(situation, chosen));
         return decided.stressing(why).suggesting([insist.unwrap_or(Suggestion::new(label, Try::Open(name)))]);
@@ -31,7 +34,10 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
     if world.network().adversarial() && faultless {
         return starved(world, attempts);
     }
-    let Some(attempt) = attempts.chosen().or(attempts.shown().last()) else { return decision::summary(situation) };
+    let Some(attempt) = attempts.chosen().or(attempts.shown().last()) else {
+        let never = (!world.network().manual()).then(|| Suggestion::new(words::NEVER, Try::Open(NO_DECISION)));
+        return decision::summary(situation).suggesting(never);
+    };
     let Attempt { proposer, ballot, .. } = *attempt;
     let summary = match attempt.proposes.as_ref().map(|value| value.text.to_string()) {
         Some(value) if attempt.chosen => Summary::titled(PaxosClaim::Chosen { ballot, value: value.clone() })

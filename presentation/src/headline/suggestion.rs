@@ -1,7 +1,8 @@
 //! What the headline offers to try.
 
 use super::words;
-use crate::interventions;
+use crate::protocols::view::Demonstration;
+use crate::{interventions, protocols};
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
@@ -82,6 +83,12 @@ impl Suggestion {
         let value = protocol.values.first().unwrap_or(&"green");
         let label = words::propose(protocol.problem, node, value);
         Suggestion::act(label, [Verb::Propose { node, value: (*value).to_owned() }])
+    }
+
+    /// Returns the suggestion to open the scenario that demonstrates the protocol, if it has one.
+    pub(crate) fn demonstration(world: &World) -> Option<Suggestion> {
+        let Demonstration { label, scenario } = protocols::view(world.scenario().protocol).demonstration?;
+        Some(Suggestion::new(label, Try::Open(scenario)))
     }
 
     /// Returns the change that ends a stall, if the diagnosis knows one.

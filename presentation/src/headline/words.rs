@@ -36,12 +36,13 @@ pub const HIDE: &str = "See how crashes hide a value";
 pub const STOP_EARLIER: &str = "Stop one round earlier";
 /// The button that starts Ben-Or with other coins.
 pub const TOSS_AGAIN: &str = "Try other delays and coins";
-/// The button that opens a broadcast with two orders.
+/// The button that opens the randomised log under an adversary.
 pub(super) const UNSTOPPABLE: &str = "See a log that it cannot stop";
 /// The button that opens the FloodSet log in a synchronous network.
 pub(super) const IN_ITS_NETWORK: &str = "See it in the network that it assumes";
 /// The button that opens PBFT with a two-faced primary.
 pub(super) const SURVIVES_LIAR: &str = "See PBFT tolerate a Byzantine node";
+/// The button that opens a broadcast with two orders.
 pub const DISAGREE: &str = "See two orders, with FIFO broadcast";
 /// The button that lets one node order all messages.
 pub const NUMBER_THEM: &str = "Let one node number all messages";

@@ -39,6 +39,7 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     fork: None,
     succession: "",
     topic: None,
+    demonstration: None,
 };
 
 /// Guesses whether a kind of message is a vote. A protocol that a user has written has no view, so the name is the only hint.

@@ -59,4 +59,13 @@ pub struct ProtocolView {
     pub succession: &'static str,
     /// The id of the topic that all its runs are about.
     pub topic: Option<&'static str>,
+    /// The main button, if no single fault in the present run shows what the protocol is for.
+    pub demonstration: Option<Demonstration>,
+}
+
+/// A button that opens a shipped scenario of the same protocol.
+#[derive(Clone, Copy)]
+pub(crate) struct Demonstration {
+    pub label: &'static str,
+    pub scenario: &'static str,
 }

@@ -15,6 +15,7 @@ mod known_pictures;
 mod letters;
 mod liars;
 mod log;
+mod main_button;
 mod network;
 mod nodes;
 mod order;

@@ -6,6 +6,7 @@ pub mod orders;
 pub mod words;
 
 use super::narration::*;
+use super::view::Demonstration;
 use super::{Presenter, ProtocolView, neutral};
 use consensus_engine::protocols::{best_effort, causal, fifo, reliable};
 
@@ -23,10 +24,21 @@ const SHARED: ProtocolView = ProtocolView {
 };
 
 pub(super) const VIEWS: [ProtocolView; 4] = [
-    ProtocolView { id: "best-effort", message: words::message::<best_effort::AtOnce, false>, ..SHARED },
-    ProtocolView { id: "reliable", message: words::message::<reliable::AtOnce, true>, ..SHARED },
+    ProtocolView {
+        id: "best-effort",
+        message: words::message::<best_effort::AtOnce, false>,
+        demonstration: Some(Demonstration { label: "See a sender crash halfway", scenario: "best-effort-crash" }),
+        ..SHARED
+    },
+    ProtocolView {
+        id: "reliable",
+        message: words::message::<reliable::AtOnce, true>,
+        demonstration: Some(Demonstration { label: "See a relay save a message", scenario: "reliable-relay" }),
+        ..SHARED
+    },
     ProtocolView {
         id: "fifo",
+        demonstration: Some(Demonstration { label: "See a message wait its turn", scenario: "fifo-overtaken" }),
         message: words::message::<fifo::FifoOrder, true>,
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
@@ -45,6 +57,7 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
     },
     ProtocolView {
         id: "causal",
+        demonstration: Some(Demonstration { label: "See a reply held back", scenario: "causal-reply" }),
         message: words::message::<causal::CausalOrder, true>,
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
