@@ -29,7 +29,7 @@ export const NEEDED = [
   ...within("consensus_playground::browser::courses", "kept store"),
   ...within(
     "consensus_playground::browser::components",
-    "announcer beats clock command curve deck focus glossary headline help keys liars link logical_clocks logs lookahead making network pages picture run stage symbols top",
+    "announcer beats changes clock command curve deck focus glossary headline help keys liars link logical_clocks logs lookahead making network pages picture run stage symbols top",
   ),
 ];
 

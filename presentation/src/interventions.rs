@@ -80,7 +80,7 @@ pub fn verb(verb: &Verb) -> String {
         Verb::Fire { node, .. } => format!("Let a timer of {node} fire"),
         Verb::Destabilize(_) => "Make the network unstable".to_owned(),
         Verb::Stabilize => "Let the network stabilise".to_owned(),
-        Verb::StartAdversary => "Let an adversary stall progress".to_owned(),
+        Verb::StartAdversary => "Add an adversary".to_owned(),
         Verb::StopAdversary => "Stop the adversary".to_owned(),
         Verb::Settle => "Deliver everything".to_owned(),
         Verb::Expect { .. } => "Check an expectation".to_owned(),

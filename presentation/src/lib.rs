@@ -42,6 +42,7 @@ pub mod view;
 mod assignment;
 mod blame;
 mod command;
+mod controls;
 mod drawing;
 mod message_log;
 mod position;
@@ -67,6 +68,18 @@ pub mod internal {
 
     pub mod waves {
         pub use crate::stage::waves::{Wave, WaveLine, WaveLines};
+    }
+
+    pub mod changes {
+        pub use crate::player::changes::*;
+    }
+
+    pub mod controls {
+        pub use crate::controls::*;
+    }
+
+    pub mod retransmission {
+        pub use crate::details::retransmission::*;
     }
 
     pub mod position {

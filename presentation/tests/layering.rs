@@ -6,7 +6,7 @@ use std::path::Path;
 
 /// The modules of each crate, from the lowest to the highest. `docs/architecture.md` says what they do.
 const PRESENTATION: &str = "english geometry text drawing message_log assignment colour labels glossary perspective state claims clients protocols \
-    network blame setup map algorithm details check events interventions compare timeline headline command workbench scenarios beats stage \
+    network blame setup map algorithm details check events interventions compare timeline headline controls command workbench scenarios beats stage \
     spacetime figure position view player teaching search released";
 const COMMAND_LINE: &str = "exit output input pdf png progress numbers commands arguments";
 

@@ -26,6 +26,7 @@ mod broadcast_diagram;
 mod challenges;
 mod claims;
 mod command;
+mod controls;
 mod course;
 mod durations;
 mod entries;

@@ -1,6 +1,7 @@
 //! What components can do: change the root's state, and act upon the run.
 
 mod challenge;
+mod changes;
 mod course;
 mod deck;
 mod drafts;
@@ -22,7 +23,6 @@ use crate::dom;
 use crate::playback::Playback;
 use crate::route::{Destination, Filter, Page, Pane};
 use crate::state::{Notice, Overlay, State, Tool};
-use consensus_engine::comparison;
 use consensus_engine::internal::accepts_actions;
 use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::{NodeId, SettingValue};
@@ -30,7 +30,8 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Verb, library};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
-use consensus_presentation::internal::command;
+use consensus_presentation::internal::changes::{Outcome, act_together};
+use consensus_presentation::internal::{command, retransmission};
 use consensus_presentation::network::cuts;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
@@ -196,10 +197,25 @@ impl Actions {
 
     /// Executes an intervention at the cursor, and shows whether it had an effect.
     pub fn intervene(&self, action: scenario::Action) {
-        if let Some(why) = self.playback.query(|player| player.refuses(&action)) {
-            return self.refuse(consensus_presentation::learning::words::refused(&why));
+        self.intervene_together(&[action]);
+    }
+
+    /// Executes interventions at the cursor as one change, and shows whether they had an effect.
+    pub fn intervene_together(&self, actions: &[scenario::Action]) {
+        let has_effect = match self.playback.change(|player| act_together(player, actions)) {
+            Outcome::Changed => true,
+            Outcome::NoEffect => false,
+            Outcome::Forbidden(reason) => {
+                return self.refuse(consensus_presentation::learning::words::refused(&reason));
+            }
+        };
+        self.notify_of(has_effect);
+        if let [scenario::Action::DropMessage { id }] = actions
+            && has_effect
+            && self.playback.read(|session, _| retransmission::is_retransmitted(session.world(), *id))
+        {
+            self.notify(retransmission::NOTICE.to_owned());
         }
-        self.notify_of(self.playback.change(|player| player.act(action)));
     }
 
     /// Says why an action had no effect. What it has done can be seen on the stage. Where a person delivers the messages, time
@@ -217,12 +233,12 @@ impl Actions {
     /// Does what the headline suggests.
     pub fn follow(&self, what: &Try) {
         match what {
-            Try::Act(actions) => actions.iter().for_each(|action| self.intervene(action.clone())),
+            Try::Act(actions) => self.intervene_together(actions),
             Try::ActAt(event, actions) => {
                 if self.playback.read(|session, _| session.world().events()) > *event {
                     self.playback.seek(*event);
                 }
-                actions.iter().for_each(|action| self.intervene(action.clone()));
+                self.intervene_together(actions);
             }
             Try::RestartWith(setting) => self.restart_with(*setting),
             Try::Seek(event) => self.playback.seek(*event),
@@ -234,7 +250,7 @@ impl Actions {
             Try::RestoreRule => self.restore_rule(),
             Try::Protocol(id) => {
                 if let Some(info) = registry::find(id) {
-                    self.try_start(setup::first_run(&self.playback.scenario(), info));
+                    self.start_changed(|scenario| setup::first_run(scenario, info));
                 }
             }
             Try::NextSeed => {
@@ -306,34 +322,14 @@ impl Actions {
 
     /// Starts a run. If that is not possible, the present run stays, and the error is one sentence.
     pub fn start(&self, scenario: Scenario) -> Result<(), String> {
-        self.visit(|| self.playback.change(|player| player.start(&scenario)).map(|()| self.show_run()))?;
-        self.play();
-        Ok(())
+        self.start_with(|player| player.start(&scenario))
     }
 
-    /// Starts a changed run, without its silent beginning. What was done to the present run happens there, too, if possible.
-    pub fn begin_changed(&self, change: impl Fn(&Scenario) -> Scenario) {
-        let (recording, touched) =
-            self.playback.read(|session, _| (session.recording(), !session.interventions().is_empty()));
-        let scenario = if touched { comparison::with_faults(recording).ok() } else { None };
-        let next = change(&scenario.unwrap_or_else(|| self.playback.scenario()));
-        let notice = if setup::has_faults(&next) {
-            Some(labels::FAULTS_STAY)
-        } else {
-            touched.then_some(labels::WITHOUT_FAULTS)
-        };
-        let opens = next.opens_at_us.is_some();
-        match self.start(next) {
-            Ok(()) => {
-                if !opens {
-                    self.playback.change(Player::skip_beginning);
-                }
-                if let Some(notice) = notice {
-                    self.notify(notice.to_owned());
-                }
-            }
-            Err(sentence) => self.refuse(sentence),
-        }
+    /// Lets `start` give the player another run, and shows and plays that run.
+    fn start_with(&self, start: impl FnOnce(&mut Player) -> Result<(), String>) -> Result<(), String> {
+        self.visit(|| self.playback.change(start).map(|()| self.show_run()))?;
+        self.play();
+        Ok(())
     }
 
     /// Starts a run, or shows beside the title why that is not possible.

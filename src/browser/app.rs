@@ -223,6 +223,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
             <>
                 { beats::trail(actions) }
                 <headline::Headline headline={deck::headline(actions, state)} notice={state.notice.clone()} tool={state.tool}
+                    controls={headline::controls(actions, state)}
                     changed={actions.can_undo(state) || state.making.is_some()} {embed} rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand}
                     field={if takes_commands { command::field(actions, None) } else { html! {} }} />
                 { lookahead::line(&state.lookahead) }

@@ -56,6 +56,15 @@ pub fn focus(element: Option<HtmlElement>) {
     let _ = element.map(|element| element.focus());
 }
 
+/// Ignores the second click of a double click: it was meant for the button that was in this place before.
+pub fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
+    move |event| {
+        if event.detail() < 2 {
+            act();
+        }
+    }
+}
+
 /// Returns the value of the field, the text area or the menu that has sent an event.
 pub fn value(event: &Event) -> String {
     js_sys::Reflect::get(&event.target().into(), &"value".into())

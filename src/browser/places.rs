@@ -193,7 +193,7 @@ pub fn features() -> Vec<Feature> {
         other(Play, "Events", beside(Details::Events), "All events of the run, with a search.", "trace"),
         other(Play, "What the clients see", pane(Pane::Clients), "The operations of the clients, and whether they are linearizable.", "reads writes"),
         other(Play, "Network models", dialog(Dialog::Networks), "Choose a synchronous, partially synchronous or asynchronous network.", ""),
-        other(Play, "Make the leader equivocate", dialog(Dialog::More), "In a log with a leader, make the leader Byzantine. The button is under More.", "byzantine equivocation liar lie two-faced"),
+        other(Play, "Make the leader lie (Byzantine fault)", dialog(Dialog::More), "In a log with a leader, make the leader tell different nodes different things. The button is under More.", "byzantine equivocate equivocation liar lie two-faced"),
         other(Play, words::EDIT_STATE, dialog(Dialog::More), "Open the logs of Raft or the acceptors of Paxos at this moment of a run, and change them. The button is under More.", "position current what if"),
         other(Play, "Partition the network", dialog(Dialog::Partition), "Divide the nodes into groups that cannot reach each other.", "cut"),
         other(Play, "Settings", dialog(Dialog::Settings), "Delays, losses, clients, and the settings of the protocol.", "options configuration"),

@@ -1,7 +1,7 @@
 // A two-faced leader: one click forks Raft, and does not fork PBFT.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, open, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -18,7 +18,7 @@ async function visit(t, query, options = {}) {
 async function lie(t, protocol) {
   const page = await visit(t, `protocol=${protocol}`);
   await speed(page, "Real time");
-  await button(page, /^Make the \w+ equivocate$/).click();
+  await choose(page, /^Make the \w+ lie/);
   await says(page.getByRole("heading", { name: /Byzantine/ }), /^n\d is Byzantine/);
   await button(page, /^Play/).first().click();
   return page;
@@ -52,21 +52,20 @@ test("Undo takes back a lie, and then the crash before it", async (t) => {
   await page.locator(".leads .node").click();
   await page.locator("#lie-node").click();
   await page.locator(".second-face").waitFor();
-  await button(page, "Undo").click();
+  await button(page, "Undo: Byzantine fault").click();
   await page.locator(".second-face").waitFor({ state: "detached" });
   assert.equal(await page.locator(".down").count(), 1);
-  await button(page, "Undo").click();
+  await button(page, /^Undo: crash/).click();
   await page.locator(".down").waitFor({ state: "detached" });
   assertQuiet(page);
 });
 
-test("a phone takes back a lie under More", async (t) => {
+test("a phone takes back a lie", async (t) => {
   const page = await visit(t, "protocol=raft", PHONE);
   await page.locator("#more").click();
   await page.locator("#lie").click();
   await page.locator(".second-face").waitFor();
-  await page.locator("#more").click();
-  await button(page, "Undo").click();
+  await button(page, "Undo: Byzantine fault").click();
   await page.locator(".second-face").waitFor({ state: "detached" });
   assertQuiet(page);
 });
@@ -123,5 +122,5 @@ test("the history marks the liar, and its address keeps the logical clocks", asy
 test("a lesson without a Byzantine node does not offer to make one", async (t) => {
   const page = await visit(t, "lesson=slow-or-dead&step=4");
   await button(page, "Slow down").waitFor();
-  assert.equal(await page.getByRole("button", { name: /equivocate/ }).count(), 0);
+  assert.equal(await page.getByRole("button", { name: /Byzantine fault/ }).count(), 0);
 });

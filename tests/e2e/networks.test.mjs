@@ -69,7 +69,7 @@ for (const protocol of LOGS) {
     const start = await clock(page);
     await button(page, "Add an adversary").click();
     const held = await playUntil(page, ({ ms }) => ms > start.ms + 1800);
-    await button(page, /^(Remove|Stop) the adversary$/).click();
+    await button(page, "Stop the adversary").click();
     const resumed = await playUntil(page, ({ committed }) => committed > start.committed + 4);
     assert(resumed.ms > held.ms);
     assert.equal(await committedAt(page, held.ms - 50), await committedAt(page, start.ms + 600), "the adversary holds it up");
@@ -165,7 +165,7 @@ test("a cut ends synchrony in the header and in the guarantees, and takes GST ba
   await says(page.locator(".ledger"), /A link was cut/);
   await assertAccessible(page);
   await button(details(page), "Close").click();
-  await choose(page, "Undo");
+  await choose(page, "Undo: partition");
   await says(page.locator(".run"), /over a synchronous network/);
 
   await pick(page, "network", 1);
@@ -204,10 +204,9 @@ test("one button changes the network, before and after a crash", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   assert.equal(await button(page, /unstable$/).count(), 1);
   await button(page, "Crash the leader").click();
-  await page.locator("#network-status").waitFor();
+  await button(page, "Start again").waitFor();
   assert.doesNotMatch(await page.locator(".run-line").innerText(), /Δ|clock|GST/);
-  assert.deepEqual(await button(page, /unstable$/).allInnerTexts(), ["Make it unstable"]);
-  await button(page, "Make it unstable").click();
+  await choose(page, "Make the network unstable");
   await says(page.locator("#network-status"), /^unstable/);
   assert.equal(await button(page, /stabilise$/).count(), 1);
   assertQuiet(page);

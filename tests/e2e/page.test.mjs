@@ -127,7 +127,7 @@ test("each tool works on the node that is clicked next, and Undo takes it back",
   await nodes(page, new RegExp(`^n${one}.*\\+200 ms`)).waitFor();
   await use("Crash", other);
   await nodes(page, new RegExp(`^n${other}, crashed`)).waitFor();
-  await button(page, "Undo").click();
+  await button(page, `Undo: crash n${other}`).click();
   await until(page, (id) => !/crashed/.test(document.querySelector(`#node-${id}`).ariaLabel), other);
   await use("Cut off", third);
   await page.getByText("no message passes").first().waitFor();
@@ -220,13 +220,14 @@ test("protocol, nodes and network are chosen in two clicks each", async () => {
   await page.context().close();
 });
 
-test("what a visitor has done to a run happens with more nodes, too", async () => {
+test("what a visitor has done to a run can be replayed with more nodes", async () => {
   const page = await openPaused();
   await press(page, "c");
   await nodes(page, /crashed/).waitFor();
   await button(run(page), "5 nodes").click();
   const shown = await record(page);
   await page.getByRole("dialog").getByRole("button", { name: /^7$/ }).click();
+  await button(page, "Replay the same faults").click();
   await shown(({ notice }) => notice.startsWith("The same faults"));
   assert.equal(await nodes(page, /crashed/).count(), 0, "the run opens before the crash");
   await speed(page, "10 times slower");

@@ -5,6 +5,7 @@ pub mod messages;
 pub mod node;
 pub mod node_words;
 pub mod properties;
+pub(crate) mod retransmission;
 mod timer;
 pub mod words;
 

@@ -4,6 +4,7 @@ mod advance;
 pub mod ahead;
 mod algorithm;
 mod announcer;
+pub(crate) mod changes;
 mod command;
 mod jump;
 mod navigate;
@@ -30,10 +31,11 @@ use crate::state::run;
 use crate::view::{View, ViewCache, ViewOptions};
 use ahead::Ahead;
 pub use algorithm::LineFound;
+use changes::ChangeLog;
 use consensus_engine::evaluation::Stretches;
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb, bounds, link};
+use consensus_engine::scenario::{Action, Condition, Recording, Scenario, Scheduler, Verb, bounds, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use goal::{Goal, RunUntil};
@@ -90,8 +92,7 @@ pub struct Player {
     slide: stops::SlideState,
     /// The story by whose beats the run is moving.
     telling: Option<StoryCursor>,
-    /// The runs that [`Player::revise`] has replaced, each with the interventions with which its successor began.
-    revised: Vec<(Recording, Vec<Intervention>)>,
+    changes: ChangeLog,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -142,7 +143,7 @@ impl Player {
             goal_start: (0, 0),
             slide: Default::default(),
             telling: None,
-            revised: Vec::new(),
+            changes: ChangeLog::default(),
             last_frame: None,
         }
     }
@@ -224,20 +225,6 @@ impl Player {
         Ok(())
     }
 
-    /// Opens another version of the present run, as [`Player::open`] does. [`Player::undo`] comes back from it.
-    pub fn revise(&mut self, recording: Recording) -> Result<(), String> {
-        let (mut revised, before) = (self.revised.clone(), self.session.recording());
-        self.open(recording)?;
-        revised.push((before, self.session.interventions().to_vec()));
-        self.revised = revised;
-        Ok(())
-    }
-
-    /// Returns whether the run is a [revised](Player::revise) one.
-    pub fn is_revised(&self) -> bool {
-        !self.revised.is_empty()
-    }
-
     /// Takes over another session at its cursor, and pauses.
     pub fn take(&mut self, session: Session) {
         self.replace(session);
@@ -257,7 +244,7 @@ impl Player {
         self.shown = opens_at.unwrap_or(0).max(session.world().now()) as f64;
         *self.leave_story() = session;
         (self.cache, self.run_until, self.watch, self.task, self.ahead) = Default::default();
-        (self.slide, self.pace, self.revised, self.follower, self.commands) = Default::default();
+        (self.slide, self.pace, self.changes, self.follower, self.commands) = Default::default();
     }
 
     /// Marks the present moment as the one at which a lesson asks what happens next.
@@ -427,15 +414,6 @@ impl Player {
             self.tell_consequences(before);
         }
         done
-    }
-
-    /// Takes back the last intervention, or the last revision if no intervention has followed it.
-    pub fn undo(&mut self) {
-        let mut revised = self.revised.clone();
-        match revised.pop().filter(|(_, inherited)| inherited.starts_with(self.session.interventions())) {
-            Some((before, _)) if self.open(before.clone()).is_ok() => self.revised = revised,
-            _ => _ = self.navigate(Session::undo),
-        }
     }
 
     /// Switches to another branch.

@@ -7,7 +7,7 @@ use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::scenario::{Model, Scenario, Scheduler, Step, Verb, default_model, default_scenario};
 
 /// The time from the opening of a run with faults until the first one, µs.
-const BEFORE_FAULT_US: u64 = 100_000;
+pub(super) const BEFORE_FAULT_US: u64 = 100_000;
 
 /// Returns the page's run of a protocol in one of its three networks.
 pub fn run_of(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {

@@ -17,7 +17,7 @@ pub const STOP: &str = "Make it honest";
 
 /// The button that makes the leader lie.
 pub fn make_lie(protocol: &ProtocolInfo) -> String {
-    format!("Make the {} equivocate", protocol.leader_word())
+    format!("Make the {} lie (Byzantine fault)", protocol.leader_word())
 }
 
 /// The label of a node's choice.

@@ -5,6 +5,7 @@ pub mod delays;
 mod families;
 pub mod liars;
 mod networks;
+pub(crate) mod restart;
 pub mod setting_words;
 pub mod words;
 

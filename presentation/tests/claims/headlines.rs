@@ -123,7 +123,7 @@ fn each_network_is_named_as_a_cause() {
         assert_says(&mut led(run(Model::Synchronous)).0, &["Δ = 36 ms", "means a crash"], &[]);
         for (model, start, stalls, recovers) in [
             (Model::PartiallySynchronous, "Make the network unstable", "the log stalls", "GST has come"),
-            (Model::Asynchronous, "Let an adversary stall progress", "An adversary stalls the log", "usually"),
+            (Model::Asynchronous, "Add an adversary", "An adversary stalls the log", "usually"),
         ] {
             let mut session = Session::new(run(model)).unwrap();
             session.advance(12_000_000);

@@ -35,7 +35,6 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
     };
     let shows_history = state.layout.pane == Pane::History;
     let history = actions.on_with(if shows_history { Pane::Stage } else { Pane::History }, Actions::show);
-    let undo = actions.on(|actions| actions.playback.change(Player::undo));
     html! {
         <footer class="clock" aria-label={words::LABEL}>
             <div class={classes!("transport", state.lesson().map(|_| "bare"))}>
@@ -53,9 +52,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
             </div>
             if !embed {
                 <nav class="closer" aria-label={words::CLOSER}>
-                    if actions.can_undo(state) {
-                        <button type="button" class="link" id="undo" onclick={undo}>{ words::UNDO }</button>
-                    }
+                    { super::changes::undo_without_run_line(actions, state, "link") }
                     // The editor shows the algorithm of a program.
                     if !consensus_presentation::workbench::is_script(state.scenario.protocol) {
                         { open("algorithm", consensus_presentation::algorithm::words::OPEN, Details::Algorithm(None)) }

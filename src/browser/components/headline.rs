@@ -4,10 +4,12 @@ use super::glossary::Explained;
 use super::symbols::value;
 use crate::actions::{Actions, use_actions};
 use crate::address;
-use crate::state::{Notice, Overlay, Tool};
+use crate::dom::unless_repeated;
+use crate::state::{Notice, Overlay, State, Tool};
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
+use consensus_presentation::internal::controls::{Controls, words::make_honest};
 use consensus_presentation::labels::{act as words, dialog};
 use consensus_presentation::{english, learning, network};
 use gloo::timers::callback::Timeout;
@@ -23,6 +25,7 @@ const TOOLS: [(Tool, &str); 3] =
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeadlineProps {
     pub headline: Rc<Model>,
+    pub controls: Controls,
     pub notice: Option<Notice>,
     pub tool: Option<Tool>,
     /// Whether the visitor has changed the run already: then there is more to choose from.
@@ -48,15 +51,6 @@ pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
     });
 }
 
-/// Ignores the second click of a double click: it was meant for the button that was in this place before.
-pub fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
-    move |event| {
-        if event.detail() < 2 {
-            act();
-        }
-    }
-}
-
 /// Lets all messages arrive, where a person delivers them.
 pub fn settle(actions: &Actions, by_hand: bool) -> Html {
     let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
@@ -76,33 +70,30 @@ pub fn deliveries(actions: &Actions, by_hand: bool) -> Html {
     }
 }
 
+/// Returns the buttons for the headline that the page shows.
+pub fn controls(actions: &Actions, state: &State) -> Controls {
+    actions.playback.read(|session, _| Controls::of(session.world(), &state.view.headline))
+}
+
 /// The headline.
 #[component]
 pub fn Headline(
-    HeadlineProps { headline, notice, tool, changed, embed, rests_at, by_hand, field }: &HeadlineProps,
+    HeadlineProps { headline, controls, notice, tool, changed, embed, rests_at, by_hand, field }: &HeadlineProps,
 ) -> Html {
     let actions = use_actions();
-    // The line that names the network has a button of its own for this step.
-    let offers_network = *embed || actions.is_calm();
-    let suggestion = |(id, class, suggestion): (&'static str, &'static str, &Option<Suggestion>)| {
-        let suggestion = suggestion.clone().filter(|suggestion| offers_network || !suggestion.disturbs_network())?;
+    let suggestion = |((id, class), suggestion): ((&'static str, &'static str), &Suggestion)| {
         let leaves = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
-        let class =
-            classes!(class, suggestion.calms_network().then_some("calms-network"), leaves.then_some("leaves-run"));
-        let (actions, what) = (actions.clone(), suggestion.what);
-        Some(html! {
+        let class = classes!(class, leaves.then_some("leaves-run"));
+        let (actions, what) = (actions.clone(), suggestion.what.clone());
+        html! {
             // A new suggestion is a new button: the focus must not stay on one that now does something else.
             <button type="button" {class} {id} key={suggestion.label.clone()}
                 onclick={unless_repeated(move || actions.follow(&what))}>{ &suggestion.label }</button>
-        })
+        }
     };
-    let suggestions = [("suggestion", "button", &headline.suggestion), ("second", "button second", &headline.second)];
+    let suggestions = [("suggestion", "button"), ("second", "button second")].into_iter().zip(&controls.suggestions);
     let chosen = tool.and_then(|tool| TOOLS.iter().find(|(own, _)| *own == tool)).map(|(_, name)| words::choose(name));
-    // Before the first change, lying is offered beside crashing the leader.
-    let offers_crash = headline.suggestion.as_ref().is_some_and(Suggestion::crashes);
-
-    let has_liars = actions.playback.scenario().setup().has_liars();
-    let lie = if offers_crash || has_liars { super::liars::button(&actions, "lie-tool", "tool") } else { None };
+    let byzantine_tool = byzantine_tool(&actions);
     // While the run plays, the link leads to where it was last stopped.
     let in_full = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
     let [title_lang, lead_lang] = super::deck::languages(&actions);
@@ -124,19 +115,21 @@ pub fn Headline(
             }
             { field.clone() }
             <div class="try">
-                { for suggestions.into_iter().filter_map(suggestion) }
+                <>{ for suggestions.map(suggestion) }</>
                 { settle(&actions, *by_hand) }
-                if !embed && headline.broken.is_none() {
-                    if *changed {
-                        if headline.suggestion.is_some() {
+                if !embed {
+                    { repair(&actions, controls) }
+                    if *changed && headline.broken.is_none() {
+                        if !controls.suggestions.is_empty() && controls.repair.is_none() {
                             <span class="soft">{ words::OR }</span>
                         }
                         { tools(&actions, *tool, None) }
-                    } else if let Some(lie) = lie {
-                        <p class="tools">{ lie }</p>
+                    } else if let Some(button) = byzantine_tool && (headline.broken.is_none() || !controls.byzantine.is_empty()) {
+                        <p class="tools">{ button }</p>
                     }
-                } else if let Some(faces) = lie && !embed && has_liars {
-                    <p class="tools">{ faces }</p>
+                }
+                if let Some(verb) = &controls.disturbance {
+                    { super::network::step_button(&actions, verb, Some("network-step"), "button second") }
                 }
                 if actions.has_left_item() {
                     <button type="button" class="link" id="back-to-item" onclick={actions.on(Actions::return_to_item)}>
@@ -152,6 +145,31 @@ pub fn Headline(
             </div>
         </section>
     }
+}
+
+/// Returns the button that repairs what the suggestions leave broken. Byzantine nodes come last, because their repair goes
+/// back in time.
+fn repair(actions: &Actions, controls: &Controls) -> Html {
+    let actions = actions.clone();
+    let (label, onclick) = match &controls.repair {
+        Some(repair) => {
+            let what = Try::Act(repair.actions.clone());
+            (repair.label.clone(), Callback::from(unless_repeated(move || actions.follow(&what))))
+        }
+        None if controls.byzantine.is_empty() => return html! {},
+        None => (make_honest(controls.byzantine), Callback::from(unless_repeated(move || actions.choose_faces(None)))),
+    };
+    // Another repair is a new button, so that a second key press does not execute it.
+    html! { <><button type="button" class="button second" id="repair" key={label.clone()} {onclick}>{ label }</button></> }
+}
+
+/// Returns the tool for Byzantine faults, if the protocol is made for them or the run has one. Otherwise it is under *More*.
+fn byzantine_tool(actions: &Actions) -> Option<Html> {
+    let is_relevant = actions.playback.read(|session, _| {
+        let scenario = session.scenario();
+        scenario.protocol.tolerates_liars() || scenario.setup().has_liars()
+    });
+    if is_relevant { super::liars::button(actions, "lie-tool", "tool") } else { None }
 }
 
 /// What can be done to a node, before it is clicked, and to the network. A challenge allows some of it only.
@@ -186,7 +204,7 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
                 <button type="button" class="tool" id="partition-tool" aria-haspopup="dialog" title={network::words::PARTITION_HINT}
                     onclick={actions.on(|actions| actions.open(Overlay::Partition))}>{ network::words::PARTITION }</button>
             }
-            if allowed.is_none() { { super::liars::button(actions, "lie-tool", "tool") } }
+            if allowed.is_none() { { byzantine_tool(actions) } }
         </p>
     }
 }

@@ -76,7 +76,7 @@ pub fn again(actions: &Actions, activity: &Activity, urgent: bool) -> Html {
         (false, false) => ("link", words::AGAIN),
     };
     let (actions, activity) = (actions.clone(), activity.clone());
-    let onclick = super::headline::unless_repeated(move || actions.try_again(&activity));
+    let onclick = crate::dom::unless_repeated(move || actions.try_again(&activity));
     html! { <button type="button" {class} id="again" {onclick}>{ label }</button> }
 }
 

@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
     let perform = |(label, verbs): (String, Vec<Verb>)| {
         let onclick = actions.on_with(verbs, |actions, verbs| {
-            verbs.into_iter().for_each(|verb| actions.perform(verb));
+            actions.intervene_together(&verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
             // On a phone, the details hide what comes of it.
             if dom::media_matches("(max-width: 640px)") {
                 actions.details(None);
@@ -34,7 +34,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
         .read(|session, _| (session.scenario().setup().has_liars(), session.world().lying().contains(id)));
     let is_offered =
         matches!(actions.state().screen, Screen::Run) && if has_liars { lies } else { node.status == Status::Leads };
-    let lie = if is_offered { super::liars::button(actions, "lie-node", "") } else { None };
+    let lie = if is_offered { super::liars::explained_button(actions, "lie-node") } else { None };
     let proposal = Intervention::Step(Verb::Propose { node: id, value: String::new() });
     let takes_commands = node.up() && actions.playback.query(|player| player.allows(&proposal));
     html! {

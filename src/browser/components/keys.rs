@@ -94,7 +94,7 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
             }
         }
         ("l", _) => playback.change(|player| player.run_until(Goal::Leader)),
-        ("z", _) => playback.change(Player::undo),
+        ("z", _) => actions.undo(),
         ("p", _) => actions.update(|state| state.lecture = !lecture),
         ("?", _) => actions.open(Overlay::Keys),
         ("Escape", _) => {

@@ -4,6 +4,7 @@ use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
 use crate::state::Overlay;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_presentation::internal::controls::words::byzantine_note;
 use consensus_presentation::setup::liars;
 use yew::prelude::*;
 
@@ -20,6 +21,13 @@ pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Optio
             <button type="button" {id} {class} onclick={actions.on(Actions::make_leader_lie)}>{ liars::make_lie(scenario.protocol) }</button>
         }
     })
+}
+
+/// Returns [`button`] for a list of actions, with an explanation of the fault.
+pub fn explained_button(actions: &Actions, id: &'static str) -> Option<Html> {
+    let button = button(actions, id, "")?;
+    let note = actions.playback.read(|session, _| byzantine_note(session.scenario().protocol));
+    Some(html! { <>{ button }<p class="byzantine-note">{ note }</p></> })
 }
 
 /// The dialog.

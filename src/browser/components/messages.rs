@@ -6,6 +6,7 @@ use crate::actions::Actions;
 use consensus_engine::scenario::Action;
 use consensus_presentation::details::messages::{Field, MessageLine, Messages};
 use consensus_presentation::details::{message_words as sentences, words};
+use consensus_presentation::internal::retransmission;
 use yew::prelude::*;
 
 /// Returns the list. `one`: it is for one message that a visitor has selected.
@@ -24,7 +25,11 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
                 <li key={line.id}>
                     <p>
                         <b>{ &line.sentence }</b>
-                        <em>{ words::arrives(line.held, line.in_ms) }</em>
+                        if is_retransmitted(actions, line) {
+                            <em class="retransmitted">{ retransmission::state(line.in_ms) }</em>
+                        } else {
+                            <em>{ words::arrives(line.held, line.in_ms) }</em>
+                        }
                     </p>
                     <p class="fields">{ line.summary() }</p>
                     { effect_of_delivery(lookahead, line.id) }
@@ -49,6 +54,11 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
             }
         </>
     }
+}
+
+/// Returns whether a dropped message is on its way again. A held one is not.
+fn is_retransmitted(actions: &Actions, line: &MessageLine) -> bool {
+    !line.held && actions.playback.read(|session, _| retransmission::is_retransmitted(session.world(), line.id))
 }
 
 /// Returns a message with what can be done to it, and with its fields. Its sentence is the title of the panel.
@@ -79,7 +89,11 @@ fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Foun
         line.fields.iter().partition(|field| !field.label.is_empty());
     html! {
         <div class="message">
-            <p>{ sentences::arrives(line.held, manual, line.in_ms) }</p>
+            if is_retransmitted(actions, line) {
+                <p>{ retransmission::explanation(line.in_ms) }</p>
+            } else {
+                <p>{ sentences::arrives(line.held, manual, line.in_ms) }</p>
+            }
             { effect_of_delivery(lookahead, line.id) }
             <p class="try">
                 { for first.map(|action| button(actions, line, action, Some("button"))) }

@@ -7,6 +7,7 @@ pub mod beats;
 pub mod branches;
 pub mod challenge;
 mod challenge_editor;
+mod changes;
 pub mod check;
 mod claim;
 pub mod clients;

@@ -11,7 +11,6 @@ use consensus_position::internal::Position;
 use consensus_presentation::compare::Kind;
 use consensus_presentation::details::Details;
 use consensus_presentation::labels::dialog as words;
-use consensus_presentation::player::Player;
 use consensus_presentation::player::goal::{GOALS, Goal};
 use consensus_presentation::{details, setup, timeline};
 use yew::prelude::*;
@@ -39,10 +38,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
         html! { <li><button type="button" id="compare" {onclick}>{ consensus_presentation::compare::words::OPEN }</button></li> }
     };
     let clients = actions.on(|actions| actions.show(Pane::Clients));
-    let undo = actions.on(|actions| {
-        actions.close();
-        actions.playback.change(Player::undo);
-    });
+    let network_step = actions.playback.read(|session, _| setup::network_step(session.world()));
     let making = actions.on(|actions| actions.set_making(Some(Making::default())));
     let history = actions.on(|actions| actions.show(Pane::History));
     let beside = |name: &'static str, own: Details| {
@@ -73,8 +69,8 @@ pub fn more(actions: &Actions, state: &State) -> Html {
     html! {
         <Dialog key="more" title={words::MORE}>
             <ul class="action-list">
-                if actions.can_undo(state) {
-                    <li class="phone"><button type="button" onclick={undo}>{ timeline::words::UNDO }</button></li>
+                if let Some(undo) = super::changes::undo_without_run_line(actions, state, "") {
+                    <li class="phone">{ undo }</li>
                 }
                 <li class="phone"><button type="button" onclick={history}>{ timeline::words::HISTORY }</button></li>
                 { beside(timeline::words::PROPERTIES, Details::Properties) }
@@ -88,8 +84,8 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 }
                 { open("all-settings", setup::words::MORE, Overlay::Settings) }
                 { open("partition", details::words::PARTITION, Overlay::Partition) }
-                if let Some(button) = super::liars::button(actions, "lie", "") && matches!(state.screen, Screen::Run) {
-                    <li>{ button }</li>
+                if let Some(verb) = network_step && state.activity().is_none() {
+                    <li>{ super::network::step_button(actions, &verb, None, "") }</li>
                 }
                 <li><button type="button" id="messages" onclick={messages}>{ details::words::MESSAGES }</button></li>
                 if state.view.clock.branches.len() > 1 {
@@ -99,6 +95,9 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                     <li><button type="button" id="making" onclick={making}>{ crate::places::words::MAKE }</button></li>
                 }
                 { open("keys", words::KEYS, Overlay::Keys) }
+                if let Some(button) = super::liars::explained_button(actions, "lie") && matches!(state.screen, Screen::Run) {
+                    <li>{ button }</li>
+                }
             </ul>
             <h3>{ words::UNTIL }</h3>
             <ul class="action-list">{ for GOALS.into_iter().filter(offered).map(until) }</ul>

@@ -24,7 +24,7 @@ pub struct Shown {
 }
 
 /// Returns the state of the network, for the line that names it. The cause of a `lapse` stands in place of the bound.
-pub fn status(actions: &Actions, status: &NetworkStatus, lapse: Option<LapseCause>, shown: Shown) -> Html {
+pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, shown: Shown) -> Html {
     html! {
         <div class="network-status" id="network-status">
             if shown.delays {
@@ -35,9 +35,6 @@ pub fn status(actions: &Actions, status: &NetworkStatus, lapse: Option<LapseCaus
             }
             if shown.clocks {
                 <span class="node-clocks">{ words::clocks(status) }{ faces(&status.clocks) }</span>
-            }
-            if let Some(verb) = &status.step {
-                <button type="button" class="link" id="network-step" onclick={perform(actions, verb)}>{ words::step(verb) }</button>
             }
         </div>
     }
@@ -51,7 +48,7 @@ pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
     html! {
         <>
             if let Some(verb) = &status.step {
-                <button type="button" class="link" onclick={perform(actions, verb)}>{ interventions::verb(verb) }</button>
+                { step_button(actions, verb, None, "link") }
             }
             if !status.clocks_are_perfect() {
                 <h3 id="clocks">{ words::CLOCKS }</h3>
@@ -65,13 +62,16 @@ pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
     }
 }
 
-/// Returns what the button of a step does: the step, and then time passes.
-fn perform(actions: &Actions, verb: &Verb) -> Callback<MouseEvent> {
-    actions.on_with(verb.clone(), |actions, verb| {
+/// Returns the button that executes a step of the network, and then lets time pass.
+pub fn step_button(actions: &Actions, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
+    let label = interventions::verb(verb);
+    let (actions, verb) = (actions.clone(), verb.clone());
+    let onclick = crate::dom::unless_repeated(move || {
         actions.close();
-        actions.perform(verb);
+        actions.perform(verb.clone());
         actions.play();
-    })
+    });
+    html! { <button type="button" {id} {class} {onclick}>{ label }</button> }
 }
 
 /// Returns the height of a delay as a part of a picture. `usual` has two fifths of it, and longer delays have less and less room.

@@ -60,8 +60,6 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &R
         actions.playback.read(|session, _| (is_about_delays(session.world()), is_about_clocks(session.world())));
     let [article, adjective, ending] = network_words::name(model, if delays { timing } else { Timing::Kept });
     let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { words::promises(model)[1] };
-    // The opening screen leaves out the state of the network.
-    let calm = actions.is_calm();
     html! {
         <>
             <div class="run-line">
@@ -73,9 +71,14 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &R
                         { " " }{ choice("story", words::about(&scenario.title), words::STORY, Overlay::Story) }
                     }
                 </p>
-                if let Some(status) = status.as_ref() && !calm {
-                    { network::status(&actions, status, lapse, network::Shown { delays, clocks }) }
-                }
+                <div class="run-side">
+                    if let Some(status) = status.as_ref() && (delays || clocks) {
+                        { network::status(status, lapse, network::Shown { delays, clocks }) }
+                    }
+                    if clock.is_some() {
+                        { super::changes::buttons(&actions) }
+                    }
+                </div>
             </div>
             if let Some((warning, note)) = network_words::note(scenario.protocol, timing, outlook) {
                 <p class={classes!("outside", warning.map(|_| "unsafe"))} id="outside">
@@ -147,7 +150,7 @@ fn card(
     content: Html,
 ) -> Html {
     let actions = actions.clone();
-    let onclick = move |_| actions.begin_changed(&change);
+    let onclick = move |_| actions.start_changed(&change);
     html! {
         <button type="button" class="card" {id} aria-pressed={chosen.to_string()} {onclick}>{ content }</button>
     }

@@ -1,0 +1,71 @@
+//! The buttons below the headline: its suggestions, a repair of whatever they leave broken, and the step that disturbs the network.
+
+mod repairs;
+pub mod words;
+
+use crate::headline::{Headline, Suggestion, Try};
+use crate::network::steps;
+use crate::setup::restart;
+use consensus_engine::protocol::NodeSet;
+use consensus_engine::scenario::{Action, Verb};
+use consensus_engine::simulation::World;
+pub use repairs::{Repair, repairs};
+
+/// The buttons at one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Controls {
+    /// The headline's suggestions, without the step that disturbs the network.
+    pub suggestions: Vec<Suggestion>,
+    /// The repair of the faults that no suggestion ends.
+    pub repair: Option<Repair>,
+    /// The Byzantine nodes. No intervention repairs them: the run must go back to before their fault.
+    pub byzantine: NodeSet,
+    /// The step that makes the network unstable or adds an adversary. It is offered on the first screen of every protocol,
+    /// and later while the headline suggests it.
+    pub disturbance: Option<Verb>,
+}
+
+impl Controls {
+    /// Returns the buttons for a world and its headline.
+    pub fn of(world: &World, headline: &Headline) -> Controls {
+        let offered = headline.suggestion.iter().chain(&headline.second).cloned();
+        let (disturbing, suggestions): (Vec<_>, Vec<_>) = offered.partition(Suggestion::disturbs_network);
+        let is_first_screen = world.interventions().is_empty()
+            && headline.broken.is_none()
+            && !restart::is_authored(world.scenario())
+            && !restart::has_faults(world.scenario());
+        Controls {
+            repair: remaining_repair(world, &suggestions),
+            suggestions,
+            byzantine: world.lying(),
+            disturbance: if is_first_screen || !disturbing.is_empty() { disturbance(world) } else { None },
+        }
+    }
+}
+
+/// Returns the step that makes the network unstable or adds an adversary, if it is possible.
+pub fn disturbance(world: &World) -> Option<Verb> {
+    steps::destabilize(world).or_else(|| steps::start_adversary(world))
+}
+
+/// Returns one repair for the faults that the suggestions leave. If they leave several kinds, it repairs everything.
+fn remaining_repair(world: &World, suggestions: &[Suggestion]) -> Option<Repair> {
+    let all = repairs(world);
+    let all_actions: Vec<Action> = all.iter().flat_map(|repair| repair.actions.clone()).collect();
+    // A suggestion that also causes a new fault, such as a partition after a restart, is no repair.
+    let is_suggested = |repair: &Repair| {
+        suggestions.iter().any(|suggestion| match &suggestion.what {
+            Try::Act(actions) => is_subset(&repair.actions, actions) && is_subset(actions, &all_actions),
+            _ => false,
+        })
+    };
+    let mut remaining: Vec<Repair> = all.into_iter().filter(|repair| !is_suggested(repair)).collect();
+    if remaining.len() > 1 {
+        return Some(Repair { label: words::REPAIR_ALL.to_owned(), actions: all_actions });
+    }
+    remaining.pop()
+}
+
+fn is_subset(part: &[Action], whole: &[Action]) -> bool {
+    part.iter().all(|action| whole.contains(action))
+}

@@ -1,0 +1,88 @@
+//! The lasting faults of a world, and the interventions that end them.
+
+use super::words;
+use crate::interventions;
+use crate::network::steps;
+use crate::state::run;
+use consensus_engine::internal::accepts_actions;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::{Action, Verb};
+use consensus_engine::simulation::World;
+
+/// The interventions that end one or more faults, and the label of their button.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    pub label: String,
+    pub actions: Vec<Action>,
+}
+
+impl Repair {
+    /// Returns `None` if there are no actions.
+    fn new(label: impl Into<String>, actions: impl IntoIterator<Item = Action>) -> Option<Repair> {
+        let actions: Vec<Action> = actions.into_iter().collect();
+        (!actions.is_empty()).then(|| Repair { label: label.into(), actions })
+    }
+
+    fn of_verb(verb: Verb) -> Repair {
+        Repair { label: interventions::verb(&verb), actions: vec![Action::Step(verb)] }
+    }
+}
+
+/// Returns one repair for each kind of lasting fault, in an order in which they can be executed.
+pub fn repairs(world: &World) -> Vec<Repair> {
+    if !accepts_actions(world) {
+        return Vec::new();
+    }
+    let heal = (!world.network().whole()).then_some(Verb::Heal);
+    // Held messages come first, because healing can break their connection and lose them.
+    let repairs = [
+        release_messages(world),
+        remove_slowdowns(world),
+        correct_clocks(world),
+        resume_nodes(world),
+        restart_nodes(world),
+        steps::stabilize(world).map(Repair::of_verb),
+        steps::stop_adversary(world).map(Repair::of_verb),
+        heal.map(Repair::of_verb),
+    ];
+    repairs.into_iter().flatten().collect()
+}
+
+fn release_messages(world: &World) -> Option<Repair> {
+    // Under a manual scheduler every message waits, and that is no fault.
+    if world.network().manual() {
+        return None;
+    }
+    let held = world.oldest_first(|flight| flight.held);
+    let actions: Vec<Action> = held.map(|(_, flight)| Action::ReleaseMessage { id: flight.id }).collect();
+    Repair::new(words::release(actions.len()), actions)
+}
+
+fn remove_slowdowns(world: &World) -> Option<Repair> {
+    let network = world.network();
+    // No link leads from a node to itself, so only the node's own slowdown counts there.
+    let nodes = run::nodes(world).filter(|node| network.slowness(*node, *node) > 0);
+    let links = network.slow_links().iter().map(|&(from, to, _)| Verb::SlowLink { from, to, by_us: 0 });
+    let verbs: Vec<Verb> = nodes.map(|node| Verb::Slow { node, by_us: 0 }).chain(links).collect();
+    Repair::new(words::remove_slowdowns(verbs.len()), verbs.into_iter().map(Action::Step))
+}
+
+/// Resets the rates that exceed the network's bound on drift. A jump of a clock is no lasting fault.
+fn correct_clocks(world: &World) -> Option<Repair> {
+    let max_ppm = world.network().config().drift_ppm;
+    let drifts = |node: &NodeId| world.clock(*node, world.now()).is_some_and(|(_, ppm)| ppm.unsigned_abs() > max_ppm);
+    let nodes: NodeSet = run::nodes(world).filter(drifts).collect();
+    Repair::new(words::STOP_DRIFT, nodes.iter().map(|node| Action::Step(Verb::Skew { node, by_us: 0, ppm: 0 })))
+}
+
+fn resume_nodes(world: &World) -> Option<Repair> {
+    let paused: NodeSet = world.up().iter().filter(|node| world.paused(*node)).collect();
+    Repair::new(words::for_nodes("Resume", paused), paused.iter().map(|node| Action::Step(Verb::Resume { node })))
+}
+
+fn restart_nodes(world: &World) -> Option<Repair> {
+    let crashed: NodeSet =
+        run::nodes(world).filter(|node| world.started(*node) && !world.up().contains(*node)).collect();
+    let restart = |node| Action::Step(Verb::Restart { node, disk_lost: false });
+    Repair::new(words::for_nodes("Restart", crashed), crashed.iter().map(restart))
+}

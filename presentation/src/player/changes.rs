@@ -1,0 +1,195 @@
+//! The visitor's changes to a run: making several as one, undoing them, starting again, and replaying them after another choice.
+
+use super::Player;
+use crate::controls::words;
+use crate::setup::restart::{self, FaultSchedule};
+use crate::setup::{self, OPENING_US};
+use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
+use consensus_engine::session::Session;
+
+/// What the player remembers about the changes to its run. A link keeps none of it, so its interventions are undone one by one.
+#[derive(Clone, Default)]
+pub(super) struct ChangeLog {
+    /// The runs that [`Player::revise`] has replaced, the oldest first.
+    revisions: Vec<Revision>,
+    /// The groups of interventions that one click has made.
+    groups: Vec<Vec<Intervention>>,
+    /// The faults of an earlier run, which the visitor has left by choosing another protocol, size or network.
+    earlier_faults: Option<FaultSchedule>,
+    /// The present scenario with those faults, if they are possible in it.
+    replay: Option<Scenario>,
+}
+
+#[derive(Clone)]
+struct Revision {
+    replaced: Recording,
+    /// The interventions with which its successor began.
+    inherited: Vec<Intervention>,
+    description: &'static str,
+}
+
+/// The change that [`Player::undo`] takes back.
+enum LastChange<'a> {
+    Revision(&'a Revision),
+    Interventions(&'a [Intervention]),
+}
+
+impl Player {
+    /// Opens another version of the present run, as [`Player::open`] does. [`Player::undo`] comes back from it.
+    pub fn revise(&mut self, recording: Recording) -> Result<(), String> {
+        let description = match (self.session.scenario().setup().has_liars(), recording.scenario.setup().has_liars()) {
+            (false, true) => words::ADDED_BYZANTINE,
+            (true, false) => words::REMOVED_BYZANTINE,
+            _ => words::CHANGED_AUDIENCES,
+        };
+        self.revise_by(description, |player| player.open(recording))
+    }
+
+    fn revise_by(
+        &mut self,
+        description: &'static str,
+        open: impl FnOnce(&mut Player) -> Result<(), String>,
+    ) -> Result<(), String> {
+        let mut changes = self.changes.clone();
+        let replaced = self.session.recording();
+        open(self)?;
+        changes.revisions.push(Revision { replaced, inherited: self.session.interventions().to_vec(), description });
+        self.changes = changes;
+        Ok(())
+    }
+
+    /// Returns whether the run is a [revised](Player::revise) one.
+    pub fn is_revised(&self) -> bool {
+        !self.changes.revisions.is_empty()
+    }
+
+    /// Takes back the interventions of the last click, or the last revision if no intervention has followed it.
+    pub fn undo(&mut self) {
+        match self.last_change() {
+            Some(LastChange::Revision(revision)) => {
+                let replaced = revision.replaced.clone();
+                let mut changes = self.changes.clone();
+                if self.open(replaced).is_ok() {
+                    changes.revisions.pop();
+                    self.changes = changes;
+                }
+            }
+            Some(LastChange::Interventions(group)) => {
+                let undone = group.to_vec();
+                self.changes.groups.retain(|group| *group != undone);
+                for _ in &undone {
+                    self.navigate(Session::undo);
+                }
+            }
+            None => self.pause(),
+        }
+    }
+
+    fn last_change(&self) -> Option<LastChange<'_>> {
+        let interventions = self.session.interventions();
+        if let Some(revision) = self.changes.revisions.last()
+            && revision.inherited.starts_with(interventions)
+        {
+            return Some(LastChange::Revision(revision));
+        }
+        let group = self.changes.groups.iter().rfind(|group| interventions.ends_with(group));
+        let first = interventions.len().checked_sub(group.map_or(1, Vec::len))?;
+        Some(LastChange::Interventions(&interventions[first..]))
+    }
+
+    /// Returns the scenario as it was before the first revision.
+    fn original_scenario(&self) -> &Scenario {
+        self.changes.revisions.first().map_or(self.session.scenario(), |revision| &revision.replaced.scenario)
+    }
+
+    /// Starts a run, and skips its silent beginning unless the scenario says when it opens.
+    fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), String> {
+        self.start(scenario)?;
+        if *scenario == setup::opening() {
+            self.run_to(OPENING_US);
+        } else if scenario.opens_at_us.is_none() && !restart::is_authored(scenario) {
+            self.skip_beginning();
+        }
+        Ok(())
+    }
+}
+
+/// The result of [`act_together`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Changed,
+    NoEffect,
+    /// The present challenge forbids one of the interventions, for this reason. Those before it were executed.
+    Forbidden(String),
+}
+
+/// Executes interventions at the cursor as one change, as far as the present challenge allows.
+pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
+    let before = player.session.world().interventions().len();
+    let mut outcome = Outcome::NoEffect;
+    for action in actions {
+        if let Some(reason) = player.refuses(action) {
+            outcome = Outcome::Forbidden(reason);
+            break;
+        }
+        if player.act(action.clone()) {
+            outcome = Outcome::Changed;
+        }
+    }
+    let group = &player.session.world().interventions()[before..];
+    if group.len() > 1 {
+        player.changes.groups.push(group.to_vec());
+    }
+    outcome
+}
+
+/// Returns the label of the button that undoes the last change, or `None` if there is no change.
+pub fn undo_label(player: &Player) -> Option<String> {
+    let description = match player.last_change()? {
+        LastChange::Revision(revision) => revision.description.to_owned(),
+        LastChange::Interventions(group) => {
+            words::change(&group.iter().map(|intervention| intervention.action.clone()).collect::<Vec<_>>())
+        }
+    };
+    Some(words::undo(&description))
+}
+
+/// Returns whether [`start_again`] leads to another run than the present one.
+pub fn can_start_again(player: &Player) -> bool {
+    let scenario = player.session.scenario();
+    player.last_change().is_some() || !restart::is_authored(scenario) && restart::has_faults(scenario)
+}
+
+/// Starts the run again without faults. An authored scenario keeps those of its script. An error is one sentence.
+pub fn start_again(player: &mut Player) -> Result<(), String> {
+    let original = player.original_scenario();
+    let scenario = if restart::is_authored(original) { original.clone() } else { restart::without_faults(original) };
+    player.start_at_opening(&scenario)
+}
+
+/// Starts the run that `change` makes of the present scenario, without faults, and remembers the faults for [`replay_faults`].
+/// An error is one sentence.
+pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), String> {
+    let next = change(&restart::without_faults(player.original_scenario()));
+    let own_faults = FaultSchedule::of(player.session.recording());
+    // A visitor can change the protocol and then the network, and still replay the faults from before both.
+    let earlier_faults = match player.last_change() {
+        None => own_faults.or_else(|| player.changes.earlier_faults.clone()),
+        Some(_) => own_faults,
+    };
+    player.start_at_opening(&next)?;
+    player.changes.replay = earlier_faults.as_ref().and_then(|faults| faults.applied_to(&next));
+    player.changes.earlier_faults = earlier_faults;
+    Ok(())
+}
+
+/// Returns whether the faults of the previous run can be replayed. The offer ends with the visitor's next change.
+pub fn can_replay_faults(player: &Player) -> bool {
+    player.changes.replay.is_some() && player.last_change().is_none()
+}
+
+/// Starts the present run again with the faults of the previous one, if there are any. An error is one sentence.
+pub fn replay_faults(player: &mut Player) -> Result<(), String> {
+    let Some(scenario) = player.changes.replay.clone() else { return Ok(()) };
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.start(&scenario))
+}

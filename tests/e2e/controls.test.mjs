@@ -1,0 +1,163 @@
+// The controls of the main screen: Undo, Start again, repairs, the faults after another choice, and their positions.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { pick } from "./choosers.mjs";
+import {
+  assertAccessible, assertQuiet, button, choose, details, drawn, eventually, leaders, moment, node, nodes, open, playUntil, press, says, setUp, until,
+} from "./lib.mjs";
+
+let stage;
+before(async () => (stage = await setUp()));
+after(() => stage?.tearDown());
+
+const WINDOWS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
+
+/** A fixed sequencer with n3 cut off, and then n0 crashed. The headline suggests only the restart. */
+const CUT_AND_CRASHED = "#v2.PVDbbsMgDP0XP1Mpabto4leqKELUa1EIZsZ0qqr8-0yajbdjn4sPL8B0CwnB9gaKx-Q4ENgXPJBLoLTNJUhUBoCBzCTkKSoq-F0xeWQdJ7piAXtWD8SrivqTDlF-iOfmtui-abJjCS7G56E8k78zJapF9UtI06IG_dGAMsVt6DQo4vAlU84L2GPXGYghzbqCkA7EVw1fDfgYMElpQZ5qElUaoIzsRCs02257ep04wWlx_r51hkg3TRdF85b40UgSFqQq7xPawJW5THo1WOGKa7Oh3NLcTho2-1U3IQnyQ695B19egA2B_dQq9PcDbau5N6aaG-tyGs2lM705juNq_jXnYRd5duW-fzPYbh21c-VCDHYY1l-2VPZv";
+
+async function visit(t, options = {}) {
+  const page = await open(stage, { reducedMotion: "reduce", ...options });
+  t.after(() => page.context().close());
+  return page;
+}
+
+const boxes = (page, selectors) => Promise.all(selectors.map((selector) => page.locator(selector).boundingBox()));
+
+for (const [name, viewport] of Object.entries(WINDOWS)) {
+  test(`on a ${name}, Undo names the last change, and Start again keeps the three choices`, async (t) => {
+    const page = await visit(t, { viewport });
+    await pick(page, "protocol", "vr");
+    await pick(page, "nodes", 3);
+    const sentence = await page.locator(".run").innerText();
+    const firstScreen = await moment(page);
+    const others = ["#protocol", "#network", ".run-line", "#play", "#more"];
+    const positions = await boxes(page, others);
+    assert.equal(await button(page, /^(Undo|Start again)/).count(), 0);
+
+    const [primary] = await leaders(page);
+    await button(page, "Crash the primary").click();
+    await button(page, `Undo: crash n${primary}`).waitFor();
+    assert.deepEqual(await boxes(page, others), positions);
+    await assertAccessible(page);
+    await button(page, /^Undo/).click();
+    await leaders(page);
+
+    await button(page, "Make the network unstable").click();
+    const undo = button(page, "Undo: unstable network");
+    assert(await undo.evaluate((element) => element.scrollWidth <= element.clientWidth), "the label is cut off");
+    await button(page, "Start again").press("Enter");
+    await undo.waitFor({ state: "detached" });
+    assert.equal(await page.locator(".run").innerText(), sentence);
+    assert.deepEqual(await moment(page), firstScreen);
+    await until(page, () => document.activeElement.id === "play");
+    assertQuiet(page);
+  });
+
+  test(`on a ${name}, the main screen repairs what the headline does not`, async (t) => {
+    const page = await visit(t, { viewport, address: CUT_AND_CRASHED });
+    await button(page, "Start again").waitFor();
+    await button(page, "Restart n0").waitFor();
+    await button(page, "Heal the network").click();
+    await page.locator(".wall").waitFor({ state: "detached" });
+    await button(page, "Restart n0").click();
+    await nodes(page, /crashed/).waitFor({ state: "detached" });
+    assert.equal(await page.locator("#repair").count(), 0);
+    assertQuiet(page);
+  });
+
+  test(`on a ${name}, the network's button has one position, and only PBFT starts with a Byzantine fault`, async (t) => {
+    const page = await visit(t, { viewport });
+    await page.locator("#protocol").click();
+    const cards = page.locator(".card[id^=protocol-]:not(#protocol-own)");
+    await cards.first().waitFor();
+    const protocols = await cards.evaluateAll((all) => all.map(({ id }) => id.replace("protocol-", "")));
+    assert.equal(protocols.length, 16);
+    await press(page, "Escape");
+    const placement = () =>
+      button(page, /unstable$/).evaluate((element) => {
+        const { x, width, height } = element.getBoundingClientRect();
+        const top = element.getBoundingClientRect().top - element.parentElement.getBoundingClientRect().top;
+        return { x, top, width, height, row: element.parentElement.className, style: element.className };
+      });
+    const opening = await placement();
+    // FloodSet and its log choose the synchronous network, which cannot become unstable, so they come last.
+    const needsSynchrony = (protocol) => protocol.startsWith("floodset");
+    for (const protocol of protocols.toSorted((a, b) => needsSynchrony(a) - needsSynchrony(b))) {
+      await pick(page, "protocol", protocol);
+      await drawn(page);
+      if (needsSynchrony(protocol)) assert.equal(await button(page, /unstable$/).count(), 0, protocol);
+      else assert.deepEqual(await placement(), opening, protocol);
+      assert.equal(await page.locator("#lie-tool").count(), Number(protocol === "pbft"), protocol);
+    }
+    assertQuiet(page);
+  });
+}
+
+test("one click that restarts a node and partitions the network is undone as one", async (t) => {
+  const page = await visit(t);
+  await button(page, "Crash the leader").click();
+  await press(page, ".");
+  await playUntil(page, "a node is elected");
+  await button(page, /create a partition$/).click();
+  await button(page, "Undo: restart n2 and partition").click();
+  await nodes(page, /^n2, crashed/).waitFor();
+  assert.equal(await page.locator(".wall").count(), 0);
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Undo: crash n2");
+});
+
+test("a crash can be repaired during its beats, and a partition after a violation", async (t) => {
+  const page = await visit(t);
+  await button(page, "Crash the leader").click();
+  await page.locator(".trail").waitFor({ state: "attached" });
+  await button(page, "Restart n2").click();
+  await nodes(page, /crashed/).waitFor({ state: "detached" });
+
+  await pick(page, "protocol", "floodset-log");
+  await node(page, 4).click();
+  await button(details(page), "Cut it off").click();
+  await button(details(page), "Close").click();
+  await playUntil(page, /a guarantee is broken/);
+  await says(page.locator(".headline"), /A guarantee is broken/);
+  await button(page, "Heal the network").click();
+  await button(page, "Undo: heal").waitFor();
+  assertQuiet(page);
+});
+
+test("another protocol starts without the faults, and replays them on request", async (t) => {
+  const page = await visit(t, { address: "?protocol=zab" });
+  await button(page, "Crash the leader").click();
+  await pick(page, "protocol", "raft");
+  const replay = button(page, "Replay the same faults");
+  await replay.waitFor();
+  await playUntil(page, "10 more commands are committed");
+  assert.equal(await nodes(page, /crashed/).count(), 0);
+  await replay.click();
+  await playUntil(page, "a node is elected");
+  await nodes(page, /^n2, crashed/).waitFor();
+  await button(page, "Undo: replay the faults").click();
+  await replay.waitFor();
+  assertQuiet(page);
+});
+
+test("a dropped message says that its link retransmits it", async (t) => {
+  const page = await visit(t);
+  await choose(page, "Messages in flight");
+  const drops = details(page).getByRole("button", { name: /^Drop it/ });
+  await details(page).waitFor();
+  while ((await drops.count()) === 0) await press(page, ".");
+  await drops.first().click();
+  await says(details(page).getByRole("listitem").first(), /dropped; retransmission due in \d+ ms/);
+  await eventually(async () => assert.match(await page.locator("#announcements").textContent(), /The link retransmits it/));
+  await assertAccessible(page);
+});
+
+test("More explains the Byzantine fault, and the main screen takes it back", async (t) => {
+  const page = await visit(t, { viewport: WINDOWS.phone });
+  await button(page, "More").click();
+  await page.getByText("The leader tells different nodes different things. Raft tolerates only crashes").waitFor();
+  await button(page, "Make the leader lie (Byzantine fault)").click();
+  await page.locator(".second-face").waitFor();
+  await button(page, "Make n2 honest").click();
+  await page.locator(".second-face").waitFor({ state: "detached" });
+  assertQuiet(page);
+});
