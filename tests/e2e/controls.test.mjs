@@ -23,6 +23,10 @@ async function visit(t, options = {}) {
 
 const boxes = (page, selectors) => Promise.all(selectors.map((selector) => page.locator(selector).boundingBox()));
 
+async function assertLegible(control) {
+  assert(await control.evaluate((element) => element.scrollWidth <= element.clientWidth), "the label is cut off");
+}
+
 for (const [name, viewport] of Object.entries(WINDOWS)) {
   test(`on a ${name}, Undo names the last change, and Start again keeps the three choices`, async (t) => {
     const page = await visit(t, { viewport });
@@ -44,7 +48,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
 
     await button(page, "Make the network unstable").click();
     const undo = button(page, "Undo: unstable network");
-    assert(await undo.evaluate((element) => element.scrollWidth <= element.clientWidth), "the label is cut off");
+    await assertLegible(undo);
     await button(page, "Start again").press("Enter");
     await undo.waitFor({ state: "detached" });
     assert.equal(await page.locator(".run").innerText(), sentence);
@@ -94,12 +98,14 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
 }
 
 test("one click that restarts a node and partitions the network is undone as one", async (t) => {
-  const page = await visit(t);
+  const page = await visit(t, { viewport: WINDOWS.phone });
   await button(page, "Crash the leader").click();
   await press(page, ".");
   await playUntil(page, "a node is elected");
   await button(page, /create a partition$/).click();
-  await button(page, "Undo: restart n2 and partition").click();
+  const undo = button(page, "Undo: restart n2 and partition");
+  await assertLegible(undo);
+  await undo.click();
   await nodes(page, /^n2, crashed/).waitFor();
   assert.equal(await page.locator(".wall").count(), 0);
   assert.equal(await page.evaluate(() => document.activeElement.textContent), "Undo: crash n2");
