@@ -188,17 +188,18 @@ fn unstable(world: &World) -> Explanation {
     let Some(timeout) = timeout.filter(|_| uses_timeouts(protocol)) else {
         return holds_up(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000));
     };
-    // The timeouts of the other protocols grow, so one of their elections can succeed.
-    let reason = if protocol.model().commits_own_epoch {
-        "Votes arrive after the election timeout, so no candidate wins.".to_owned()
-    } else {
-        format!("Answers arrive after the timeouts, so the nodes keep starting new {epoch}s.")
-    };
     let timeout = milliseconds(timeout.low_ms, timeout.high_ms);
+    if protocol.model().commits_own_epoch {
+        return Explanation {
+            title: format!("The network is unstable, and {progress} stalls."),
+            waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
+            ..holds_up("Votes arrive after the election timeout, so no candidate wins.".to_owned())
+        };
+    }
+    // The timeouts of the other protocols grow, so one of their elections can succeed.
     Explanation {
-        title: format!("The network is unstable, and {progress} stalls."),
-        waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
-        ..holds_up(reason)
+        waiting: format!("{waiting}, but messages take {delays}, and the first timeout is {timeout}."),
+        ..holds_up(format!("Whenever answers arrive after the timeout, the nodes start a new {epoch}."))
     }
 }
 
