@@ -45,6 +45,12 @@ pub fn upper(text: &str) -> String {
     letters.next().map_or_else(String::new, |first| format!("{}{}", first.to_ascii_uppercase(), letters.as_str()))
 }
 
+/// Returns a value for a sentence, so that it keeps its case at the beginning of one. A word is quoted; "B2" and "1" are not.
+pub(crate) fn quoted(name: String) -> String {
+    let is_plain = name.chars().all(|character| character.is_ascii_uppercase() || character.is_ascii_digit());
+    if is_plain && !name.is_empty() { name } else { format!("“{name}”") }
+}
+
 /// A text with a lower-case letter at its beginning.
 pub fn lower(words: &str) -> String {
     let mut letters = words.chars();

@@ -58,7 +58,7 @@ fn show(world: &World, operand: &Operand) -> String {
         if *value == Command::NOOP.value {
             template::NO_OP.to_owned()
         } else {
-            template::quoted(name_value(*value, world))
+            english::quoted(name_value(*value, world))
         }
     };
     match operand {

@@ -126,9 +126,3 @@ pub fn nodes_with(counted: NodeSet, node: NodeId) -> Option<String> {
     let names: Vec<String> = others.chain(counted.contains(node).then(|| format!("{node} itself"))).collect();
     (names.len() <= NAMED).then(|| english::joined(&names))
 }
-
-/// Returns a value for a sentence. A word stands in quotes; "B2" and "1" do not.
-pub fn quoted(name: String) -> String {
-    let is_plain = name.chars().all(|letter| letter.is_ascii_uppercase() || letter.is_ascii_digit());
-    if is_plain && !name.is_empty() { name } else { format!("“{name}”") }
-}

@@ -41,10 +41,6 @@ impl Figure<'_> {
         let episode = &self.episodes().all[index];
         match (self.title(), episode.topic) {
             (_, Topic::Script) => None,
-            // An assignment keeps its case.
-            ("", _) if episode.name.chars().nth(1) == Some(' ') && !episode.name.starts_with('a') => {
-                Some(episode.name.clone())
-            }
             ("", _) => Some(upper(&episode.name)),
             (title, _) => Some(words::episode_of(title, &episode.name)),
         }

@@ -91,7 +91,7 @@ fn any_text_is_one_value() {
     assert!(knowledge.decisions.iter().all(|decision| decision.as_ref().is_some_and(|label| &*label.text == "none")));
     let mut session = run("paxos", false, "", r#"{"at_ms": 1, "do": "propose", "node": 0, "value": "none"}"#);
     let Picture::Attempts(attempts) = picture(&mut session) else { panic!("not Paxos") };
-    assert_eq!(paxos::words::outcome(attempts.chosen().unwrap(), &attempts).0, "None is chosen.");
+    assert_eq!(paxos::words::outcome(attempts.chosen().unwrap(), &attempts).0, "“none” is chosen.");
     let node = NodeDetail::of(&session, NodeId(3), &mut WorldBefore::default());
     assert!(node.durable.iter().any(|variable| variable.sentence.as_deref() == Some("It has decided none.")));
 }

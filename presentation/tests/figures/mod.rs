@@ -3,10 +3,12 @@
 mod clocks;
 mod episodes;
 mod history;
+mod leaders;
 mod positions;
 mod print;
 mod rounds;
 mod slides;
+mod titles;
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, library};

@@ -16,7 +16,7 @@ use super::phrases;
 use super::template::{self, Blanks};
 use crate::claims::decision::DuelClaim;
 use crate::colour;
-use crate::english::{count, joined, number, short_seconds, upper};
+use crate::english::{self, count, joined, number, short_seconds, upper};
 use crate::protocols::narration::{Narration, Succession, Use};
 use crate::state::origin::is_broken_variant;
 use crate::state::safety::rests_on_bounds;
@@ -369,7 +369,7 @@ impl Words<'_> {
 
     /// Returns a few commands by their names, or the number of many.
     fn commands(&self, commands: &[Command]) -> String {
-        let quoted = |command| template::quoted(colour::name(command, self.world.values()));
+        let quoted = |command| english::quoted(colour::name(command, self.world.values()));
         let name = |command: &Command| if command.is_noop() { template::NO_OP.to_owned() } else { quoted(*command) };
         let names: Vec<String> = commands.iter().map(name).collect::<IndexSet<_>>().into_iter().collect();
         match self.protocol.problem {

@@ -2,7 +2,7 @@
 
 use super::attempts::internal::{has_missed_accept, shows_decision};
 use super::attempts::{Acceptor, Attempt, Attempts};
-use crate::english::{count, nodes, number, upper};
+use crate::english::{count, nodes, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeId, NodeRole, NodeSet};
@@ -134,5 +134,5 @@ pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
         let short = format!("{accepted}; a quorum is {}.{lost}", number(attempts.need));
         return (String::new(), if deciders == 0 { short } else { format!("{short} {decided}") });
     };
-    (format!("{} is chosen.", upper(&value.text)), format!("{accepted} in one ballot. {decided}"))
+    (format!("{} is chosen.", quoted(value.text.to_string())), format!("{accepted} in one ballot. {decided}"))
 }

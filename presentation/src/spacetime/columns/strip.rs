@@ -140,9 +140,12 @@ impl Draft<'_> {
         let begins = |step: &&Step| step.last_event >= span.from;
         let from = if span.from < events.start { left } else { x(own().find(begins)?) };
         let to = match span.to.filter(|to| *to < events.end) {
-            // The diagram may have no step of a node that ceases to lead.
             Some(to) => {
-                x(own().rfind(|step| step.event <= to).or(self.plan.steps.iter().rfind(|step| step.event <= to))?)
+                // The messages that a crash stops have their steps after its marker, in the same event.
+                let crash = own().find(|step| step.event == to && step.kind == StepKind::Note(NoteKind::Crash));
+                // The diagram may have no step of a node that ceases to lead.
+                let is_past = |step: &&Step| step.event <= to;
+                x(crash.or_else(|| own().rfind(is_past)).or_else(|| self.plan.steps.iter().rfind(is_past))?)
             }
             None => right,
         };

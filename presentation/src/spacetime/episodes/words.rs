@@ -1,7 +1,7 @@
 //! The names of episodes, and what a diagram says about the parts that it leaves out.
 
 use super::threads::Topic;
-use crate::english::{count, joined};
+use crate::english::{count, joined, quoted};
 use crate::protocols::payload;
 use crate::protocols::{self, narration::Succession};
 use crate::spacetime::words;
@@ -55,7 +55,8 @@ pub fn command(world: &World, command: Command, status: EntryStatus) -> String {
         EntryStatus::Chosen => "is chosen, but not committed so far",
         EntryStatus::Stored | EntryStatus::Superseded => "is not committed so far",
     };
-    format!("{} {state}", payload::commands(world, &[command]))
+    let name = payload::commands(world, &[command]);
+    format!("{} {state}", if command.is_noop() { name } else { quoted(name) })
 }
 
 pub fn epoch(world: &World, epoch: u64, commands: &[Command]) -> String {
