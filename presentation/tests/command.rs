@@ -1,6 +1,7 @@
 //! The visitor's command: what the page says about it is compared with the run, and its cost with the lesson's figures.
 
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Verb, library, link};
 use consensus_engine::session::Session;
@@ -246,4 +247,23 @@ fn a_run_with_equal_delays_tells_itself() {
         player.pause();
         assert_eq!(player.beat().is_some(), tells, "{name}");
     }
+}
+
+#[test]
+fn a_node_that_waits_for_the_messages_of_other_commands_has_a_message_delay() {
+    let mut waited = 0;
+    for later_ms in (0..600).step_by(3) {
+        let mut player = player(registry::find("lamport").unwrap());
+        player.run_to(setup::OPENING_US + later_ms * 1000);
+        for (node, value) in [(1, "a"), (2, "b"), (3, "c"), (4, "d")] {
+            assert!(player.act(Action::Step(Verb::Propose { node: NodeId(node), value: value.to_owned() })));
+        }
+        send(&mut player, "k");
+        player.run_to(player.shown() + 400_000);
+        player.view();
+        let (client, cost) = player.commands().cost.clone().unwrap();
+        assert!(cost.delays > 0 && words::cost_note(&client, cost).is_none(), "{later_ms} ms: {cost:?}");
+        waited += usize::from(cost.delays == 1);
+    }
+    assert!(waited > 0);
 }

@@ -75,6 +75,10 @@ impl Meter {
         let round = event.message.as_ref().filter(|_| ends).and_then(|message| self.in_flight.remove(&message.id));
         let round = round.filter(|_| kind == EventKind::Arrive);
         self.heard[node.index()] = self.heard[node.index()].max(round.unwrap_or(0));
+        // A message that does not serve the command can complete it: in Lamport's total order, any later timestamp does.
+        if self.is_delivered_on_message(event) {
+            self.heard[node.index()] = self.heard[node.index()].max(1);
+        }
         if round.is_some() || event.request == Some(self.command) {
             self.handlers.push(event.number);
             let writes = event.effects.iter().any(|effect| matches!(effect, Effect::Persist));
@@ -105,6 +109,14 @@ impl Meter {
         } else if !self.is_answered {
             self.cost.delays = self.cost.delays.max(round.unwrap_or(0));
         }
+    }
+
+    /// Returns whether the node of an event delivers the command when a message from another node arrives.
+    fn is_delivered_on_message(&self, event: &TraceEvent) -> bool {
+        let delivers = |effect: &Effect| matches!(effect, Effect::Deliver { command, .. } if *command == self.command);
+        event.event.kind == EventKind::Arrive
+            && event.event.node != event.event.peer
+            && event.effects.iter().any(delivers)
     }
 
     fn serves(&mut self, message: &TraceMessage) -> bool {
