@@ -198,3 +198,46 @@ fn every_slide_announces_its_beginning_and_each_stop_once() {
         }
     }
 }
+
+/// Returns the third step of the first lesson, with n0 crashed. The run plays, as it does after each move.
+fn paxos_by_hand() -> Page {
+    let progress = step("why-consensus 3");
+    let mut page = Page::new(progress.lesson.open(2).unwrap().unwrap(), Some(Activity::Lesson(progress)));
+    assert!(page.player.act(Action::Step(Verb::Crash { node: NodeId(0) })));
+    page.player.play();
+    page.render();
+    page
+}
+
+/// Delivers the first message on a link. Returns what is announced once no event follows, while other messages still travel.
+fn deliver_while_playing(page: &mut Page, from: u8, to: u8) -> Vec<String> {
+    let flights = page.player.session().world().in_flight().map(|(_, flight)| flight);
+    let on_link = flights.filter(|flight| (flight.from, flight.to) == (NodeId(from), NodeId(to)));
+    let id = on_link.map(|flight| flight.id).min().unwrap();
+    assert!(page.player.act(Action::DeliverMessage { id }));
+    page.player.rest();
+    page.player.play();
+    page.render()
+}
+
+#[test]
+fn a_delivery_is_announced_while_other_messages_still_travel() {
+    let mut page = paxos_by_hand();
+    assert_eq!(deliver_while_playing(&mut page, 2, 0), ["Accept from n2 does not reach n0."]);
+    assert_eq!(deliver_while_playing(&mut page, 2, 1), ["n1 accepts “Bob”.", "“Bob” is chosen."]);
+    assert_eq!(deliver_while_playing(&mut page, 2, 1), ["n1 decides “Bob”."]);
+}
+
+#[test]
+fn a_step_announces_its_question_or_its_tasks() {
+    for (name, progress) in steps() {
+        let expected = match progress.exercise() {
+            Exercise::Question(question) => vec![question.ask.clone()],
+            Exercise::Tasks { tasks, .. } => tasks.iter().map(|task| task.text.clone()).collect(),
+            Exercise::Read | Exercise::Challenges(_) => continue,
+        };
+        let verdicts = Activity::Lesson(progress).verdicts(&[], None, None);
+        let texts: Vec<String> = verdicts.into_iter().map(|announcement| announcement.text).collect();
+        assert!(texts.ends_with(&expected), "{name}: {texts:?}");
+    }
+}

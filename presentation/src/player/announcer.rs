@@ -3,7 +3,7 @@
 //! | the run | what is announced |
 //! |---|---|
 //! | moves by beats | each beat, with its explanation |
-//! | has no headline, or a person delivers its messages | the names of the beats that have passed: when it rests, when a task is done, and after a fault, an election or a violation |
+//! | has no headline, or a person delivers its messages | the names of the beats that have passed, and a chosen value: when it rests or waits for a person, when a task is done, and after a fault, an election or a violation |
 //! | plays under a headline | the headline, when it changes |
 //!
 //! Verdicts, hints and notices follow. The page lists those that it shows, and the new ones are announced.
@@ -11,9 +11,11 @@
 use super::Player;
 use crate::beats::{self, Beat, BeatClaim};
 use crate::headline::Headline;
+use crate::protocols::paxos;
+use crate::protocols::picture::Picture;
 use crate::state::run;
 use crate::view::View;
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 
 /// The most events whose beats are announced at once.
 const MOST_EVENTS: u32 = 4000;
@@ -21,6 +23,8 @@ const MOST_EVENTS: u32 = 4000;
 const MOST_BEATS: usize = 20;
 /// The number of events that are read again, because a beat that has begun in them may end later.
 const OPEN_EVENTS: u32 = 64;
+/// The longest time between two events that are announced as the effects of one move, such as a disk write, µs.
+const MAX_EFFECT_DELAY_US: u64 = 100_000;
 
 /// A text for a screen reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +69,8 @@ struct Heard {
     held: Vec<bool>,
     /// The election that has been announced before its beat has ended.
     election: Option<String>,
+    /// Whether a value was chosen after the examined events.
+    has_chosen: bool,
 }
 
 impl Announcer {
@@ -94,12 +100,14 @@ impl Announcer {
         let names_beats = player.telling.is_none() && names_beats(player, has_headline);
         if has_jumped || !names_beats {
             (heard.examined, heard.open, heard.election) = (world.events(), world.events(), None);
+            heard.has_chosen = chosen_value(view).is_some();
         }
         if let Some(beat) = player.told().last() {
             return if heard.beat == old_beat { Vec::new() } else { tell(beat, has_headline.then_some(headline)) };
         }
-        let is_due = !player.playing || has_progressed || has_turned(world, heard.examined);
-        let mut news = if is_due { heard.passed_beats(player, has_headline) } else { Vec::new() };
+        let is_due = world.events() > heard.examined
+            && (!player.playing || has_progressed || has_turned(world, heard.examined) || waits_for_person(world));
+        let mut news = if is_due { heard.passed_beats(player, view, has_headline) } else { Vec::new() };
         let adds_to_beats = !names_beats || has_jumped || headline.broken.is_some();
         if has_headline && adds_to_beats && heard.headline != old_headline {
             news.push(Announcement { text: heard.headline.clone(), by_author: player.shows_caption() });
@@ -110,24 +118,27 @@ impl Announcer {
 
 impl Heard {
     /// Returns the names of the beats that have passed since the last call.
-    fn passed_beats(&mut self, player: &Player, has_headline: bool) -> Vec<Announcement> {
+    fn passed_beats(&mut self, player: &Player, view: &View, has_headline: bool) -> Vec<Announcement> {
         let (world, cursor) = (player.session.world(), player.session.world().events());
         let first = std::mem::replace(&mut self.examined, cursor);
-        if first == cursor {
-            return Vec::new();
-        }
         self.open = self.open.max(cursor.saturating_sub(MOST_EVENTS));
         let mut beats = beats::between(&player.session, self.open..cursor);
         // A run by hand ends after each move.
         beats.retain(|beat| beat.claim != BeatClaim::Ended);
         self.open = beats.last().map_or(self.open, |last| last.events.end).max(cursor.saturating_sub(OPEN_EVENTS));
         let election = untold_election(world, first, &beats);
+        let chosen = if self.has_chosen { None } else { chosen_value(view) };
+        self.has_chosen |= chosen.is_some();
         if beats.is_empty() && election.is_none() && world.network().manual() {
-            return arrivals(world, first).into_iter().collect();
+            return arrivals(world, first).into_iter().chain(chosen).map(Announcement::new).collect();
         }
         // The headline announces a violation.
         beats.retain(|beat| !(has_headline && matches!(beat.claim, BeatClaim::Violated { .. })));
         let mut names: Vec<String> = beats.iter().map(name).collect();
+        if let Some(chosen) = chosen {
+            let first_decision = beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Delivered { .. }));
+            names.insert(first_decision.unwrap_or(names.len()), chosen);
+        }
         names.retain(|name| self.election.take_if(|early| early == name).is_none());
         names.extend(election.clone());
         names.dedup();
@@ -182,6 +193,22 @@ fn has_turned(world: &World, first: u32) -> bool {
     !world.network().adversarial() && recent.any(|mark| !matches!(mark.kind, MilestoneKind::Delivered { .. }))
 }
 
+/// Returns whether a person's move has had all its effects. The run may still be playing: messages travel to their inboxes, and
+/// a client's timeout may be pending.
+fn waits_for_person(world: &World) -> bool {
+    if !world.network().manual() || world.network().adversarial() {
+        return false;
+    }
+    let mut next = world.clone();
+    !next.step() || next.now() > world.now() + MAX_EFFECT_DELAY_US
+}
+
+/// Returns the sentence with which the stage says that a value is chosen. No beat says so, because no node knows it yet.
+fn chosen_value(view: &View) -> Option<String> {
+    let Picture::Attempts(attempts) = &*view.picture else { return None };
+    Some(paxos::words::outcome(attempts.chosen()?, attempts).0)
+}
+
 /// Returns the beat on the stage. At a violation, in a stall and at the end, the headline says more than the beat.
 fn tell(beat: &Beat, headline: Option<&Headline>) -> Vec<Announcement> {
     let concludes = matches!(beat.claim, BeatClaim::Violated { .. } | BeatClaim::Ended);
@@ -194,16 +221,18 @@ fn tell(beat: &Beat, headline: Option<&Headline>) -> Vec<Announcement> {
     }
 }
 
-/// Confirms the messages that have arrived from the event `first` on. A person who delivers one needs a reply.
-fn arrivals(world: &World, first: u32) -> Option<Announcement> {
-    let events = (first..world.events()).filter_map(|event| world.trace().events.get(event as usize));
-    let arrived: Vec<_> = events.filter(|event| event.kind == EventKind::Arrive && event.node != event.peer).collect();
-    Some(Announcement::new(match arrived[..] {
-        [] => return None,
-        [one] => {
-            let kind = world.scenario().protocol.message_kinds().get(usize::from(one.aux))?.name;
-            format!("{} receives {kind} from {}.", one.node, one.peer)
-        }
-        _ => format!("{} messages arrive.", arrived.len()),
-    }))
+/// Confirms the messages that have arrived, or have been lost, from the event `first` on. A person who delivers one needs a reply.
+fn arrivals(world: &World, first: u32) -> Option<String> {
+    let of_kind = |kind: EventKind| -> Vec<&Event> {
+        let events = (first..world.events()).filter_map(|event| world.trace().events.get(event as usize));
+        events.filter(|event| event.kind == kind && event.node != event.peer).collect()
+    };
+    let name = |event: &Event| Some(world.scenario().protocol.message_kinds().get(usize::from(event.aux))?.name);
+    Some(match (&of_kind(EventKind::Arrive)[..], &of_kind(EventKind::Lose)[..]) {
+        ([], []) => return None,
+        ([], [lost]) => format!("{} from {} does not reach {}.", name(lost)?, lost.peer, lost.node),
+        ([], lost) => format!("{} messages are lost.", lost.len()),
+        ([one], _) => format!("{} receives {} from {}.", one.node, name(one)?, one.peer),
+        (arrived, _) => format!("{} messages arrive.", arrived.len()),
+    })
 }

@@ -28,6 +28,11 @@ impl Activity {
 fn of_lesson(progress: &LessonProgress, held: &[bool], right: Option<&RightAnswer>) -> Vec<Announcement> {
     let mut all = vec![Announcement::new(words::step_begins(progress.step))];
     all.extend(progress.lesson.steps.get(progress.step).map(|step| Announcement::authored(&step.text)));
+    match progress.exercise() {
+        Exercise::Question(question) => all.push(Announcement::authored(&question.ask)),
+        Exercise::Tasks { tasks, .. } => all.extend(tasks.iter().map(|task| Announcement::authored(&task.text))),
+        Exercise::Read | Exercise::Challenges(_) => {}
+    }
     if let Some(feedback) = &progress.feedback {
         all.push(Announcement::new(if feedback.right { words::RIGHT } else { words::WRONG }));
         all.push(Announcement::authored(&feedback.text));
@@ -44,7 +49,8 @@ fn of_lesson(progress: &LessonProgress, held: &[bool], right: Option<&RightAnswe
 }
 
 fn of_challenge(attempt: &Attempt) -> Vec<Announcement> {
-    let (challenge, mut all) = (&attempt.challenge, Vec::new());
+    let challenge = &attempt.challenge;
+    let mut all = vec![Announcement::authored(&challenge.title), Announcement::authored(&challenge.mission)];
     if attempt.met() {
         all.push(Announcement::new(words::SOLVED));
         if !challenge.rules.is_empty() {
