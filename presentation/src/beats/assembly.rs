@@ -203,7 +203,11 @@ fn join_neighbours(all: Vec<Joined>) -> Vec<Joined> {
 fn join(earlier: Joined, later: Joined) -> Joined {
     let Joined { mut item, nodes, again } = earlier;
     match (&mut item.claim, later.item.claim) {
-        (BeatClaim::Faults(faults), BeatClaim::Faults(more)) => faults.extend(more),
+        (BeatClaim::Faults(faults), BeatClaim::Faults(more)) => {
+            faults.extend(more);
+            // One message can be delayed several times.
+            item.messages.retain(|message| later.item.messages.iter().all(|again| again.id != message.id));
+        }
         (BeatClaim::Sent { from, to, .. }, BeatClaim::Sent { from: senders, to: receivers, .. }) => {
             (*from, *to) = (from.union(senders), to.union(receivers));
         }

@@ -41,7 +41,7 @@
 //! Next goes on command by command or epoch by epoch, and skips those that overlap, but never yours. The beat of a
 //! command names the earlier ones that were skipped.
 //!
-//! Beats depend on where the narration begins. A link keeps the moment, but not the beat. The view of one node has no
+//! Beats depend on where the narration begins. A link keeps the moment, and only a reload keeps the beat. The view of one node has no
 //! beats, since they reveal what a node cannot know.
 
 mod assembly;

@@ -94,6 +94,11 @@ impl Story {
         self.reader.world().trace().events.get(event as usize).map_or(0, |event| event.at)
     }
 
+    /// Returns whether a fault, an election, a delivery or a violation is known from `event` on.
+    pub fn has_milestone_from(&self, event: u32) -> bool {
+        self.reader.world().trace().milestones.last().is_some_and(|last| last.event >= event)
+    }
+
     /// Returns the beat at `index`, and computes it if necessary.
     pub fn get(&mut self, index: usize) -> Option<&Beat> {
         let mut silent = 0;

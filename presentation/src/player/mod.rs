@@ -21,6 +21,7 @@ pub use crate::timeline::{goal, status};
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
+    pub use super::telling::BeatBookmark;
 }
 
 use crate::beats;

@@ -5,6 +5,7 @@ use super::pace::SLOW;
 use crate::beats::{Beat, BeatClaim, Fault, Story};
 use crate::state::run;
 use consensus_engine::simulation::EventKind;
+use serde::{Deserialize, Serialize};
 
 /// The time in which the events before a beat are played, ms: those of a fold, and others.
 const FOLD_MS: f64 = 1400.0;
@@ -20,10 +21,24 @@ const ELECTION_BEATS: usize = 20;
 const HEALING_BEATS: usize = 6;
 /// The number of events whose beats are computed at once, when the story goes back before its start.
 const EARLIER_EVENTS: u32 = 2000;
+/// The longest time without news that Next skips to reach the end of a run, µs.
+const MAX_IDLE_US: u64 = 2_000_000;
+
+/// Identifies the present beat of a run. The cursor alone does not, because beats depend on where their story begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BeatBookmark {
+    /// The event at which the story began, and the earlier one to which stepping back has extended it.
+    origin: u32,
+    start: u32,
+    /// The number of beats up to the present one.
+    reached: usize,
+}
 
 /// A story, and how far it has been told.
 pub struct StoryCursor {
     story: Story,
+    /// The event at which the story began, before any beats were prepended.
+    origin: u32,
     /// The number of beats up to the present one, or up to the one that is being approached.
     reached: usize,
     motion: Motion,
@@ -46,7 +61,16 @@ enum Motion {
 
 impl StoryCursor {
     fn new(story: Story) -> StoryCursor {
-        StoryCursor { story, reached: 0, motion: Motion::Rest, passed: 0.0, automatic: false, limit: ELECTION_BEATS }
+        let origin = story.start();
+        StoryCursor {
+            story,
+            origin,
+            reached: 0,
+            motion: Motion::Rest,
+            passed: 0.0,
+            automatic: false,
+            limit: ELECTION_BEATS,
+        }
     }
 
     pub fn is_automatic(&self) -> bool {
@@ -65,6 +89,17 @@ impl StoryCursor {
         };
         let folds = self.story.get(self.reached).is_some_and(|beat| beat.folded);
         !is_won && self.reached < self.limit && self.story.get(self.reached + usize::from(folds)).is_some_and(is_news)
+    }
+
+    /// Returns whether the next beat is the end of the run, after a long time in which nothing is delivered and no node is
+    /// elected. `now` is in µs.
+    fn ends_after_idle_time(&mut self, now: u64) -> bool {
+        let Some(last) = self.story.get(self.reached).filter(|beat| beat.claim == BeatClaim::Ended) else {
+            return false;
+        };
+        let events = last.events.clone();
+        self.story.time(events.end.saturating_sub(1)) > now + MAX_IDLE_US
+            && !self.story.has_milestone_from(events.start)
     }
 
     fn begin(&mut self, motion: Motion) {
@@ -92,7 +127,16 @@ impl Player {
     }
 
     /// Begins to play up to the next beat; [`Player::pause`] goes there at once. Returns false, and pauses, if there is none.
+    /// If only a long time of retransmissions or heartbeats is left, the story ends here, and the headline sums up the run.
     pub fn next_beat(&mut self) -> bool {
+        self.pause();
+        let mut telling = self.take_story();
+        // Under a manual scheduler, the time between two events means nothing.
+        let world = self.session.world();
+        if !world.network().manual() && telling.ends_after_idle_time(world.now()) {
+            return false;
+        }
+        self.telling = Some(telling);
         self.begin_next(|_| true)
     }
 
@@ -158,6 +202,29 @@ impl Player {
         }
         (self.telling, self.slide.presented) = (Some(telling), true);
         true
+    }
+
+    /// Returns the bookmark of the last beat that has been told, if there is one.
+    #[doc(hidden)]
+    pub fn beat_bookmark(&self) -> Option<BeatBookmark> {
+        let (telling, reached) = (self.telling.as_ref()?, self.told().len());
+        (reached > 0).then_some(BeatBookmark { origin: telling.origin, start: telling.story.start(), reached })
+    }
+
+    /// Pauses, and shows the beat of a bookmark again. Does nothing unless that beat ends at the cursor.
+    #[doc(hidden)]
+    pub fn return_to_beat(&mut self, BeatBookmark { origin, start, reached }: BeatBookmark) {
+        let cursor = self.session.world().events();
+        let mut telling = StoryCursor::new(Story::new(&self.session, origin..u32::MAX));
+        while telling.story.start() > start {
+            telling.story.prepend(&self.session, telling.story.start().saturating_sub(EARLIER_EVENTS).max(start));
+        }
+        let beat = reached.checked_sub(1).and_then(|index| telling.story.get(index));
+        if beat.is_some_and(|beat| beat.events.end == cursor) {
+            self.pause();
+            self.telling = Some(StoryCursor { reached, ..telling });
+            self.slide.presented = true;
+        }
     }
 
     /// Tells the story of a slide again up to the first beat at the cursor.

@@ -5,6 +5,7 @@ mod causes;
 mod check;
 mod entries;
 mod liars;
+mod navigation;
 mod order;
 mod points;
 mod reasons;

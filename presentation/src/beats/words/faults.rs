@@ -98,7 +98,11 @@ impl Words<'_> {
             }
             _ if all(EventKind::Drop) || all(EventKind::Delay) => {
                 let fate = if all(EventKind::Drop) { "dropped" } else { "delayed" };
-                let name = count(faults.len(), &format!("message is {fate}"), &format!("messages are {fate}"));
+                let name = match (self.all.len(), faults.len()) {
+                    (1, 2) => format!("one message is {fate} twice"),
+                    (1, times @ 3..) => format!("one message is {fate} {} times", number(times)),
+                    (messages, _) => count(messages, &format!("message is {fate}"), &format!("messages are {fate}")),
+                };
                 (name, self.disturbed(fate))
             }
             _ if all(EventKind::Pause) => {
