@@ -28,6 +28,16 @@ pub mod internal {
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
         super::words::headline_with(&comparing.comparison, &comparing.stalls, kind)
     }
+
+    /// Returns the indexes of the bars in the order of their rows. The protocols that the [`headline`] is about come first.
+    pub fn row_order(comparing: &Comparing, kind: Kind) -> Vec<usize> {
+        let mut order: Vec<usize> = (0..comparing.comparison.bars.len()).collect();
+        if kind == Kind::Protocols {
+            let subjects = super::words::subjects(&comparing.comparison, &comparing.stalls);
+            order.sort_by_key(|index| !subjects.contains(index));
+        }
+        order
+    }
 }
 
 use crate::setup::{self, LateMessages};

@@ -140,11 +140,24 @@ pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     headline_with(comparison, &[], kind)
 }
 
-/// Does the same with the stalls of each bar.
+/// Returns each bar with its outcome. `stalls` are those of each bar.
+fn outcomes<'a>(comparison: &'a Comparison, stalls: &[Vec<Stall>]) -> Vec<(&'a Bar, Outcome)> {
+    let outcome = |(index, bar)| (bar, Outcome::of(bar, stalls.get(index).map_or(&[], Vec::as_slice), comparison.span));
+    comparison.bars.iter().enumerate().map(outcome).collect()
+}
+
+/// Returns the indexes of the bars that the title of a comparison of protocols is about: those with the worst outcome that it names.
+pub(super) fn subjects(comparison: &Comparison, stalls: &[Vec<Stall>]) -> Vec<usize> {
+    let outcomes = outcomes(comparison, stalls);
+    let with = |wanted| (0..outcomes.len()).filter(|index| outcomes[*index].1 == wanted).collect::<Vec<_>>();
+    let named = [Outcome::Violates, Outcome::StaysStalled, Outcome::EndsStalled];
+    named.into_iter().map(with).find(|indexes| !indexes.is_empty()).unwrap_or_default()
+}
+
+/// Does the same as [`headline`], with the stalls of each bar.
 pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind: Kind) -> (String, &'static str) {
     let Comparison { bars, span, .. } = comparison;
-    let outcome = |(place, bar)| (bar, Outcome::of(bar, stalls.get(place).map_or(&[], Vec::as_slice), *span));
-    let outcomes: Vec<(&Bar, Outcome)> = bars.iter().enumerate().map(outcome).collect();
+    let outcomes = outcomes(comparison, stalls);
     let title = match kind {
         Kind::Networks => in_networks(&outcomes),
         _ => violations(bars, kind).unwrap_or_else(|| standstills(&outcomes, *span, kind)),

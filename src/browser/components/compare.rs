@@ -4,7 +4,7 @@ use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
-use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults};
+use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults, row_order};
 use consensus_presentation::compare::words;
 use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, Kind, Mark};
 use consensus_presentation::internal::command;
@@ -109,7 +109,8 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
             }
         },
     );
-    let row = |comparison: &Comparison, (place, bar): (usize, &Bar)| {
+    let row = |comparison: &Comparison, place: usize| {
+        let bar = &comparison.bars[place];
         let stalls =
             comparing.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(place), comparison.span));
         let violated_at = comparing.borrow().as_ref().ok().and_then(|runs| runs.violated_at(place));
@@ -138,6 +139,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     let error = comparing.borrow().as_ref().err().cloned();
     let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
     let headline = comparing.borrow().as_ref().ok().filter(|_| ready.is_some()).map(|runs| headline(runs, kind));
+    let order = comparing.borrow().as_ref().map_or(Vec::new(), |runs| row_order(runs, kind));
     html! {
         <div ref={section}>
             if let Some((comparison, (title, lead))) = ready.zip(headline) {
@@ -152,7 +154,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
                     if !comparison.faults.is_empty() {
                         { faults(comparison, width) }
                     }
-                    <>{ for comparison.bars.iter().enumerate().map(|bar| row(comparison, bar)) }</>
+                    <>{ for order.into_iter().map(|place| row(comparison, place)) }</>
                     for protocol in left_out {
                         <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
                     }
