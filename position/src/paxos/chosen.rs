@@ -160,10 +160,10 @@ fn none_earlier(cluster: &Cluster<'_>) -> Option<Finding> {
             "No such majority existed earlier: a history shows every proposal that its acceptor has accepted{}.",
             if cluster.may_have_accepted(0).is_empty() { "" } else { ", and the other rows cannot complete one" },
         ),
-        None => format!("No such majority existed earlier: only {} can have accepted anything.", cluster.and(rows)),
+        None => format!("No such majority existed earlier: only {} could have accepted anything.", cluster.and(rows)),
         Some((rival, _)) => format!(
             "No such majority existed earlier. Once a value is chosen, every later ballot proposes it, but ballots {0} and \
-             {1} differ, so no ballot up to {0} chose a value. Only {2} can have accepted a ballot above {0}.",
+             {1} differ, so no ballot up to {0} chose a value. Only {2} could have accepted a ballot above {0}.",
             cluster.ballot(rival),
             cluster.ballot(last),
             cluster.and(rows),

@@ -117,12 +117,13 @@ fn surprises(cluster: &Cluster<'_>, history: &History) -> Option<Finding> {
             };
             let (before, names) = (cluster.values[before.value], cluster.and(quorum));
             sentences.push(format!(
-                "Ballot {ballot} can have proposed {value} after {before} with promises from {names}, {report}."
+                "An earlier ballot proposed {before}, but ballot {ballot} was free to propose {value} if its promises came from \
+                 {names}, {report}."
             ));
         }
         if cluster.holders(vote.ballot).is_empty() {
             let names = cluster.and(vote.acceptors);
-            sentences.push(format!("{names} can have accepted {value} in ballot {ballot}, which no row shows."));
+            sentences.push(format!("{names} may have accepted {value} in ballot {ballot}, although no row shows it."));
         }
     }
     (!sentences.is_empty()).then(|| Finding::says(sentences.join(" ")))

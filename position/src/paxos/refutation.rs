@@ -89,7 +89,7 @@ fn too_few_promises(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> Option<Re
         let first = format!("{accepted}. A proposer sends Accept only after {majority} has promised its ballot.");
         let rest = if members.is_empty() { "no acceptor".to_owned() } else { format!("only {}", cluster.and(members)) };
         let rule = if absent.is_subset(cluster.histories()) { "So" } else { "A promise never decreases, so" };
-        let second = format!("But {}. {rule} {rest} can have promised ballot {ballot}.", promises(cluster, absent));
+        let second = format!("But {}. {rule} {rest} could have promised ballot {ballot}.", promises(cluster, absent));
         Refutation {
             claim: format!("no majority has promised ballot {ballot}"),
             steps: vec![

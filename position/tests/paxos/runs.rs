@@ -28,7 +28,7 @@ fn every_state_of_a_random_run_is_possible_and_a_certain_choice_is_the_decision(
             if seen.insert(position.to_string()) {
                 let answer = answer(&position, Effort::Full);
                 assert_eq!(answer.possible, Some(true), "{position}{}", answer.why());
-                contested += usize::from(answer.why().contains("can have proposed"));
+                contested += usize::from(answer.why().contains("was free to propose"));
                 certain = certain.or(chosen(&answer).map(str::to_owned));
             }
         }

@@ -64,7 +64,7 @@ fn a_ballot_without_a_trace_needs_a_free_number() {
     says(
         "promised 2 | promised 3, accepted 1 blue | promised 3, accepted 3 red",
         "This state can occur, and no value is chosen yet.",
-        &["S3 can have accepted red in ballot 2, which no row shows."],
+        &["S3 may have accepted red in ballot 2, although no row shows it."],
     );
     says(
         "accepted 1 x | accepted 1 x | accepted 2 x | accepted 3 y | promised 3",

@@ -140,7 +140,7 @@ fn missing_at_leader(board: Board<'_>, leader: usize, follower: usize) -> Option
     let log = board.log(follower);
     let at = (shared(log, board.log(leader))..log.len()).find(|&at| log[at] == term)?;
     let text = format!(
-        "{} has an entry of term {term} at index {}, which {} lacks. Only the leader of term {term} can have created it, and a leader never \
+        "{} has an entry of term {term} at index {}, which {} lacks. Only the leader of term {term} could have created it, and a leader never \
          removes an entry from its own log (Leader Append-Only).",
         board.name(follower),
         at + 1,
