@@ -53,16 +53,27 @@ pub fn names_step() -> bool {
 
 /// Puts a route into the address bar. A frame may refuse that, and the page works all the same.
 pub fn write(route: &Route, entry: Entry) {
+    write_with_progress(route, entry, None);
+}
+
+/// Does the same as [`write`], and stores `progress` as the state of the history's entry. A reload keeps it, and a link does not.
+pub fn write_with_progress(route: &Route, entry: Entry, progress: Option<&str>) {
     // The address of a frame and the back button belong to its host. A SCORM package reads a student's answers from there.
     if embedded() && !matches!(route.destination, Destination::Set(_)) {
         return;
     }
     let Ok(history) = window().history() else { return };
+    let state = progress.map_or(JsValue::NULL, JsValue::from_str);
     let _ = match entry {
-        Entry::New if !embedded() => history.push_state_with_url(&JsValue::NULL, "", Some(&href(route))),
-        _ => history.replace_state_with_url(&JsValue::NULL, "", Some(&href(route))),
+        Entry::New if !embedded() => history.push_state_with_url(&state, "", Some(&href(route))),
+        _ => history.replace_state_with_url(&state, "", Some(&href(route))),
     };
     crate::results::announce_address();
+}
+
+/// Returns the progress that is [stored](write_with_progress) with the present entry of the history.
+pub fn progress() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string()
 }
 
 /// Opens a route in a new tab, on the whole page.

@@ -85,7 +85,7 @@ pub fn App(properties: &AppProps) -> Html {
     use_goal_notice(&actions, view.clock.run_until, state.scenario.protocol.problem);
     headline::use_notice(&actions, &state.notice);
     keys::use_keys(&actions, embed);
-    focus::use_focus_recovery(&page);
+    focus::use_focus(&page, &state, &notes);
     let runs = state.has_run() && !layout.pane.compares();
     lookahead::use_lookahead(&actions, runs && state.lookahead.is_some(), (view.clock.event, view.hash.clone()));
     use_effect_with((layout.details, layout.perspective, state.visit), {
@@ -249,7 +249,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
     }
 }
 
-/// The time for which a run rests before it is kept in the address bar, ms.
+/// Changes that follow each other within this time reach the address bar together, this long after the last one, ms.
 const REST_MS: u32 = 150;
 
 /// Follows the address, and keeps the run in it whenever the run rests, the visitor changes it, or the visitor leaves.
@@ -257,14 +257,26 @@ const REST_MS: u32 = 150;
 fn use_address(actions: &Actions, state: &State) {
     let (actions, clock) = (actions.clone(), &state.view.clock);
     let opened = use_mut_ref(|| false);
-    use_effect_with(((!clock.playing).then_some(clock.event), clock.changes, state.layout), {
+    let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
+    let rests =
+        (!clock.playing).then(|| (clock.event, clock.now, actions.playback.query(|player| player.told().len())));
+    let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
+    let work = state.activity().map(|activity| (state.visit, activity.helped(), answer));
+    use_effect_with((rests, clock.changes, state.layout, work), {
         let actions = actions.clone();
-        move |&(rests, changes, layout)| {
+        move |&(rests, changes, layout, ref work)| {
             let rearranged = layout != address::read().layout;
             // The opening run needs no link, and the run of a link has its own.
-            let changed = opened.replace(true) && (rests.is_some() || changes > 0 || rearranged);
-            // While the visitor drags the present along the run, a change of the address would cost as much as a frame.
-            let timer = changed.then(|| Timeout::new(REST_MS, move || actions.remember()));
+            let changed = opened.replace(true) && (rests.is_some() || changes > 0 || rearranged || work.is_some());
+            let mut timer = None;
+            if changed {
+                // While the visitor drags the present along the run, a change of the address would cost as much as a frame.
+                if dom::now() - changed_at.replace(dom::now()) < f64::from(REST_MS) {
+                    timer = Some(Timeout::new(REST_MS, move || actions.remember()));
+                } else {
+                    actions.remember();
+                }
+            }
             move || drop(timer)
         }
     });

@@ -21,7 +21,7 @@ test("a node shows its disk and its memory, and what can be done to it", async (
   await button(details(page), "Crash it").focus();
   await page.keyboard.press("Enter");
   await nodes(page, /^n1, crashed/).waitFor();
-  await until(page, () => document.activeElement.id === "play");
+  await until(page, () => document.activeElement.id === "details-body");
   await details(page).getByText("It has crashed: its memory is lost, but its disk is not.").waitFor();
   await act("Restart it");
   await act("Pause it");

@@ -80,6 +80,10 @@ test("keys deliver and drop messages, and the focus stays in the row", async () 
   await press(page, "Tab");
   assert.equal(await focused(), "Deliver Data “2+2?” from n0 to n3");
   await press(page, "Enter");
+  // After this delivery, the task cannot be done any more.
+  assert.equal(await page.locator(":focus").innerText(), "Try again");
+  await node(page, 3).focus();
+  await press(page, "Tab");
   assert.equal(await focused(), "Deliver Data “4” from n1 to n3");
   await press(page, "Tab", 2);
   await press(page, "Enter");

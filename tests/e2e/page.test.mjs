@@ -166,6 +166,7 @@ test("keys play, step, crash the leader, undo, and move between nodes", async ()
   assert.equal(await focused(page), "n2");
   await press(page, "Enter");
   await page.getByRole("complementary", { name: "n2" }).waitFor();
+  await press(page, "Escape");
   await press(page, "ArrowDown", 2);
   await press(page, "Enter");
   await page.getByRole("complementary", { name: "n4" }).waitFor();

@@ -137,7 +137,7 @@ impl Actions {
     }
 
     /// Returns whether a link is a run of the present scenario. The deck may have been edited since the link was made.
-    fn is_of_present_scenario(&self, link: &str) -> bool {
+    pub(super) fn is_of_present_scenario(&self, link: &str) -> bool {
         // A link may leave out parts of a scenario, so links are compared with links.
         let scenario = |link: &str| link::decode(link).ok().map(|(recording, _)| recording.scenario);
         let present = self.link().ok().and_then(|link| scenario(&link));

@@ -55,7 +55,19 @@ impl Actions {
 
     /// Puts what the page shows into the present entry of the browser's history.
     pub fn remember(&self) {
-        address::write(&self.route(), Entry::Same);
+        let progress = if self.has_progress() { self.place().ok() } else { None };
+        address::write_with_progress(&self.route(), Entry::Same, progress.as_deref());
+    }
+
+    /// Returns whether the screen has state that its address leaves out: the work on a lesson or a challenge, or a beat. A slide
+    /// finds its beat from its address, and the host of a frame keeps the progress there.
+    fn has_progress(&self) -> bool {
+        match self.state().screen {
+            _ if address::embedded() => false,
+            Screen::Activity(_) => self.state().has_run(),
+            Screen::Run => self.playback.query(|player| !player.told().is_empty()),
+            _ => false,
+        }
     }
 
     /// Returns whether the run is the opening one, untouched.
@@ -164,6 +176,9 @@ impl Actions {
         self.park();
         let visit = self.state().visit;
         let opened = self.open_route(&route);
+        if let (Ok(()), Some(progress)) = (&opened, address::progress()) {
+            self.restore_progress(&progress);
+        }
         // Each screen has one address, and the playground as it opens needs none.
         if opened.is_ok() && (route != Route::default() || !self.is_calm()) {
             self.remember();
@@ -236,6 +251,7 @@ impl Actions {
     fn load(&self, route: Route) {
         self.set_screen(Screen::Loading(route.clone(), None));
         let (actions, visit, names_step) = (self.clone(), self.state().visit, address::names_step());
+        let progress = address::progress();
         yew::platform::spawn_local(async move {
             let open = match &route.destination {
                 Destination::Deck(source, slide) => actions.find_slide(source, *slide, route.run.clone()).await,
@@ -247,6 +263,9 @@ impl Actions {
             }
             match open.and_then(|open| open()) {
                 Ok(()) => {
+                    if let Some(progress) = progress {
+                        actions.restore_progress(&progress);
+                    }
                     actions.arrange(route.layout);
                     if actions.holds_item() {
                         actions.hold_item();

@@ -1,4 +1,5 @@
-//! Where the visitor of a frame is, as a text. The page around the frame keeps it, and may remove the frame meanwhile.
+//! Where the visitor is, as a text. The browser's history keeps it over a reload. The page around a frame keeps that of the
+//! frame, and may remove the frame meanwhile.
 
 use super::Actions;
 use crate::route::{Context, Destination, Page, Route};
@@ -10,6 +11,7 @@ use consensus_engine::scenario::{link, program};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::learning::help::Helped;
 use consensus_presentation::learning::right_answer::RightAnswer;
+use consensus_presentation::player::internal::BeatBookmark;
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::practice::Kind;
 use serde::{Deserialize, Serialize};
@@ -29,8 +31,9 @@ struct Place {
     watching: bool,
     /// The place in [`SPEEDS`].
     speed: Option<usize>,
-    /// Whether a beat is being told.
-    telling: bool,
+    beat: Option<BeatBookmark>,
+    #[serde(default)]
+    playing: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -65,7 +68,8 @@ impl Actions {
             hints: helped.hints,
             watching: helped.watching,
             speed: self.playback.query(|player| SPEEDS.iter().position(|speed| *speed == player.speed())),
-            telling: self.playback.query(|player| !player.told().is_empty()),
+            beat: self.playback.query(Player::beat_bookmark),
+            playing: self.playback.playing(),
         };
         serde_json::to_string(&place).map_err(|error| error.to_string())
     }
@@ -91,16 +95,53 @@ impl Actions {
                 self.open_solved(challenge.clone(), &route.fragment());
             }
             (Destination::Run | Destination::Lesson(..), Some(run), None) if program::peek(run).is_none() => {
-                self.return_to_run(run, place.telling)?;
+                self.return_to_run(run)?;
             }
             (_, Some(_), _) => self.open_link(&route.fragment(), Screen::Run)?,
             (_, None, _) => {}
         }
         if self.state().has_run() {
             self.update(|state| state.layout = route.layout);
-            place.speed.into_iter().for_each(|speed| self.playback.change(|player| player.set_speed(speed)));
+            self.return_to_playback(&place);
         }
         Ok(())
+    }
+
+    /// Adds a [place](Actions::place) to the screen that its address has just opened. A place is ignored if it is damaged, or if
+    /// its lesson has another run by now.
+    pub(super) fn restore_progress(&self, text: &str) {
+        let Ok(place) = serde_json::from_str::<Place>(text) else { return };
+        let (route, state) = (Route::parse(&place.address).0, self.state());
+        if !state.has_run() || route.destination != state.screen.destination() {
+            return;
+        }
+        match (state.activity(), &route.run) {
+            (Some(Activity::Lesson(progress)), Some(run)) if self.is_of_present_scenario(run) => {
+                let step = self.return_to_step(&progress.lesson, progress.step, &place);
+                self.report(step.and_then(|()| self.return_to_run(run)));
+                if place.playing {
+                    self.play();
+                }
+            }
+            (Some(Activity::Lesson(_)), _) => return,
+            (Some(challenge), _) => {
+                self.work_on(challenge.clone().with_help(Helped { hints: place.hints, watching: false }));
+            }
+            (None, _) => {}
+        }
+        self.return_to_playback(&place);
+    }
+
+    fn return_to_playback(&self, place: &Place) {
+        let select_speed = if self.state().activity().is_some() { Player::borrow_speed } else { Player::set_speed };
+        self.playback.change(|player| {
+            if let Some(speed) = place.speed {
+                select_speed(player, speed);
+            }
+            if let Some(beat) = place.beat {
+                player.return_to_beat(beat);
+            }
+        });
     }
 
     /// Opens a step of a lesson with the learner's answer and the reply to it.
@@ -123,12 +164,9 @@ impl Actions {
         Ok(())
     }
 
-    fn return_to_run(&self, run: &str, telling: bool) -> Result<(), String> {
+    fn return_to_run(&self, run: &str) -> Result<(), String> {
         let (recording, _) = link::decode(run)?;
         self.playback.change(|player| player.return_to(recording))?;
-        if telling {
-            self.playback.change(|player| player.resume_slide(player.beginning()));
-        }
         let scenario = Rc::new(self.playback.scenario());
         self.update(|state| state.scenario = scenario);
         Ok(())

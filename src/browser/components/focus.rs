@@ -1,55 +1,253 @@
-//! Keeps the keyboard focus on the page.
+//! Keeps the keyboard focus at or next to what the visitor does next.
+//!
+//! | what happens | where the focus goes |
+//! |---|---|
+//! | a step or a challenge opens, or has a result | to its [next action](next_action) |
+//! | a tool is selected | to the stage, where it needs a node |
+//! | the panel opens | into the panel |
+//! | the focused element disappears | to its [successor](Tracker::successor) |
+//!
+//! Where a second press of Enter would answer a question or change a node, the focus goes to the container of the buttons.
 
+use super::help::Notes;
 use crate::dom;
+use crate::state::{Activity, LessonProgress, State};
+use consensus_engine::learning::lesson::{Answers, Exercise};
+use consensus_presentation::learning::course::Why;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use gloo::utils::document;
+use gloo::utils::{document, document_element};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, FocusOptions, HtmlElement, MutationObserver, MutationObserverInit};
+use web_sys::{
+    Element, FocusOptions, HtmlElement, MutationObserver, MutationObserverInit, ScrollIntoViewOptions,
+    ScrollLogicalPosition,
+};
 use yew::prelude::*;
 
-/// The element that had the focus last, and if it is in a list, its place among the list's buttons.
+const STAGE: &str = "main .stage";
+const HEADING: &str = "main h1";
+const CHOICES: &str = ".lesson .choices";
+const REASON_FORM: &str = ".lesson form";
+/// The line of a question that has the learner's answer, or the button that answers with the present moment.
+const ANSWER_LINE: &str = ".lesson .say";
+const MAIN_BUTTON: &str = ".lesson .try .button:not(.second)";
+const PANEL: &str = ".details";
+const PANEL_BODY: &str = "#details-body";
+/// A waiting message that the visitor can deliver, and that can have an effect.
+const MESSAGE: &str = ".by-hand .inbox button:not(.idle)";
+/// The controls that keep the focus when a lesson or a challenge goes on, because the visitor may still be using them.
+const IN_USE: &str = "dialog, .clock, input, select, textarea";
+
+/// The element that had the focus last, with the containers in which it was. A removed element has no ancestors.
 struct Focused {
     element: Element,
+    /// Its list of messages, and its index among the buttons of that list.
     list: Option<(Element, usize)>,
-    /// For a term of the glossary: the text in which it stands.
+    /// The row of a node on the stage.
+    row: Option<Element>,
+    panel: Option<Element>,
+    /// For a term of the glossary: the text that contains it.
     text: Option<Element>,
 }
 
-/// Moves the focus when the element that has it disappears, as some buttons do when they are pressed: to the button that
-/// takes its place in its list, or else to *Run*, to *Play*, or to the heading.
+impl Focused {
+    fn new(element: Element) -> Focused {
+        // In other lists, the button at the same index does something else.
+        let list = closest(&element, "ul.messages, ul.tray").and_then(|list| {
+            let index = buttons(&list, "button").iter().position(|button| **button == element)?;
+            Some((list, index))
+        });
+        let text = closest(&element, ".explained").filter(|text| *text != element);
+        Focused { list, row: closest(&element, ".lane"), panel: closest(&element, PANEL), text, element }
+    }
+
+    /// Returns the button that has taken this one's index in its list of messages, or else the last button of that list.
+    fn neighbour(&self) -> Option<HtmlElement> {
+        let (list, index) = self.list.as_ref().filter(|(list, _)| list.is_connected())?;
+        buttons(list, "button:enabled").into_iter().take(index + 1).next_back()
+    }
+}
+
+/// Where the focus goes after its element has disappeared.
+enum Successor {
+    Final(HtmlElement),
+    /// This element keeps the focus until a message can be delivered.
+    UntilMessage(HtmlElement),
+}
+
+/// What is known about the focus.
+#[derive(Default)]
+struct Tracker {
+    /// `None` until the visitor has focused something. The page does not take the focus before that.
+    last: Option<Focused>,
+    /// The last focused element outside the panel and the dialogs.
+    panel_opener: Option<Element>,
+    awaits_message: bool,
+    /// The selectors of the [next action](next_action).
+    next_action: &'static [&'static str],
+}
+
+impl Tracker {
+    fn note_focus(&mut self, element: Element) {
+        if closest(&element, &format!("{PANEL}, dialog")).is_none() {
+            self.panel_opener = Some(element.clone());
+        }
+        self.last = Some(Focused::new(element));
+        self.awaits_message = false;
+    }
+
+    /// Returns where the focus goes after a change of the page, or `None` if it stays.
+    fn successor(&self) -> Option<Successor> {
+        let last = self.last.as_ref()?;
+        if !has_no_focus() {
+            return if self.awaits_message { dom::find(MESSAGE).map(Successor::Final) } else { None };
+        }
+        if let Some(text) = connected(&last.text) {
+            return super::glossary::successor(&last.element, text).dyn_into().ok().map(Successor::Final);
+        }
+        if last.element.is_connected() {
+            return None;
+        }
+        if let Some(button) = last.neighbour() {
+            return Some(Successor::Final(button));
+        }
+        if let Some(row) = connected(&last.row) {
+            return message_or(row, ".node");
+        }
+        if let Some(panel) = connected(&last.panel) {
+            return message_or(panel, PANEL_BODY);
+        }
+        if let Some(opener) = connected(&self.panel_opener)
+            && last.panel.is_some()
+        {
+            return opener.clone().dyn_into().ok().map(Successor::Final);
+        }
+        first_of(self.next_action).or_else(|| first_of(&["#run-code", "#play", HEADING])).map(Successor::Final)
+    }
+}
+
+/// Returns the next message to deliver, preferably within `container`. If none waits, returns the container's `substitute`.
+fn message_or(container: &Element, substitute: &str) -> Option<Successor> {
+    let first = |parent: &Element, selector| buttons(parent, selector).into_iter().next();
+    match first(container, MESSAGE).or_else(|| first(&document_element(), MESSAGE)) {
+        Some(message) => Some(Successor::Final(message)),
+        None => first(container, substitute).map(Successor::UntilMessage),
+    }
+}
+
+/// Returns the selectors of what the learner uses next, the preferred one first.
+fn next_action(activity: &Activity, held: &[bool], notes: &Notes) -> &'static [&'static str] {
+    if activity.helped().watching || notes.dead_end.is_some() {
+        return &[MAIN_BUTTON];
+    }
+    match activity {
+        Activity::Lesson(progress) => next_in_lesson(progress, held),
+        Activity::Challenge(attempt) if attempt.met() => &[CHOICES, MAIN_BUTTON, HEADING],
+        Activity::Challenge(attempt) if attempt.why != Why::NoClaim && !attempt.why.suffices() => {
+            &[CHOICES, REASON_FORM]
+        }
+        Activity::Challenge(_) => &[STAGE],
+    }
+}
+
+fn next_in_lesson(progress: &LessonProgress, held: &[bool]) -> &'static [&'static str] {
+    match progress.exercise() {
+        _ if progress.sums_up() => &[HEADING],
+        Exercise::Challenges(_) => &[CHOICES],
+        _ if progress.finished(held) => &[MAIN_BUTTON],
+        Exercise::Question(_) if progress.answered() => &[ANSWER_LINE],
+        Exercise::Question(question) => match question.answers {
+            Answers::Choices(_) => &[CHOICES],
+            Answers::Moment { .. } => &[ANSWER_LINE],
+            Answers::Node { .. } | Answers::Order { .. } | Answers::Command { .. } => &[STAGE],
+        },
+        Exercise::Tasks { .. } | Exercise::Read => &[STAGE],
+    }
+}
+
+/// Moves the focus within `page`, as the module describes.
 #[hook]
-pub fn use_focus_recovery(page: &NodeRef) {
-    let page = page.clone();
+pub fn use_focus(page: &NodeRef, state: &State, notes: &Notes) {
+    let tracker = use_mut_ref(Tracker::default);
+    use_recovery(page, &tracker);
+    let next = state.activity().map(|activity| next_action(activity, &state.view.held, notes)).unwrap_or_default();
+    // This render can remove the focused element, and its successor may be chosen before the effects run.
+    tracker.borrow_mut().next_action = next;
+    use_effect_with((state.visit, next), {
+        let tracker = tracker.clone();
+        move |&(_, next)| {
+            if !is_focus_in(IN_USE) {
+                lead_to(&tracker, next);
+            }
+        }
+    });
+    use_effect_with(state.tool, {
+        let tracker = tracker.clone();
+        move |tool| {
+            if tool.is_some() {
+                lead_to(&tracker, &[STAGE]);
+            }
+        }
+    });
+    use_effect_with(state.layout.details, move |details| {
+        if details.is_some() && !is_focus_in(PANEL) {
+            lead_to(&tracker, &[PANEL_BODY]);
+        }
+    });
+}
+
+/// Focuses the first of `targets` that exists, unless the focus is within it already.
+fn lead_to(tracker: &RefCell<Tracker>, targets: &[&str]) {
+    let Some(target) = first_of(targets) else { return };
+    if tracker.borrow().last.is_some() && !target.contains(document().active_element().as_deref()) {
+        move_focus(&target);
+    }
+}
+
+/// Returns whether the focus is within an element that matches a selector.
+fn is_focus_in(selector: &str) -> bool {
+    document().active_element().is_some_and(|active| closest(&active, selector).is_some())
+}
+
+/// Follows the focus, and gives it to the successor of an element that disappears.
+#[hook]
+fn use_recovery(page: &NodeRef, tracker: &Rc<RefCell<Tracker>>) {
+    let (page, tracker) = (page.clone(), tracker.clone());
     use_effect_with((), move |()| {
-        let focused = Rc::new(RefCell::new(None::<Focused>));
-        let set = focused.clone();
-        let focus = EventListener::new(&document(), "focusin", move |event| {
-            let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            set.replace(element.map(Focused::new));
+        let focus = EventListener::new(&document(), "focusin", {
+            let tracker = tracker.clone();
+            move |event| {
+                if let Some(element) = event.target().and_then(|target| target.dyn_into().ok()) {
+                    tracker.borrow_mut().note_focus(element);
+                }
+            }
         });
         // Pressing something that takes no focus is not a loss.
-        let forget = focused.clone();
-        let press = EventListener::new(&document(), "pointerdown", move |_| {
-            let forget = forget.clone();
-            let check = move || {
-                if has_no_focus() {
-                    forget.replace(None);
-                }
-            };
-            Timeout::new(0, check).forget();
+        let press = EventListener::new(&document(), "pointerdown", {
+            let tracker = tracker.clone();
+            move |_| {
+                let tracker = tracker.clone();
+                let check = move || {
+                    if has_no_focus() {
+                        tracker.borrow_mut().last = None;
+                    }
+                };
+                Timeout::new(0, check).forget();
+            }
         });
         let recover = Closure::<dyn FnMut()>::new(move || {
-            let target = focused.borrow().as_ref().and_then(Focused::successor);
-            if let Some(target) = target
-                && dom::may_take_focus()
-            {
-                let options = FocusOptions::new();
-                options.set_prevent_scroll(true);
-                let _ = target.focus_with_options(&options);
+            // The borrow must end here: moving the focus calls the listener above.
+            let successor = tracker.borrow().successor();
+            match successor {
+                Some(Successor::Final(element)) => move_focus(&element),
+                Some(Successor::UntilMessage(element)) => {
+                    move_focus(&element);
+                    tracker.borrow_mut().awaits_message = true;
+                }
+                None => {}
             }
         });
         let observer = MutationObserver::new(recover.as_ref().unchecked_ref()).ok();
@@ -66,48 +264,43 @@ pub fn use_focus_recovery(page: &NodeRef) {
     });
 }
 
+/// Focuses an element, also a container. The page scrolls only to a button, and only for a visitor who uses the keyboard.
+fn move_focus(element: &HtmlElement) {
+    if !dom::may_take_focus() {
+        return;
+    }
+    if element.tab_index() < 0 {
+        element.set_tab_index(-1);
+    }
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = element.focus_with_options(&options);
+    if element.matches("button:focus-visible").unwrap_or(false) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
 fn has_no_focus() -> bool {
     document().active_element().is_none_or(|element| element.tag_name() == "BODY")
+}
+
+fn first_of(selectors: &[&str]) -> Option<HtmlElement> {
+    selectors.iter().find_map(|selector| dom::find(selector))
+}
+
+fn closest(element: &Element, selector: &str) -> Option<Element> {
+    element.closest(selector).ok().flatten()
+}
+
+fn connected(element: &Option<Element>) -> Option<&Element> {
+    element.as_ref().filter(|element| element.is_connected())
 }
 
 pub(super) fn buttons(list: &Element, selector: &str) -> Vec<HtmlElement> {
     let Ok(buttons) = list.query_selector_all(selector) else { return Vec::new() };
     (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect()
-}
-
-impl Focused {
-    fn new(element: Element) -> Focused {
-        // Elsewhere, the button in the same place does something else.
-        let list = element.closest("ul.messages, ul.tray").ok().flatten();
-        let place = |list: &Element| buttons(list, "button").iter().position(|button| **button == element);
-        let list = list.and_then(|list| place(&list).map(|place| (list, place)));
-        let text = element.closest(".explained").ok().flatten().filter(|text| *text != element);
-        Focused { element, list, text }
-    }
-
-    /// Returns the element that gets the focus, if this one has disappeared and no other one has the focus.
-    fn successor(&self) -> Option<HtmlElement> {
-        if !has_no_focus() {
-            return None;
-        }
-        if let Some(text) = self.text.as_ref().filter(|text| text.is_connected()) {
-            return super::glossary::successor(&self.element, text).dyn_into().ok();
-        }
-        if self.element.is_connected() {
-            return None;
-        }
-        if let Some((list, place)) = self.list.as_ref().filter(|(list, _)| list.is_connected()) {
-            let mut left = buttons(list, "button:enabled");
-            if !left.is_empty() {
-                return Some(left.swap_remove((*place).min(left.len() - 1)));
-            }
-        }
-        let next = ["#run-code", "#play", "main h1"].into_iter().find_map(dom::find::<HtmlElement>)?;
-        if next.tag_name() == "H1" {
-            let _ = next.set_attribute("tabindex", "-1");
-        }
-        Some(next)
-    }
 }
 
 /// Moves the focus into an element that has just opened, and back when it closes.

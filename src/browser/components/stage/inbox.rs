@@ -15,8 +15,6 @@ use consensus_presentation::stage::inboxes::Waiting;
 use consensus_presentation::stage::layout;
 use consensus_presentation::stage::signs::{Glyph, Sign};
 use consensus_presentation::stage::words;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Closes the open inbox when its last message has left, so that it `is_shown` no longer. It also closes when the run has
@@ -64,11 +62,10 @@ fn within(area: Rect, top: f64) -> Rect {
 /// Returns the name of a message's button, and what it does: it delivers the message where the visitor may do that, and opens
 /// its details elsewhere.
 fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
-    let (actions, id, to) = (actions.clone(), message.id, message.to);
+    let (actions, id) = (actions.clone(), message.id);
     let delivers = by_hand && actions.playback.query(|player| player.allows(&Action::DeliverMessage { id }));
-    let click = Callback::from(move |event: MouseEvent| {
+    let click = Callback::from(move |_: MouseEvent| {
         if delivers {
-            pass_focus(&event, to);
             actions.intervene(Action::DeliverMessage { id });
         } else {
             actions.playback.pause();
@@ -76,18 +73,6 @@ fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (Strin
         }
     });
     (words::card(message, delivers), click)
-}
-
-/// Moves the focus from a message that is about to leave to a neighbour, or else to its receiver.
-fn pass_focus(event: &MouseEvent, receiver: NodeId) {
-    let item = event.target_dyn_into::<Element>().and_then(|target| target.closest("li").ok()?);
-    let neighbours = item.iter().flat_map(|item| [item.next_element_sibling(), item.previous_element_sibling()]);
-    let mut buttons =
-        neighbours.filter_map(|item| item?.query_selector(".letter").ok()??.dyn_into::<HtmlElement>().ok());
-    match buttons.next() {
-        Some(button) => drop(button.focus()),
-        None => focus_node(receiver),
-    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
