@@ -80,9 +80,13 @@ impl Message<'_> {
     }
 
     /// Returns the key of a message that belongs to no round.
-    fn key(&self) -> Key {
+    fn key(&self, kind: &MessageKind) -> Key {
         let subject = self.contents().map(|contents| {
             let Contents { purpose, epoch, stored, confirmed, .. } = *contents;
+            // Each promise reports its sender's own log, but all of them support one epoch.
+            if purpose == Purpose::Support && kind.reply {
+                return Subject::Contents { purpose, epoch, commands: Vec::new(), position: 0 };
+            }
             // The commit index that rides on an entry is not what the message is about.
             let position = if contents.commands.is_empty() { stored.max(confirmed) } else { 0 };
             Subject::Contents { purpose, epoch, commands: contents.commands.clone(), position }
@@ -165,7 +169,7 @@ pub(super) fn waves(scene: &Scene<'_>, traffic: &Traffic, messages: Vec<Message<
             let broadcast = (sent, message.kind, message.contents().map(|contents| contents.epoch));
             round_keys.entry(broadcast).or_insert_with(|| message.round_key(world)).clone()
         } else {
-            message.key()
+            message.key(&run::message_kind(world, message.kind))
         };
         match groups.iter_mut().rfind(|(own, _)| *own == key) {
             Some((_, members)) => members.push(message),
@@ -183,18 +187,20 @@ fn most_important<'a, 'm>(members: &'a [Message<'m>]) -> &'a Message<'m> {
 fn wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message<'_>]) -> Wave {
     let (world, first) = (scene.session.world(), most_important(members));
     let kind = run::message_kind(world, key.kind);
-    let mut field_lists = match (&key.subject, first.contents()) {
-        (Some(Subject::Round { .. }), Some(contents)) if members.len() > MAX_READ_MESSAGES => {
-            vec![Vec::from_iter(payload::epoch(world, contents))]
+    let has_commands = matches!(&key.subject, Some(Subject::Contents { commands, .. }) if !commands.is_empty());
+    let mut field_lists = match first.contents() {
+        Some(contents) if members.len() > MAX_READ_MESSAGES && has_commands => {
+            vec![payload::parts(world, &kind, contents)]
         }
-        (_, Some(contents)) if members.len() > MAX_READ_MESSAGES => vec![payload::parts(world, &kind, contents)],
+        Some(contents) if members.len() > MAX_READ_MESSAGES => vec![Vec::from_iter(payload::epoch(world, contents))],
         _ => members.iter().map(|message| message.key_fields(world, &kind)).collect(),
     };
     field_lists.sort();
     field_lists.dedup();
     let thinned = traffic.thinned.as_ref().filter(|thinned| thinned.kinds.contains(&key.kind));
-    // For an all-to-all round, the key of the seats says that only one node's arrows are drawn.
-    let drawn_receiver = if is_all_to_all(world, key.kind) { None } else { thinned.map(|thinned| thinned.receiver) };
+    // For an all-to-all round, the key of the seats says that only one node's arrows are drawn. Inboxes are never thinned.
+    let needs_no_remark = is_all_to_all(world, key.kind) || first.priority == Priority::Waiting;
+    let drawn_receiver = if needs_no_remark { None } else { thinned.map(|thinned| thinned.receiver) };
     Wave {
         kind,
         senders: members.iter().map(|message| message.from).collect(),
