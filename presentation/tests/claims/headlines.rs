@@ -122,7 +122,7 @@ fn each_network_is_named_as_a_cause() {
             |model| setup::with_model(&setup::with_protocol(&setup::opening(), registry::find(id).unwrap()), model);
         assert_says(&mut led(run(Model::Synchronous)).0, &["Δ = 36 ms", "means a crash"], &[]);
         for (model, start, stalls, recovers) in [
-            (Model::PartiallySynchronous, "Make the network unstable", "the log stalls", "GST has come"),
+            (Model::PartiallySynchronous, "Make the network unstable", "The network is unstable, and", "GST has come"),
             (Model::Asynchronous, "Add an adversary", "An adversary stalls the log", "usually"),
         ] {
             let mut session = Session::new(run(model)).unwrap();
