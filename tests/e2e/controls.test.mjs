@@ -79,8 +79,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     await press(page, "Escape");
     const placement = () =>
       button(page, /unstable$/).evaluate((element) => {
-        const { x, width, height } = element.getBoundingClientRect();
-        const top = element.getBoundingClientRect().top - element.parentElement.getBoundingClientRect().top;
+        const { x, top, width, height } = element.getBoundingClientRect();
         return { x, top, width, height, row: element.parentElement.className, style: element.className };
       });
     const opening = await placement();
