@@ -46,6 +46,17 @@ test("pointing at a message shows all its fields, and moves nothing", async () =
   await page.context().close();
 });
 
+test("on a phone, the headline is in sight again after a node was crashed in its panel", async () => {
+  const page = await open(stage, { address: "?protocol=lamport", viewport: PHONE, reducedMotion: "reduce" });
+  await page.locator("#node-1").click();
+  await page.waitForFunction(() => scrollY > 0);
+  await button(page, "Crash it").click();
+  await says(page.locator("h1"), /Without n1/);
+  await page.waitForFunction(() => scrollY === 0);
+  assertQuiet(page);
+  await page.context().close();
+});
+
 /** Watches some frames. Returns how far any entry was from its column, px, and whether any was animated. */
 const watchEntries = (page, frames) =>
   page.evaluate(async (frames) => {

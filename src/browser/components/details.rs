@@ -126,15 +126,21 @@ pub fn Details(properties: &DetailsProps) -> Html {
     }
 }
 
-/// In a narrow window the panel is a sheet at the bottom. Scrolls the page until the rows stand above it.
+/// In a narrow window the panel is a sheet at the bottom. Scrolls the page until the rows stand above it, and back when the
+/// panel closes, so that the headline is in sight again.
 #[hook]
 fn use_stage_in_sight(panel: &NodeRef, opened: Opened) {
-    let panel = panel.clone();
+    let (panel, scroll_before) = (panel.clone(), use_mut_ref(|| None::<f64>));
+    use_effect_with((), {
+        let scroll_before = scroll_before.clone();
+        move |()| move || scroll_before.take().into_iter().for_each(|y| window().scroll_to_with_x_and_y(0.0, y))
+    });
     use_effect_with(opened, move |_| {
         let scroll = move || {
             let (Some(panel), Some(rows)) = (panel.cast::<Element>(), dom::find::<Element>(".board")) else { return };
             let (sheet, rows) = (panel.get_bounding_client_rect(), rows.get_bounding_client_rect());
             if sheet.left() < rows.right() {
+                scroll_before.borrow_mut().get_or_insert(window().scroll_y().unwrap_or_default());
                 window().scroll_by_with_x_and_y(0.0, (rows.bottom() + 4.0 - sheet.top()).max(0.0).min(rows.top()));
             }
         };
