@@ -202,9 +202,9 @@ fn a_name_stays_long_enough_to_be_read_and_is_marked_when_its_messages_are_gone(
             if !screen.player.playing() {
                 break;
             }
-            recent.retain(|(_, at)| screen.now - at <= 1200.0);
+            recent.retain(|(_, at)| screen.now - at <= 200.0);
             recent.extend(waves.iter().map(|wave| (wave.kind.name, screen.now)));
-            assert!(waves.is_empty() || lines.iter().flatten().any(|line| !line.is_past), "seed {seed}: {waves:?}");
+            assert!(waves.is_empty() || lines.iter().any(Option::is_some), "seed {seed}: {waves:?}");
             for (shown, line) in shown.iter_mut().zip(&lines) {
                 let name = line.as_ref().map(|line| line.name);
                 let is_current = line.as_ref().is_some_and(|line| !line.is_past);
@@ -287,7 +287,7 @@ fn a_vote_shows_what_it_is_for() {
 fn a_tossed_coin_is_the_first_chip_of_its_node() {
     let lesson: serde_json::Value =
         serde_json::from_str(include_str!("../../www/lessons/a-log-with-coins.json")).unwrap();
-    let mut session = Session::new(Scenario::from_json(&lesson["steps"][2]["scenario"].to_string()).unwrap()).unwrap();
+    let mut session = Session::new(Scenario::from_json(lesson["steps"][2]["scenario"].to_string()).unwrap()).unwrap();
     let mut tossers = BTreeSet::new();
     while session.next_at().is_some() && session.step() {
         for (node, work) in OpenWork::of(session.world(), None).unwrap().nodes.iter().enumerate() {

@@ -355,6 +355,9 @@ pub fn writes(name: &str) -> String {
 /// Says that a cut link has stopped the messages of a wave.
 pub(crate) const BLOCKED: &str = "blocked";
 
+/// Says that the messages of a wave are no longer in flight.
+pub(crate) const EARLIER_WAVE: &str = "earlier";
+
 /// Says what a heartbeat reports about the log.
 pub(crate) fn committed_up_to(position: u64) -> String {
     format!("committed up to {position}")

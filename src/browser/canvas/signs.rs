@@ -9,8 +9,8 @@ use consensus_presentation::stage::signs::Glyph;
 /// The opacity of a command's colour before the command is committed.
 const TINT: f64 = 0.35;
 /// The opacity of a faint message, and of a heartbeat.
-const FAINT: f64 = 0.3;
-const PLAIN: f64 = 0.6;
+const FAINT: f64 = 0.5;
+const PLAIN: f64 = 0.85;
 /// The corners of a hexagon with the radius 1.
 const HEXAGON: [(f64, f64); 6] = [(0.0, -1.0), (0.87, -0.5), (0.87, 0.5), (0.0, 1.0), (-0.87, 0.5), (-0.87, -0.5)];
 

@@ -191,7 +191,10 @@ impl Maker {
         match glyph {
             Glyph::Command if message.sign.more > 0 => title.push(format!("+{}", message.sign.more)),
             Glyph::Yes if value.is_some() || message.kind.reply => title.extend(value.clone()),
-            Glyph::Ask | Glyph::Yes => title.extend(message.sign.vote.as_deref().map(|vote| short(vote, false))),
+            // "late 5 in" would read as five late messages.
+            Glyph::Ask | Glyph::Yes if !message.late => {
+                title.extend(message.sign.vote.as_deref().map(|vote| short(vote, false)))
+            }
             _ => {}
         }
         let sign = Sign { name: value.map(Into::into), ..message.sign.clone() };

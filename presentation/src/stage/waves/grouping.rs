@@ -5,7 +5,6 @@ use crate::beats::BeatMessage;
 use crate::colour::Names;
 use crate::protocols::narration::Part;
 use crate::protocols::{self, payload};
-use crate::stage::receiver::is_all_to_all;
 use crate::stage::scene::Scene;
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{Telling, Traffic, recently_blocked};
@@ -198,9 +197,9 @@ fn wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message<'_>])
     field_lists.sort();
     field_lists.dedup();
     let thinned = traffic.thinned.as_ref().filter(|thinned| thinned.kinds.contains(&key.kind));
-    // For an all-to-all round, the key of the seats says that only one node's arrows are drawn. Inboxes are never thinned.
-    let needs_no_remark = is_all_to_all(world, key.kind) || first.priority == Priority::Waiting;
-    let drawn_receiver = if needs_no_remark { None } else { thinned.map(|thinned| thinned.receiver) };
+    // Inboxes show the messages to every node.
+    let drawn_receiver =
+        if first.priority == Priority::Waiting { None } else { thinned.map(|thinned| thinned.receiver) };
     Wave {
         kind,
         senders: members.iter().map(|message| message.from).collect(),

@@ -10,8 +10,9 @@ use crate::text;
 
 /// The least time for which a line keeps a wave while the run plays, ms.
 const READING_MS: f64 = 1200.0;
-/// The time without a message in flight after which a wave is shown as past, and after which it is removed, ms.
-const PAST_MS: f64 = 500.0;
+/// The time without a message in flight after which a wave is shown as past, and after which it is removed, ms. The first
+/// bridges the gap between two heartbeats, so that their line does not blink.
+const PAST_MS: f64 = 200.0;
 const EXPIRY_MS: f64 = 3000.0;
 /// The time for which a message that has arrived still counts for the route of its wave, ms. Without it, "n2 → all" would
 /// shrink with every arrival.
@@ -36,28 +37,31 @@ pub struct WaveLine {
     pub is_pointed: bool,
     /// Shorter forms of the route, the longest first. Replies can do without one, because they return to the node that asked.
     short_routes: Vec<String>,
-    /// Whether the first field is the epoch, and whether the last one is a remark on the drawing.
+    /// Whether the first field is the epoch, and whether the last one is a remark and no field of the messages.
     has_epoch: bool,
     has_remark: bool,
 }
 
 impl WaveLine {
-    fn new(wave: &Wave, scene: &Scene<'_>) -> WaveLine {
+    fn new(wave: &Wave, scene: &Scene<'_>, is_past: bool) -> WaveLine {
         let mut fields = wave.fields();
         let epoch_word = scene.session.scenario().protocol.epoch_word;
         let has_epoch = epoch_word.zip(fields.first()).is_some_and(|(word, first)| first.starts_with(word));
         let drawn_receiver = if wave.receivers.len() > 1 { wave.drawn_receiver } else { None };
-        fields.extend(drawn_receiver.map(words::only_arrows_to));
+        let remark =
+            if is_past { Some(words::EARLIER_WAVE.to_owned()) } else { drawn_receiver.map(words::only_arrows_to) };
+        let has_remark = remark.is_some();
+        fields.extend(remark);
         WaveLine {
             sign: wave.sign.clone(),
             name: wave.kind.name,
             route: wave.route(),
             fields,
-            is_past: false,
+            is_past,
             is_pointed: false,
             short_routes: if wave.kind.reply { vec![wave.destination(), String::new()] } else { Vec::new() },
             has_epoch,
-            has_remark: drawn_receiver.is_some(),
+            has_remark,
         }
     }
 
@@ -114,7 +118,7 @@ impl Slot {
     }
 
     fn is_past(&self, now: f64) -> bool {
-        now - self.since >= READING_MS && now - self.latest().0 >= PAST_MS
+        now - self.latest().0 >= PAST_MS
     }
 
     fn yields_to(&self, successor: &Wave, now: f64) -> bool {
@@ -122,7 +126,7 @@ impl Slot {
         match successor.priority {
             // Where a heartbeat and an entry have one name, as in Raft, only the fields change.
             Priority::News if own.priority != Priority::News && own.kind == successor.kind => true,
-            priority if priority > own.priority => self.is_past(now),
+            priority if priority > own.priority && !self.is_past(now) => false,
             _ => now - self.since >= READING_MS,
         }
     }
@@ -130,7 +134,7 @@ impl Slot {
     fn line(&self, scene: &Scene<'_>, now: f64) -> WaveLine {
         let mut wave = self.wave().clone();
         self.samples.iter().for_each(|(_, earlier)| wave.include(earlier));
-        WaveLine { is_past: self.is_past(now), ..WaveLine::new(&wave, scene) }
+        WaveLine::new(&wave, scene, self.is_past(now))
     }
 }
 
@@ -175,7 +179,7 @@ impl WaveLines {
             }
         }
         if let Some(pointed) = Wave::pointed(scene, telling, traffic) {
-            return [Some(WaveLine { is_pointed: true, ..WaveLine::new(&pointed, scene) }), None];
+            return [Some(WaveLine { is_pointed: true, ..WaveLine::new(&pointed, scene, false) }), None];
         }
         self.slots.each_ref().map(|slot| Some(slot.as_ref()?.line(scene, now)))
     }
