@@ -17,7 +17,7 @@ export const LATER = [
   ...within("consensus_presentation::command", "chart cost journey progress states suggestions words"),
   ...within("consensus_presentation::protocols", `${OTHER_PROTOCOLS} broadcast`),
   ...within("consensus_playground::browser", "app::dialog canvas::drawing canvas::spacetime checker components courses download drafts js learner print workbench"),
-  ...within("consensus_playground::browser::actions", "challenge course deck files homework learning::bookmark learning::versions place position practice steps"),
+  ...within("consensus_playground::browser::actions", "challenge course deck files homework learning::bookmark learning::versions position practice steps"),
   ...within("consensus_playground::browser::components", "pages::page"),
   "consensus_position",
   "consensus_workbench",
