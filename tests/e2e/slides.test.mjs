@@ -123,7 +123,7 @@ test("a collection offers its deck beside its lessons, and a mistake in a deck i
 test("without a deck, a run ends with a sentence that says what to do", async () => {
   const page = await open(stage, { ...PROJECTOR, address: "?view=lecture" });
   await lib.openScenario(page, "raft-split-brain");
-  const stops = await clickUntil(page, "ArrowRight", "The run has ended. Step back", moment);
+  const stops = await clickUntil(page, "ArrowRight", "Nothing new happens soon. Press Space", moment);
   assert(stops.length > 5 && stops.length < 40, `${stops.length} stops`);
   await press(page, "Home");
   await press(page, "ArrowLeft");
