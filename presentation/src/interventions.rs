@@ -3,7 +3,7 @@
 use crate::details;
 use crate::english::{lower, nodes};
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Pattern, Verb};
 
 /// The button that ends all partitions.
@@ -31,7 +31,7 @@ pub fn change(diagnosis: &Diagnosis) -> String {
     let mut words: Vec<String> = diagnosis.change.iter().map(verb).collect();
     words.extend(diagnosis.release.first().map(|_| RELEASE.to_owned()));
     match &words[..] {
-        [] => diagnosis.restart_with.map_or_else(String::new, |(name, value)| start_with(name, value)),
+        [] => diagnosis.restart_with.map_or("", |_| LONGER_TIMEOUTS).to_owned(),
         [one] => one.clone(),
         [first, most @ .., last] => {
             let rest: String = most.iter().map(|words| [", ", &lower(words)].concat()).collect();
@@ -43,14 +43,8 @@ pub fn change(diagnosis: &Diagnosis) -> String {
 /// The label for releasing a held message.
 const RELEASE: &str = "Release it";
 
-/// The label for a new run with another value of a setting.
-fn start_with(name: &str, value: SettingValue) -> String {
-    match value {
-        SettingValue::Range(low, high) => format!("Start again with {name} {low}–{high}"),
-        SettingValue::Integer(number) => format!("Start again with {name} {number}"),
-        SettingValue::Flag(on) => format!("Start again with {name} {}", if on { "on" } else { "off" }),
-    }
-}
+/// The label for a new run whose timeouts outlast its delays.
+const LONGER_TIMEOUTS: &str = "Start again with longer timeouts";
 
 /// A script verb in words.
 pub fn verb(verb: &Verb) -> String {

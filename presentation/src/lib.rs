@@ -72,6 +72,7 @@ pub mod internal {
 
     pub mod changes {
         pub use crate::player::changes::*;
+        pub use crate::setup::restart::with_longer_timeouts;
     }
 
     pub mod controls {

@@ -25,12 +25,12 @@ use crate::route::{Destination, Filter, Page, Pane};
 use crate::state::{Notice, Overlay, State, Tool};
 use consensus_engine::internal::accepts_actions;
 use consensus_engine::learning::lesson::Answer;
-use consensus_engine::protocol::{NodeId, SettingValue};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Verb, library};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
-use consensus_presentation::internal::changes::{Outcome, act_together};
+use consensus_presentation::internal::changes::{Outcome, act_together, with_longer_timeouts};
 use consensus_presentation::internal::{command, retransmission};
 use consensus_presentation::network::cuts;
 use consensus_presentation::player::Player;
@@ -240,7 +240,7 @@ impl Actions {
                 }
                 self.intervene_together(actions);
             }
-            Try::RestartWith(setting) => self.restart_with(*setting),
+            Try::RestartWith(setting) => self.try_start(with_longer_timeouts(&self.playback.scenario(), *setting)),
             Try::Seek(event) => self.playback.seek(*event),
             Try::Scenarios => self.go(Page::Scenarios(Filter::default())),
             Try::Lesson(id) => self.go(Destination::Lesson((*id).to_owned(), 0)),
@@ -335,14 +335,5 @@ impl Actions {
     /// Starts a run, or shows beside the title why that is not possible.
     pub fn try_start(&self, scenario: Scenario) {
         self.report(self.start(scenario));
-    }
-
-    /// Starts the present scenario again with another value of one setting.
-    pub fn restart_with(&self, (name, value): (&'static str, SettingValue)) {
-        let mut next = self.playback.scenario();
-        setup::set(&mut next, name, value);
-        // It was written about the run with the other value.
-        next.watch.clear();
-        self.try_start(next);
     }
 }

@@ -11,7 +11,7 @@ use std::collections::BinaryHeap;
 const ARRIVALS: usize = 31;
 const EVENTS: usize = 2000;
 /// The number of timeouts without progress that is reported.
-const TRIES: u64 = 6;
+pub(super) const TRIES: u64 = 6;
 
 /// Finds a timeout that is shorter than a round trip, if it prevents progress.
 pub fn too_short(world: &World) -> Option<Diagnosis> {

@@ -22,7 +22,7 @@ pub enum Try {
     Act(Vec<Action>),
     /// Goes to an event, and executes these interventions there.
     ActAt(u32, Vec<Action>),
-    /// Starts the scenario again with another value of a setting.
+    /// Starts the scenario again with a longer timeout, and with the others as long as its delays need.
     RestartWith((&'static str, SettingValue)),
     /// Goes to an event.
     Seek(u32),

@@ -4,9 +4,10 @@ use super::networks::{LateMessages, insert, opens_at, set_late_messages, timed};
 use super::{OPENING_US, choices::BEFORE_FAULT_US, liars};
 use crate::state::origin;
 use consensus_engine::comparison;
-use consensus_engine::protocol::Problem;
 use consensus_engine::protocol::liars::{Liars, is_about_liars};
+use consensus_engine::protocol::{Problem, SettingValue};
 use consensus_engine::scenario::{Recording, Scenario, Scheduler, Step, Verb};
+use consensus_engine::session::Session;
 
 /// Returns whether an author has written the scenario's script, so that its faults are what the scenario is about.
 pub(crate) fn is_authored(scenario: &Scenario) -> bool {
@@ -41,6 +42,22 @@ pub(crate) fn without_faults(scenario: &Scenario) -> Scenario {
         None => clean.clients.map(|_| OPENING_US),
     };
     clean
+}
+
+/// Returns the scenario with this value of a timeout. Any other timeout that its delays exceed is raised too, because the run
+/// would otherwise stall again.
+pub fn with_longer_timeouts(scenario: &Scenario, (name, value): (&'static str, SettingValue)) -> Scenario {
+    let mut next = scenario.clone();
+    super::set(&mut next, name, value);
+    // A run reports one short timeout at a time.
+    for _ in scenario.protocol.settings {
+        let breaches = Session::new(next.clone()).map(|session| session.world().timing_breaches()).unwrap_or_default();
+        let Some((name, value)) = breaches.iter().find_map(|breach| breach.enough) else { break };
+        super::set(&mut next, name, value);
+    }
+    // The text was written about the run with the shorter timeouts.
+    next.watch.clear();
+    next
 }
 
 /// The faults of a run, from its script and from the visitor, with the times at which they happened.

@@ -8,8 +8,9 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_presentation::claims::{BroadcastClaim, LogClaim, OrderClaim};
-use consensus_presentation::headline::Headline;
+use consensus_presentation::headline::{Headline, Try};
 use consensus_presentation::internal::Statement;
+use consensus_presentation::internal::changes::with_longer_timeouts;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
@@ -181,6 +182,21 @@ fn a_crashed_primary_of_the_next_view_is_the_cause() {
     assert!(session.report().stalled.unwrap().why.contains(cause));
     session.advance(8_000_000);
     assert_says(&mut session, &["n2 leads"], &["time out again"]);
+}
+
+#[test]
+fn short_timeouts_have_one_explanation_and_one_remedy() {
+    let mut scenario = running("zab", Model::PartiallySynchronous).scenario().clone();
+    (scenario.network.min_us, scenario.network.delta_us) = (700_000, 900_000);
+    let mut session = Session::new(scenario).unwrap();
+    session.advance(4_000_000);
+    let texts = texts_during(&mut session, 3_000_000);
+    assert!(texts.len() == 1 && texts[0].contains("Timeouts are too short"), "{texts:#?}");
+    let remedy = view(&mut session).headline.suggestion.clone().unwrap();
+    let Try::RestartWith(setting) = remedy.what else { panic!("{remedy:?}") };
+    let mut repaired = Session::new(with_longer_timeouts(session.scenario(), setting)).unwrap();
+    repaired.advance(60_000_000);
+    assert!(repaired.world().frontier() > 0, "{:?}", repaired.scenario().settings);
 }
 
 /// Returns a run of Raft in which one follower hears the old leader, and reaches two nodes that do not.

@@ -17,6 +17,8 @@ use crate::simulation::World;
 /// A wait is longer than an ordinary change of leader if it exceeds this many timeouts, plus this many messages and writes.
 const FAILOVER_TIMEOUTS: u64 = 2;
 const FAILOVER_STEPS: u64 = 10;
+/// A leader commits a command within this many messages: the request, the entry and its acknowledgement.
+const COMMIT_STEPS: u64 = 3;
 /// A report names a stall once a client has waited for this many messages.
 const REPORTED_STEPS: u64 = 3;
 
@@ -81,7 +83,7 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
         return Some(old_leader);
     }
     if !is_overdue(world) {
-        return leaders::unavailable_primaries(world);
+        return short_timeouts(world).or_else(|| leaders::unavailable_primaries(world));
     }
     // Under a lasting disturbance, the views keep passing an unavailable primary, which is not the cause then.
     lasting_disturbance(world, diagnosis)
@@ -108,12 +110,33 @@ fn has_work(world: &World) -> bool {
 /// Returns whether a client has waited, without a fault or a new delivery, for longer than a change of leader takes. Coins
 /// can take any number of rounds, so a randomised protocol is never overdue.
 fn is_overdue(world: &World) -> bool {
-    let Some(asked_at) = world.clients().waiting_since() else { return false };
-    let since = asked_at.max(world.advanced_at()).max(world.stable_since());
-    let timeout = timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000);
-    let step = world.network().late_after() + world.scenario().disk.max_us;
-    let is_long = world.now().saturating_sub(since) > FAILOVER_TIMEOUTS * timeout + FAILOVER_STEPS * step;
-    is_long && !world.scenario().protocol.model().randomised
+    let limit = FAILOVER_TIMEOUTS * longest_timeout(world) + FAILOVER_STEPS * longest_step(world);
+    time_waited(world) > limit && !world.scenario().protocol.model().randomised
+}
+
+/// Finds timeouts that the scenario's delays exceed. Such delays are long, so this is named before the wait is overdue.
+fn short_timeouts(world: &World) -> Option<RootCause> {
+    let limit = (timeouts::TRIES * longest_timeout(world)).max(COMMIT_STEPS * longest_step(world));
+    if time_waited(world) <= limit {
+        return None;
+    }
+    long_wait::timing(world).filter(|found| found.kind == Cause::ShortTimeouts).map(RootCause::Diagnosed)
+}
+
+/// Returns the time for which a client has waited since the last fault and the last new delivery, µs.
+fn time_waited(world: &World) -> u64 {
+    let Some(asked_at) = world.clients().waiting_since() else { return 0 };
+    world.now().saturating_sub(asked_at.max(world.advanced_at()).max(world.stable_since()))
+}
+
+/// Returns the longest timeout of the protocol, µs, or 0 if it has none.
+fn longest_timeout(world: &World) -> u64 {
+    timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000)
+}
+
+/// Returns the longest time for a message and a write, µs.
+fn longest_step(world: &World) -> u64 {
+    world.network().late_after() + world.scenario().disk.max_us
 }
 
 /// Finds a fault or a setting that explains a long wait.

@@ -4,7 +4,7 @@ use crate::diagnosis::Diagnosis;
 use crate::protocol::{NodeId, NodeSet};
 
 /// Why a run stalls. The causes from [`RootCause::OutdatedCandidates`] on are named only after a client has waited for
-/// longer than a change of leader takes.
+/// longer than a change of leader takes, except for timeouts that are too short.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RootCause {
