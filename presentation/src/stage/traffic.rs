@@ -15,6 +15,7 @@ use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matt
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet, liars};
 use consensus_engine::simulation::{InFlight, MessageRecord, MessageStatus, World};
+use std::collections::BTreeSet;
 
 /// The most moving messages that are drawn with their signs. More are drawn as arrowheads.
 pub const DETAILED: usize = 80;
@@ -274,11 +275,14 @@ impl Traffic {
         let world = scene.session.world();
         let receiver = self.thinned.as_ref().map(|thinned| thinned.receiver);
         let has_few_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= TRACED;
+        let mut signed = BTreeSet::new();
         for (message, part) in moving {
             let (flight, idle) =
                 (message.flight, !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message));
             let mut sign = Sign::in_flight(world, message, names);
-            if idle || moving.len() > DETAILED {
+            // On a crowded stage, only the first message of a kind on each link keeps its sign.
+            let mut is_repeated = || !signed.insert((flight.from, flight.to, flight.kind));
+            if idle || moving.len() > DETAILED || moving.len() > LABELLED && is_repeated() {
                 sign.glyph = Glyph::Plain;
             }
             let elects = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);

@@ -78,7 +78,7 @@ impl Entry {
         add(has(Look::Waiting) && content.logs.lists.iter().any(repeats), Sample::Hint, words::RESENT);
         let has_opener = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add(has_opener, Sample::Hint, words::OPENER);
-        let has_terms = content.shows_terms() && content.cells().next().is_some();
+        let has_terms = content.shows_terms() && content.cells().any(|cell| cell.epoch > 0);
         add(has_terms, Sample::Hint, &words::term_on_entry(cluster.epoch_word));
         entries
     }
