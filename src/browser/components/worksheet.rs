@@ -88,8 +88,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
     let without_points = (points.is_some() && undecided > 0).then(|| words::internal::SOME_WITHOUT_POINTS.to_owned());
-    let lock_warning = worksheet.as_ref().ok().and_then(Worksheet::lock_warning);
-    let remarks = [words::internal::ids_lacking(&marks), lock_warning, without_points, remark];
+    let remarks = [words::internal::ids_lacking(&marks), without_points, remark];
     html! {
         <>
             <p class="lead" role="status">{ words::internal::totals(Some(table), &marks, undecided) }</p>

@@ -397,13 +397,27 @@ fn the_deadline_is_compared_with_the_time_of_submission_in_every_language() {
 }
 
 #[test]
-fn unknown_words_for_locks_and_months_are_reported() {
-    let table = translated([LANGUAGES[0][0], "Ydy", "Nac ydy", "DAY Tachwedd 2026, 14:05"], true);
-    assert_eq!(points(&table, &["--regrade"])[..3], ["2.00", "10.00", "2.00"]);
+fn unknown_words_for_locks_are_rejected_until_they_are_replaced() {
+    let complete = translated([LANGUAGES[0][0], "Ydy", "Nac ydy", LANGUAGES[0][3]], true);
+    let [first, second] = ["a@example.org", "b@example.org"].map(link);
+    let without_times = format!(
+        "Qq,Gradd,Gradd uchaf,Newid,Testun\na@example.org,,10.00,Ydy,{first}\nb@example.org,,10.00,Nac ydy,{second}\n"
+    );
+    for (table, locked_row) in [(complete, 3), (without_times, 1)] {
+        let error = bad(&["grade", &homework(), "--submissions", &file("unknown-lock.csv", &table), "--worksheet"]);
+        assert!(error.contains("line 2 says in an unknown word"), "{error}");
+        let replaced = table.replace(",Nac ydy,", ",No,").replace(",Ydy,", ",Yes,");
+        let (filled, _) = grade(&homework(), &replaced, &["--worksheet", "--regrade"]);
+        assert_ne!(filled, replaced);
+        assert_eq!(filled.lines().nth(locked_row + 1), replaced.lines().nth(locked_row + 1));
+    }
+}
+
+#[test]
+fn an_unknown_month_is_reported() {
+    let table = translated([LANGUAGES[0][0], "Yes", "No", "DAY Tachwedd 2026, 14:05"], true);
     let (_, notices) = grade(&homework(), &table, &["--worksheet", "--deadline", "2026-12-01"]);
-    for notice in
-        ["unknown whether “Ydy”", "may be locked", "cannot be checked for 6 rows", "“20 Tachwedd 2026, 14:05”"]
-    {
+    for notice in ["cannot be checked for 6 rows", "“20 Tachwedd 2026, 14:05”"] {
         assert!(notices.contains(notice), "{notices}");
     }
 }

@@ -129,8 +129,13 @@ impl Layout {
             columns[index].extends(&columns[grade])
                 || maximum.is_some_and(|maximum| (maximum + 1..=maximum + 2).contains(&index))
         };
+        // In English the heading is known. In another language, any pair of words could be "yes" and "no".
+        let may_have_locks = |index: usize| {
+            columns[grade].heading != "grade" && columns[index].has_labels() && columns[index].values.len() <= 2
+        };
         let changeable = find_heading(columns, &["grade can be changed"])
-            .or_else(|| find(&|index| concerns_grade(index) && columns[index].has_yes_or_no()));
+            .or_else(|| find(&|index| concerns_grade(index) && columns[index].has_yes_or_no()))
+            .or_else(|| find(&|index| concerns_grade(index) && may_have_locks(index)));
         let maximum = match maximum {
             Some(index) => Maximum::Column(index),
             None if find_heading(columns, &["scale"]).is_some() => Maximum::Scale,
@@ -185,7 +190,7 @@ impl Column<'_> {
     }
 
     fn has_yes_or_no(&self) -> bool {
-        let known = self.values.iter().filter(|value| Lock::read(value) != Lock::Unknown).count();
+        let known = self.values.iter().filter(|value| Lock::read(value).is_some()).count();
         known > 0 && known * 2 >= self.values.len()
     }
 

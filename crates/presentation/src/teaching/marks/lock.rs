@@ -10,19 +10,18 @@ const NO: &str = "no nein nee nej nei non não ez nu nie ne nē ei nem hayır ti
 pub(super) enum Lock {
     Unlocked,
     Locked,
-    /// The cell is no known word for "yes" or "no".
-    Unknown,
 }
 
 impl Lock {
-    pub fn read(can_be_changed: &str) -> Lock {
+    /// Returns `None` if the cell is no known word for "yes" or "no".
+    pub fn read(can_be_changed: &str) -> Option<Lock> {
         let answer = can_be_changed.trim().to_lowercase();
         if YES.split(' ').any(|word| word == answer) {
-            Lock::Unlocked
+            Some(Lock::Unlocked)
         } else if NO.split(' ').any(|word| word == answer) {
-            Lock::Locked
+            Some(Lock::Locked)
         } else {
-            Lock::Unknown
+            None
         }
     }
 }

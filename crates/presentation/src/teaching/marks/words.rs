@@ -285,13 +285,13 @@ pub(super) fn grades_kept(names: &str) -> String {
     format!("{names} had a grade already, which differs from the mark and stays; --regrade replaces it")
 }
 
-pub(super) fn grades_protected(names: &str, is_certain: bool) -> String {
-    format!("grades that {} locked in Moodle stay as they are: {names}", if is_certain { "are" } else { "may be" })
+pub(super) fn grades_protected(names: &str) -> String {
+    format!("grades that are locked in Moodle stay as they are: {names}")
 }
 
-pub(super) fn unknown_lock(word: &str) -> String {
+pub(super) fn unknown_lock(line: usize) -> String {
     format!(
-        "it is unknown whether “{word:.30}” means that a grade can be changed, so only empty grades are filled in; download the worksheet in English to have its locks checked"
+        "line {line} says in an unknown word whether its grade can be changed, so the worksheet takes no points; replace the words in that column with “Yes” and “No”, or switch Moodle to English and download it again"
     )
 }
 
@@ -388,7 +388,7 @@ pub mod internal {
     pub const OTHER_ATTEMPT: &str = "another attempt of this student decides the points";
 
     /// The remark on a grade that is locked, or may be.
-    pub const PROTECTED: &str = "the grade stays, because the worksheet does not confirm that it can be changed";
+    pub const PROTECTED: &str = "the grade stays, because it is locked in Moodle";
 
     /// Says what becomes of a grade that the worksheet has, if that is not obvious.
     pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {

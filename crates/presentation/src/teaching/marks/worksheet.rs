@@ -27,8 +27,6 @@ pub struct Worksheet {
     grades: Vec<GradeCell>,
     /// The first maximum that is no number.
     unread_maximum: Option<String>,
-    /// The first cell under "Grade can be changed" that is no known word for "yes" or "no".
-    unread_lock: Option<String>,
     is_quiz: bool,
 }
 
@@ -48,7 +46,7 @@ struct GradeCell {
     has_submission: bool,
     /// Whether the student has submitted again since the grade was given.
     resubmission: Resubmission,
-    lock: Lock,
+    is_locked: bool,
 }
 
 /// What the lecturer has decided.
@@ -94,7 +92,7 @@ pub struct Outcome {
     pub saved: Option<Points>,
     /// Whether the row is for the lecturer to decide, even if that has been done.
     pub is_open: bool,
-    /// Whether the grade stays under every policy, because it is locked or may be.
+    /// Whether the grade stays under every policy, because it is locked.
     pub is_protected: bool,
 }
 
@@ -124,6 +122,8 @@ pub enum WorksheetError {
     BadGrade(usize),
     /// The assignment is graded on a scale, not in points.
     Scale,
+    /// The cell under "Grade can be changed" in this line of the file is no known word for "yes" or "no".
+    UnknownLock(usize),
 }
 
 impl From<WorksheetError> for InputError {
@@ -134,6 +134,7 @@ impl From<WorksheetError> for InputError {
             WorksheetError::RaggedRow(line) => words::ragged(line),
             WorksheetError::BadGrade(line) => words::no_number(line),
             WorksheetError::Scale => words::SCALE.to_owned(),
+            WorksheetError::UnknownLock(line) => words::unknown_lock(line),
         })
     }
 }
@@ -165,7 +166,6 @@ impl Worksheet {
         }
         let mut grades = Vec::new();
         let mut unread_maximum = None;
-        let mut unread_lock = None;
         for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
             let record = record_at(row.line).filter(|record| record.cells.len() == heading.cells.len());
             let record = record.ok_or(WorksheetError::RaggedRow(row.line))?;
@@ -186,11 +186,10 @@ impl Worksheet {
             let is_address = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
             let address = (0..record.cells.len()).map(|at| record.cell(text, at)).find(is_address);
             let times = times.map(|times| [times.submitted, times.graded].map(|column| record.cell(text, column)));
-            let can_be_changed = changeable.map(|column| record.cell(text, column));
-            let lock = can_be_changed.map_or(Lock::Unlocked, Lock::read);
-            if lock == Lock::Unknown && unread_lock.is_none() {
-                unread_lock = can_be_changed.map(str::to_owned);
-            }
+            let lock = match changeable.map(|column| record.cell(text, column)) {
+                None | Some("") => Lock::Unlocked,
+                Some(can_be_changed) => Lock::read(can_be_changed).ok_or(WorksheetError::UnknownLock(row.line))?,
+            };
             grades.push(GradeCell {
                 name: row.name.clone(),
                 address: if is_quiz { address.unwrap_or_default().to_lowercase() } else { String::new() },
@@ -200,20 +199,15 @@ impl Worksheet {
                 has_comma: has_decimal_comma(maximum),
                 has_submission: submission.exists,
                 resubmission: Resubmission::of(times, submission.states_resubmission),
-                lock,
+                is_locked: lock == Lock::Locked,
             });
         }
-        Ok(Worksheet { text: text.to_owned(), grades, unread_maximum, unread_lock, is_quiz })
+        Ok(Worksheet { text: text.to_owned(), grades, unread_maximum, is_quiz })
     }
 
     /// Says how the saved file gets into Moodle.
     pub fn next_step(&self) -> &'static str {
         if self.is_quiz { words::IMPORT_QUIZ } else { words::UPLOAD_WORKSHEET }
-    }
-
-    /// Returns a warning if the worksheet says in unknown words which grades are locked.
-    pub fn lock_warning(&self) -> Option<String> {
-        self.unread_lock.as_deref().map(words::unknown_lock)
     }
 
     /// Returns the highest grade that each row accepts, if the file names one.
@@ -255,8 +249,7 @@ impl Worksheet {
     /// Returns what becomes of a row by itself. A grade that is there stays, unless a resubmission earns more or the lecturer
     /// wants it replaced. A locked grade always stays, even if it is empty.
     fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
-        let GradeCell { given, has_submission, resubmission, lock, .. } = self.grades[row];
-        let is_protected = lock == Lock::Locked || lock == Lock::Unknown && given.is_some();
+        let GradeCell { given, has_submission, resubmission, is_locked: is_protected, .. } = self.grades[row];
         let is_resubmitted = resubmission == Resubmission::Proven;
         let is_undecided = mark.is_undecided(&policy.accepted) || mark.status == Status::Missing && has_submission;
         let is_open = is_undecided && !is_protected && (given.is_none() || is_resubmitted || policy.regrade);
@@ -310,7 +303,7 @@ impl Worksheet {
     }
 
     fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {
-        let mut notices = Vec::from_iter(self.lock_warning());
+        let mut notices = Vec::new();
         let mut about = |test: &dyn Fn(&Mark, &Outcome) -> bool, notice: &dyn Fn(&str) -> String| {
             let rows = (0..outcomes.len()).filter(|row| test(&marks[*row], &outcomes[*row]));
             notices
@@ -324,7 +317,7 @@ impl Worksheet {
         }
         about(&|mark, outcome| is_new(outcome) && mark.status == Status::Missing, &words::nothing_handed_in);
         about(&|mark, outcome| is_new(outcome) && mark.is_foreign, &words::foreign_links);
-        about(&|_, outcome| outcome.is_protected, &|names| words::grades_protected(names, self.unread_lock.is_none()));
+        about(&|_, outcome| outcome.is_protected, &words::grades_protected);
         about(
             &|_, outcome| !outcome.is_protected && outcome.earned.is_some() && outcome.earned != outcome.own,
             &words::grades_kept,
