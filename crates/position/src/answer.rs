@@ -128,6 +128,11 @@ impl Answer {
         }
     }
 
+    /// Returns a copy whose assumptions begin with those that were made to read the position's text.
+    pub fn with_reading(&self, reading: &str) -> Answer {
+        Answer { assumptions: format!("{reading} {}", self.assumptions).trim().to_owned(), ..self.clone() }
+    }
+
     /// Returns the headline and the findings as one paragraph.
     pub fn why(&self) -> String {
         self.findings.iter().fold(self.headline.clone(), |all, finding| format!("{all} {}", finding.text))

@@ -72,7 +72,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             Some(FigureName::Answer) | None => Shows::Answer,
             Some(FigureName::Storyboard) => Shows::Storyboard,
         };
-        save(&sheet(&report.position, &report.answer, shows, arguments.slide), &arguments)?;
+        let answer = report.answer.with_reading(&report.reading);
+        save(&sheet(&report.position, &answer, shows, arguments.slide), &arguments)?;
         if !report.reading.is_empty() {
             output::notice(&report.reading);
         }

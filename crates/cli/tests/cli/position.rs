@@ -67,6 +67,14 @@ fn the_text_marks_the_cells_and_a_mistake_names_its_place() {
 }
 
 #[test]
+fn a_figure_of_the_answer_states_how_the_text_was_read() {
+    let path = file("position-commands.txt", "S1: 1:a 2:b 2:c\nS2: 1:a\nS3: 1:a\n");
+    let (_, figure, notices) = outcome(&["position", &path, "--figure", "answer"]);
+    assert!(notices.contains("“2:c” is read as"), "{notices}");
+    assert!(figure.contains("“2:c” is read as"));
+}
+
+#[test]
 fn a_figure_of_the_question_hides_the_answer() {
     let path = file("position-figure.txt", IMPOSSIBLE);
     assert!(good(&["position", &path, "--figure", "answer"]).contains("at fault"));
@@ -88,6 +96,6 @@ fn an_ambiguous_text_gets_its_readings_and_no_answer() {
 fn the_answer_states_how_the_text_was_read() {
     let text = "A: 1 1\nB: 1 (received only one)";
     let assumption = "“received only one” is ignored.";
-    assert!(good(&["position", &file("position-remark.txt", text)]).contains(assumption));
-    assert!(report("position-remark.txt", text).1["assumptions"].as_str().unwrap().starts_with(assumption));
+    assert!(good(&["position", &file("position-commands.txt", text)]).contains(assumption));
+    assert!(report("position-commands.txt", text).1["assumptions"].as_str().unwrap().starts_with(assumption));
 }

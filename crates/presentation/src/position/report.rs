@@ -50,7 +50,7 @@ impl Report {
             facts,
             json!({
                 "names": self.position.names(),
-                "assumptions": words::joined(&[&self.reading, &answer.assumptions], " "),
+                "assumptions": answer.with_reading(&self.reading).assumptions,
                 "at_fault": answer.at_fault,
                 "at_risk": answer.at_risk,
                 "findings": findings(&answer.findings)?,

@@ -15,8 +15,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the dialog of this screen that is open, if any.
-pub fn dialog(overlay: &Overlay, position: &Position, answer: &Rc<Answer>, text: &str) -> Html {
-    let (position, answer) = (position.clone(), answer.clone());
+pub fn dialog(overlay: &Overlay, position: &Position, answer: Answer, text: &str) -> Html {
+    let (position, answer) = (position.clone(), Rc::new(answer));
     match overlay {
         Overlay::PositionFigure => html! { <Figure {position} {answer} /> },
         Overlay::PositionQuestion => {

@@ -88,6 +88,7 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
         None => html! {},
     };
     let is_outdated = draft.mistake.is_some() && draft.position.is_some();
+    let reading = draft.assumptions.join(" ");
     let answered = draft.position.as_ref().zip(answer.as_ref());
     html! {
         <section class={classes!("position", question.map(|_| "asked"), is_outdated.then_some("outdated"))}>
@@ -102,8 +103,8 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
                     { text::field(&editing) }
                 }
                 <div class="position-answer">
-                    if !draft.assumptions.is_empty() && answer.is_some() {
-                        <p class="position-assumed">{ draft.assumptions.join(" ") }</p>
+                    if !reading.is_empty() && answer.is_some() {
+                        <p class="position-assumed">{ &reading }</p>
                     }
                     if let Some(position) = question {
                         { questions(position, &revealed, &draft.text) }
@@ -119,7 +120,7 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
             if let Some((position, answer)) = answered {
                 <answer::Storyboard position={position.clone()} answer={answer.clone()} />
                 if let Some(overlay) = overlay {
-                    { dialogs::dialog(overlay, position, answer, &editor.text_for_address()) }
+                    { dialogs::dialog(overlay, position, answer.with_reading(&reading), &editor.text_for_address()) }
                 }
             }
         </section>
