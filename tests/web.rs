@@ -6,10 +6,10 @@ mod browser_api;
 #[path = "../crates/engine/tests/golden/mod.rs"]
 mod golden;
 #[allow(dead_code)]
-#[path = "../crates/engine/tests/checker/exhausted/known.rs"]
+#[path = "../crates/checker/tests/checker/exhausted/known.rs"]
 mod known;
 #[allow(dead_code)]
-#[path = "../crates/engine/tests/checker/paxos_tla.rs"]
+#[path = "../crates/checker/tests/checker/paxos_tla.rs"]
 mod paxos_tla;
 
 use consensus_engine::checker::two_phase::TwoPhase;

@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-/// Compares `text` with a committed file, or writes the file if `PLAYGROUND_UPDATE` is set. A relative `path` starts in `crates/engine/`.
+/// Compares `text` with a committed file, or writes the file if `PLAYGROUND_UPDATE` is set. A relative `path` starts in the
+/// folder of the crate.
 pub fn compare_or_update(path: impl AsRef<Path>, text: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     let committed = std::fs::read_to_string(&path).unwrap_or_default();

@@ -1,11 +1,19 @@
 //! Reads the message log of another program, and finds the first event in it that breaks a rule of Raft.
 //! `docs/histories.md` describes the format and what a log can prove.
 //!
+//! # Where to start
+//!
+//! [`Reader`] takes the files, and the modules work in this order:
+//!
 //! - `reader` finds the `json` in the lines of files and the `damage` among them, and `record` finds the events in that JSON;
 //! - `unread` recognises the events that cannot be interpreted, and `accounting` counts the used and the unused lines;
 //! - `names`, `synonyms`, `fields`, `class` and `message` say what a message means in Raft, and `conventions` how its program counts;
 //! - `runs` separates the runs of clusters, and `pairing` and `order` put the events of each into a causal order;
 //! - `raft` judges the events, and `report` holds the result.
+//!
+//! This crate is internal and can change in any release. Programs use the command `consensus audit`.
+
+#![deny(clippy::float_arithmetic)]
 
 mod accounting;
 mod class;

@@ -5,7 +5,7 @@ use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, plain, short};
 use super::names::{Field, Names, UnknownName, is_generic, names_raft};
 use super::synonyms::{self, Synonyms};
-use crate::properties::local_rules::raft::EntryId;
+use consensus_simulation::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
 
 /// The members of a line that hold all fields of its message.

@@ -11,7 +11,7 @@ use super::record::{self, Call, Record, Records, Sent};
 use super::runs::Runs;
 use super::unread::{self, UnreadEvent};
 use super::{Detail, Kind, Line, Log, NONE, conventions, order, pairing};
-use crate::input;
+use consensus_simulation::input;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read};

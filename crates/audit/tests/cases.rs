@@ -1,7 +1,7 @@
 //! Logs in the shape of students' real ones, each of which stands for a kind.
 
 use super::*;
-use consensus_engine::internal::audit::{Names, Report};
+use consensus_audit::{Names, Report};
 
 macro_rules! log {
     ($name:literal) => {
@@ -72,7 +72,9 @@ fn each_mistake_is_proven_at_its_line() {
         let Audit { finding, checked, .. } = log.audit();
         let finding = finding.expect(rule);
         assert_eq!((finding.rule, log.file_and_line(finding.event).1, checked.len()), (rule, line, 0));
-        assert!(!finding.evidence.is_empty() && consensus_engine::scenario::library::find(finding.scenario).is_some());
+        assert!(
+            !finding.evidence.is_empty() && consensus_simulation::scenario::library::find(finding.scenario).is_some()
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! Programs that name, count and log in their own ways.
 
 use super::*;
-use consensus_engine::internal::audit::{Names, Report};
+use consensus_audit::{Names, Report};
 
 fn report(text: &str) -> Report {
     read(&[text]).unwrap().report()

@@ -1,4 +1,5 @@
 //! The audit of message logs: what it reads, what it finds, and above all what it does not take for a mistake.
+#![cfg(not(target_arch = "wasm32"))]
 
 mod cases;
 mod dialects;
@@ -9,7 +10,7 @@ mod rules;
 mod runs;
 mod unread;
 
-use consensus_engine::internal::audit::{Audit, Log, Reader, Report};
+use consensus_audit::{Audit, Log, Reader, Report};
 use serde_json::{Value, json};
 
 /// The type and the fields of a message.
@@ -143,7 +144,7 @@ impl Script {
         assert_eq!((finding.rule, finding.sentence.split_inclusive('.').next()), (rule, Some(sentence)));
         assert_eq!(log.location(finding.event), format!("0.log, line {}", self.lines.len()));
         assert!(!finding.evidence.is_empty() && finding.evidence.iter().all(|event| *event < finding.event));
-        assert!(consensus_engine::scenario::library::find(finding.scenario).is_some(), "{}", finding.scenario);
+        assert!(consensus_simulation::scenario::library::find(finding.scenario).is_some(), "{}", finding.scenario);
         assert_eq!(broken(&Vec::from_iter(self.files().iter().map(String::as_str))), Some(finding.rule));
     }
 }

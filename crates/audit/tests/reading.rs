@@ -1,10 +1,10 @@
 //! Logs as they really are.
 
 use super::*;
-use consensus_engine::internal::audit::{Kind, MOST_NODES};
+use consensus_audit::{Kind, MOST_NODES};
 use std::io::Write;
 
-const EXAMPLE: &str = include_str!("../../../presentation/logs/raft-two-votes.log");
+const EXAMPLE: &str = include_str!("../../figures/logs/raft-two-votes.log");
 
 /// Returns the line of the finding, as both ways of reading give it.
 fn line_of_finding(bytes: &[u8]) -> u32 {

@@ -1,11 +1,11 @@
 //! The traces of the playground's own Raft.
 
 use super::*;
-use consensus_engine::internal::audit::Report;
+use consensus_audit::Report;
 use consensus_engine::internal::trace::JsonLines;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::library;
 use consensus_engine::{Recording, Scenario, Session, swarm};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::library;
 
 /// A run is audited up to this event.
 const EVENTS: u32 = 4000;

@@ -1,7 +1,7 @@
 //! Healthy logs of which the audit understands only a part.
 
 use super::*;
-use consensus_engine::internal::audit::Names;
+use consensus_audit::Names;
 
 /// Returns a log in which node 0 commits twelve entries.
 fn healthy() -> Script {

@@ -3,7 +3,7 @@
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
 #[allow(dead_code, reason = "the tests use the rest")]
-#[path = "../tests/properties/linearizable/generate.rs"]
+#[path = "../../simulation/tests/properties/linearizable/generate.rs"]
 mod generate;
 
 use consensus_engine::properties::linearizable::{check, parse};

@@ -9,15 +9,15 @@
 //! The leader at the time of a crash can differ as well. The storm in `www/scenarios` crashes the leader in each
 //! protocol, and a test holds this.
 
-use crate::diagnosis::diagnose;
-use crate::erased::AnyProtocol;
-use crate::properties::Status;
-use crate::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue};
-use crate::protocols::registry;
-use crate::report::Cost;
-use crate::scenario::{Action, Intervention, LEADER, Pattern, Recording, Scenario, Verb};
 use crate::session::Session;
-use crate::simulation::{EventKind, MilestoneKind, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::properties::Status;
+use consensus_simulation::report::Cost;
+use consensus_simulation::scenario::{Action, Intervention, LEADER, Pattern, Recording, Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 
 /// The result of one protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]

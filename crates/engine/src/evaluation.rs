@@ -11,10 +11,10 @@ mod stretch;
 pub use actual::actual;
 pub use stretch::{Stretch, Stretches};
 
-use crate::diagnosis::{diagnose, stall};
-use crate::protocol::{Command, NodeId, NodeSet};
-use crate::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
-use crate::simulation::{EventKind, World};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::diagnosis::{diagnose, stall};
+use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
+use consensus_simulation::simulation::{EventKind, World};
 use std::collections::BTreeSet;
 
 /// Returns whether `condition` holds in `world`. For a condition over time this replays the run from its start.
@@ -45,11 +45,7 @@ pub fn since(condition: &Condition, world: &World) -> Option<u32> {
 /// other condition, returns the longest stretch in which it holds. This replays the run once; an [`Evaluation`] follows a run
 /// that goes on.
 pub fn longest_stretch(condition: &Condition, world: &World) -> Option<Stretch> {
-    let lasting = match condition {
-        Condition::Lasting { .. } => condition.clone(),
-        _ => Condition::Lasting { condition: condition.clone().into(), held: true, for_us: 1, from_us: 0, to_us: None },
-    };
-    let mut evaluation = Evaluation::before(lasting, world);
+    let mut evaluation = Evaluation::before(condition.to_lasting(), world);
     evaluation.holds(world);
     evaluation.windows[0].stretches.longest
 }
@@ -216,7 +212,7 @@ impl<'a> Moment<'a> {
                 (false, true) => world.now() >= *from_us,
                 (false, false) => world.has_reached(*from_us),
             },
-            Condition::Lasting { condition, held, for_us, from_us, to_us } => {
+            Condition::Lasting { condition, held, for_us, from_us, to_us, .. } => {
                 let number = self.next_window();
                 let counts = self.holds_within(condition, !*held) == *held;
                 let stretches = &mut self.windows[number].stretches;

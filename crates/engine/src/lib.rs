@@ -55,75 +55,81 @@ pub use report::Report;
 pub use scenario::{Recording, Scenario, Verb};
 pub use session::Session;
 
-pub mod catalogue;
-pub mod checker;
-pub mod erased;
-pub mod learning;
-pub mod properties;
-pub mod protocol;
-pub mod report;
-#[allow(clippy::float_arithmetic, reason = "JSON has fractions; they become integers when they are read")]
-pub mod scenario;
-pub mod session;
-pub mod simulation;
-pub mod swarm;
+#[doc(inline)]
+pub use {
+    consensus_checker::{checker, swarm},
+    consensus_protocols::{erased, fields, protocol, pseudocode},
+    consensus_simulation::{catalogue, properties, report, scenario, simulation},
+};
 
-mod audit;
+pub mod learning;
+pub mod session;
+
 mod released;
-mod trace;
 
 /// What the playground's other crates need. It is not offered to programs, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::protocols::paxos::owners::Owners as BallotOwners;
-    pub use crate::simulation::step_failure::{StepError, StepFailure};
+    pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
+    pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
 
     /// Returns the step of the script that has ended a run, if there is one.
-    pub fn failed_step(world: &crate::simulation::World) -> Option<&StepFailure> {
+    pub fn failed_step(world: &consensus_simulation::simulation::World) -> Option<&StepFailure> {
         world.failed_step()
     }
 
     /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
-    pub fn chosen_entry(world: &crate::simulation::World, index: u64) -> Option<crate::protocol::LogEntry> {
+    pub fn chosen_entry(
+        world: &consensus_simulation::simulation::World,
+        index: u64,
+    ) -> Option<consensus_protocols::protocol::LogEntry> {
         world.chosen_entry(index)
     }
 
     /// Returns the highest index at which an entry is chosen, or 0.
-    pub fn last_chosen(world: &crate::simulation::World) -> u64 {
+    pub fn last_chosen(world: &consensus_simulation::simulation::World) -> u64 {
         world.last_chosen()
     }
 
     /// Returns whether an action can still change a run.
-    pub fn accepts_actions(world: &crate::simulation::World) -> bool {
+    pub fn accepts_actions(world: &consensus_simulation::simulation::World) -> bool {
         world.accepts_actions()
     }
 
     /// Adds a step to the script of a run under way. If its time lies after all events so far, the longer script plays the
     /// same run from its start.
-    pub fn append_step(world: &mut crate::simulation::World, step: crate::scenario::Step) {
+    pub fn append_step(
+        world: &mut consensus_simulation::simulation::World,
+        step: consensus_simulation::scenario::Step,
+    ) {
         world.append_step(step);
     }
 
     /// Returns the name of a client in the sentences of a run: "client b".
-    pub fn client_name(world: &crate::simulation::World, client: crate::protocol::ClientId) -> String {
+    pub fn client_name(
+        world: &consensus_simulation::simulation::World,
+        client: consensus_protocols::protocol::ClientId,
+    ) -> String {
         world.client_name(client)
     }
 
     /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's code.
     pub fn protocol_id(text: &str) -> Option<String> {
-        Some(crate::scenario::program::recording(text).ok()?["scenario"]["protocol"].as_str()?.to_owned())
+        Some(
+            consensus_simulation::scenario::program::recording(text).ok()?["scenario"]["protocol"].as_str()?.to_owned(),
+        )
     }
 
     pub mod audit {
-        pub use crate::audit::*;
+        pub use consensus_audit::*;
     }
 
     pub mod stall {
-        pub use crate::diagnosis::stall::{Explanation, RootCause, Stall, UnavailablePrimaries};
+        pub use consensus_simulation::diagnosis::stall::{Explanation, RootCause, Stall, UnavailablePrimaries};
     }
 
     pub mod trace {
-        pub use crate::trace::*;
+        pub use consensus_simulation::trace::*;
     }
 }
 
@@ -133,19 +139,12 @@ pub mod internal {
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod comparison;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod diagnosis;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod evaluation;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod fingerprint;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod input;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod persistent_map;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod persistent_vec;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod protocols;
+pub use {
+    consensus_protocols::{fingerprint, persistent_map, persistent_vec, protocols},
+    consensus_simulation::{diagnosis, input},
+};
 
 /// The released name of `comparison`.
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

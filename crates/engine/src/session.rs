@@ -6,15 +6,15 @@ mod explanation;
 
 pub use explanation::{Explanation, Reason, VariableChange};
 
-use crate::checker::adversary::FlpAdversary;
-use crate::diagnosis::{Diagnosis, diagnose};
 use crate::evaluation::{self, Evaluation};
-use crate::properties::Property;
-use crate::protocol::{NodeId, NodeSet};
-use crate::report::Report;
-pub use crate::report::{describe, describe_milestone};
-use crate::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
-use crate::simulation::{Adversary, Branch, Event, EventKind, Options, Timeline, World};
+use consensus_checker::checker::adversary::FlpAdversary;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::properties::Property;
+use consensus_simulation::report::Report;
+pub use consensus_simulation::report::{describe, describe_milestone};
+use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
+use consensus_simulation::simulation::{Adversary, Branch, Event, EventKind, Options, Timeline, World};
 use std::rc::Rc;
 use std::sync::Arc;
 

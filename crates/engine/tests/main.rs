@@ -1,19 +1,18 @@
 //! All integration tests of the engine, as one program: each further program would be compiled and linked on its own.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "common/generated.rs"]
+#[path = "../../../tests/support/generated.rs"]
 mod generated;
 
-mod audit;
-mod checker;
+#[path = "../../simulation/tests/common/mod.rs"]
 mod common;
-mod conformance;
+
+#[path = "../../protocols/tests/support/mod.rs"]
+#[expect(dead_code, unused_imports, reason = "the tests of the protocols use the rest")]
+mod support;
+
 mod files;
 mod learning;
 mod library;
-mod properties;
 mod protocols;
 mod released;
-mod scenario;
-mod simulation;
-mod support;

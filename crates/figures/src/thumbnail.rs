@@ -1,15 +1,15 @@
 //! The small picture of a scenario: the lists of its nodes at one moment, or their votes.
 
-use crate::perspective::Perspective;
-use crate::protocols::ben_or::votes::{Vote, Votes};
-use crate::protocols::logs::{Logs, Look};
-use crate::protocols::past::Past;
-use crate::protocols::paxos::attempts::Column;
-use crate::protocols::picture::Picture;
-use crate::state::cluster::{Cluster, Status};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_stage::perspective::Perspective;
+use consensus_stage::protocols::ben_or::votes::{Vote, Votes};
+use consensus_stage::protocols::logs::{Logs, Look};
+use consensus_stage::protocols::past::Past;
+use consensus_stage::protocols::paxos::attempts::Column;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::cluster::{Cluster, Status};
 use std::rc::Rc;
 
 /// The number of commands for which a row has space. Ballots and rounds are drawn as narrow as commands, although on the stage
@@ -72,7 +72,7 @@ impl Thumbnail {
     }
 }
 
-fn command(cell: &crate::protocols::logs::Cell) -> Cell {
+fn command(cell: &consensus_stage::protocols::logs::Cell) -> Cell {
     Cell { colour: cell.colour, confirmed: cell.look >= Look::Unheard }
 }
 
@@ -134,8 +134,8 @@ impl Pictures {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenarios::moment::first_sentence;
     use consensus_engine::scenario::library;
+    use consensus_stage::moment::first_sentence;
 
     fn pictures() -> Vec<(&'static str, Rc<Thumbnail>)> {
         let entries = library::GROUPS.iter().flat_map(|group| group.pictures);

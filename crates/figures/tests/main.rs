@@ -1,4 +1,12 @@
 //! Figures are well-formed, say what the run and the page say, and keep a user's text as text.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../../stage/tests/claims"]
+#[expect(dead_code, reason = "the tests of the stage use the rest")]
+mod claims {
+    pub mod visitor;
+    mod witness;
+}
 
 mod clocks;
 mod episodes;

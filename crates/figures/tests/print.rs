@@ -234,7 +234,7 @@ fn lines(svg: &str, width: &str) -> Vec<[f64; 4]> {
 
 #[test]
 fn the_commit_line_does_not_cross_the_title_of_the_columns() {
-    let svg = crate::figures::svg(&finished("pbft-normal-case"), &Request::default());
+    let svg = crate::svg(&finished("pbft-normal-case"), &Request::default());
     let document = Document::parse(&svg).unwrap();
     let title = document.descendants().find(|text| text.has_tag_name("text") && text.text() == Some("Sequence number"));
     let number = |name| title.unwrap().attribute(name).unwrap().parse::<f64>().unwrap();

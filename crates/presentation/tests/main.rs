@@ -1,51 +1,38 @@
 //! All integration tests of the presentation, as one program: each further program would be compiled and linked on its own.
 #![cfg(not(target_arch = "wasm32"))]
 
-/// Fails a check unless the condition holds.
-macro_rules! ensure {
-    ($condition:expr) => {
-        ensure!($condition, "not {}", stringify!($condition))
-    };
-    ($condition:expr, $($why:tt)*) => {
-        if !$condition {
-            return Err(format!($($why)*));
-        }
-    };
-}
+#[macro_use]
+#[path = "../../../tests/support/ensure.rs"]
+mod ensure;
 
-#[path = "../../engine/examples/primary_backup.rs"]
-#[expect(dead_code, reason = "the engine's tests run the rest of the program")]
-mod primary_backup;
-
-#[path = "../../engine/tests/common/generated.rs"]
+#[path = "../../../tests/support/generated.rs"]
 mod generated;
 
 mod announcements;
-mod beats;
 mod broadcast_diagram;
 mod challenges;
-mod claims;
-mod command;
-mod controls;
 mod course;
 mod durations;
-mod entries;
 mod evidence;
 mod example;
-mod figures;
 mod finding;
 mod glossary;
-mod layering;
-mod layout;
+mod imports;
 mod learning;
-mod networks;
 mod plans;
 mod position_editor;
 mod position_runs;
 mod practice;
 mod protocol_names;
-mod reasons;
 mod released_questions;
 mod steps;
 mod vocabulary;
-mod waves;
+
+use std::path::{Path, PathBuf};
+
+/// Returns the folder `src` of the page and of every crate.
+fn source_folders() -> Vec<PathBuf> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let crates = std::fs::read_dir(root.join("crates")).unwrap().map(|entry| entry.unwrap().path());
+    crates.chain([root]).map(|folder| folder.join("src")).filter(|folder| folder.is_dir()).collect()
+}

@@ -7,12 +7,13 @@ use std::path::{Path, PathBuf};
 /// or hold a released table.
 const MAY_NAME: &[&str] = &[
     "/released/",
-    "crates/engine/src/scenario/link_v1.rs",
-    "crates/presentation/src/glossary/",
-    "crates/presentation/src/headline/broadcast.rs",
+    "crates/simulation/src/scenario/link_v1.rs",
+    "crates/stage/src/glossary/",
+    "crates/stage/src/headline/broadcast.rs",
     "crates/presentation/src/position/report.rs",
-    "crates/presentation/src/setup/delays.rs",
-    "crates/presentation/src/setup/mod.rs",
+    "crates/stage/src/setup/delays.rs",
+    "crates/position/src/",
+    "crates/stage/src/setup/mod.rs",
     "crates/presentation/src/teaching/practice/",
     "crates/presentation/src/teaching/topics/",
     "../src/browser/js/position.rs",
@@ -28,9 +29,7 @@ fn files(path: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn shared_code_never_tests_the_name_of_a_protocol() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let sources = ["crates/engine/src", "crates/presentation/src", "crates/workbench/src", "crates/cli/src", "src"]
-        .map(|folder| files(&root.join(folder)));
+    let sources: Vec<_> = crate::source_folders().iter().map(|folder| files(folder)).collect();
     let mut found = Vec::new();
     for file in
         sources.iter().flatten().filter(|file| file.extension() == Some("rs".as_ref()) && !file.ends_with("tests.rs"))

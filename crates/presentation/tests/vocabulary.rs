@@ -2,10 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-/// The folders whose strings a user reads.
-const FOLDERS: &str =
-    "crates/engine/src crates/position/src crates/presentation/src crates/workbench/src crates/cli/src src www";
-
 /// Plain words, and the field's words of which one must be in the same text.
 const TERMS: [(&str, &[&str]); 3] = [
     ("liar liars lie lies lying two-faced face faces", &["byzantine", "equivocat"]),
@@ -51,7 +47,7 @@ fn lacks_the_fields_word(text: &str) -> bool {
 fn a_plain_word_stands_only_beside_the_fields_word() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut found = Vec::new();
-    for file in FOLDERS.split(' ').flat_map(|folder| files(&root.join(folder))) {
+    for file in crate::source_folders().iter().chain([&root.join("www")]).flat_map(|folder| files(folder)) {
         if file.extension().is_some_and(|ending| ending == "rs" || ending == "json") && !file.ends_with("tests.rs") {
             let mut texts = texts(&std::fs::read_to_string(&file).unwrap());
             texts.retain(|text| lacks_the_fields_word(text) && !ALLOWED.iter().any(|start| text.starts_with(start)));

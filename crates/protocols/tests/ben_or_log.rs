@@ -2,9 +2,9 @@
 //! agrees on a core set (Ben-Or, Kelmer and Rabin 1994), and votes as in Ben-Or 1983.
 
 use crate::support::{A, B, C, Cluster, n, nodes};
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::protocols::ben_or_log::{BenOrLog, Message, Step};
-use consensus_engine::protocols::links::Retransmit;
+use consensus_protocols::protocol::NodeSet;
+use consensus_protocols::protocols::ben_or_log::{BenOrLog, Message, Step};
+use consensus_protocols::protocols::links::Retransmit;
 
 fn cluster(nodes: u8) -> Cluster<BenOrLog> {
     Cluster::with(nodes, &[])

@@ -2,9 +2,9 @@
 //! follow Chandra and Toueg 1996, §7.
 
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::{Command, Fact, SettingValue};
-use consensus_engine::protocols::floodset::Round;
-use consensus_engine::protocols::floodset_log::FloodSetLog;
+use consensus_protocols::protocol::{Command, Fact, SettingValue};
+use consensus_protocols::protocols::floodset::Round;
+use consensus_protocols::protocols::floodset_log::FloodSetLog;
 
 fn cluster(nodes: u8, f: u64) -> Cluster<FloodSetLog> {
     Cluster::with(nodes, &[("f", SettingValue::Integer(f))])

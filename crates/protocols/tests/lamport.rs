@@ -2,11 +2,9 @@
 //! numbered rules are those of mutual exclusion, in the section "Ordering the Events Totally".
 
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::Command;
-use consensus_engine::protocols::lamport::{Lamport, Message};
-use consensus_engine::protocols::links::Retransmit;
-use consensus_engine::session::Session;
-use serde_json::json;
+use consensus_protocols::protocol::Command;
+use consensus_protocols::protocols::lamport::{Lamport, Message};
+use consensus_protocols::protocols::links::Retransmit;
 
 fn cluster(nodes: u8) -> Cluster<Lamport> {
     Cluster::with(nodes, &[])
@@ -142,39 +140,4 @@ fn a_restarted_node_uses_no_timestamp_twice() {
     c.bounce(0);
     c.request(n(0), B);
     assert_eq!(c.between(0, 1), [data(1, 1, A), data(2, 2, B)]);
-}
-
-fn run(nodes: u8, script: serde_json::Value) -> Session {
-    let scenario = json!({
-        "version": 1, "protocol": "lamport", "nodes": nodes, "network": {"model": "synchronous"},
-        "clients": {"count": 2, "operations": 10, "think_ms": 100}, "script": script, "stop": {"at_ms": 20_000}
-    });
-    crate::support::run(&scenario)
-}
-
-/// Deviation 2. A node always acknowledges. In the source: It may omit the acknowledgement if it has already sent a
-/// later timestamp (footnote to rule 2). Reason: The acknowledgement also tells the sender that its message need not be
-/// repeated.
-#[test]
-fn a_broadcast_costs_n_times_n_minus_one_messages() {
-    for nodes in [2, 3, 5, 9] {
-        let messages = run(nodes, json!([])).world().trace().messages.len();
-        assert_eq!(messages, 20 * usize::from(nodes) * usize::from(nodes - 1), "{nodes} nodes");
-    }
-}
-
-/// Deviation 4. A node writes each `Data` and `Ack` to its disk before it sends it. After a restart, the others repeat
-/// their messages. In the source: Failures are outside its scope. Reason: A restarted node uses no timestamp twice, and
-/// delivers the same order again.
-#[test]
-fn one_crash_stops_all_and_a_restart_repeats_the_same_order() {
-    let crash = json!({"at_ms": 500, "do": "crash", "node": 2});
-    let stopped = run(3, json!([crash]));
-    assert!(stopped.world().application(n(0)).position < 10);
-    assert_eq!(stopped.diagnosis().unwrap().cause, "a node is missing");
-    let resumed = run(3, json!([crash, {"at_ms": 3000, "do": "restart", "node": 2}]));
-    let order = |node| {
-        resumed.world().application(n(node)).delivered.iter().map(|delivery| delivery.command).collect::<Vec<_>>()
-    };
-    assert_eq!((order(2).len(), order(2)), (20, order(0)));
 }

@@ -1,8 +1,8 @@
 //! The catalogue of all protocols as JSON: variants, properties, messages, timers and settings.
 
-use crate::erased::AnyProtocol;
-use crate::protocol::{Problem, SettingKind, TimingModel};
-use crate::protocols::registry;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Problem, SettingKind, TimingModel};
+use consensus_protocols::protocols::registry;
 use serde_json::{Value, json};
 
 fn entry(info: &AnyProtocol) -> Value {

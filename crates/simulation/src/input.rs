@@ -45,7 +45,8 @@ pub enum Encoding {
     Windows1252,
 }
 
-pub(crate) const GZIP: &[u8] = b"\x1F\x8B";
+#[doc(hidden)]
+pub const GZIP: &[u8] = b"\x1F\x8B";
 
 /// The first bytes of files that people mistake for text, each with the sentence that refuses it.
 const NOT_TEXT: &[(&[u8], &str)] = &[
@@ -110,7 +111,8 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), String> {
 }
 
 /// Returns whether a file that begins with `bytes` can be split into lines before it is decoded.
-pub(crate) fn has_plain_lines(bytes: &[u8]) -> bool {
+#[doc(hidden)]
+pub fn has_plain_lines(bytes: &[u8]) -> bool {
     utf_16_order(bytes).is_none() && !NOT_TEXT.iter().any(|(start, _)| bytes.starts_with(start))
 }
 

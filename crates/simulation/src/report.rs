@@ -16,9 +16,9 @@ pub use streamed::StreamedReport;
 
 use crate::diagnosis::{diagnose, stall};
 use crate::properties::{Property, Status};
-use crate::protocol::NodeId;
 use crate::scenario::{ENGINE, Scenario, json};
 use crate::simulation::{MessageCounts, World};
+use consensus_protocols::protocol::NodeId;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
 
@@ -319,7 +319,8 @@ impl NodeReport {
 pub const INCONCLUSIVE: &str = "inconclusive";
 
 /// The status of a property that is violated.
-pub(crate) const VIOLATED: &str = "violated";
+#[doc(hidden)]
+pub const VIOLATED: &str = "violated";
 
 /// Returns the status of a property by its name in the report, with its event and reason.
 pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>) {

@@ -46,7 +46,8 @@ pub fn colour(command: Command, values: &Values) -> Option<u8> {
 }
 
 /// Returns the colour of a value by its name.
-pub(crate) fn of_text(text: &str) -> u8 {
+#[doc(hidden)]
+pub fn of_text(text: &str) -> u8 {
     if let Some((_, colour)) = NAMED.iter().find(|(name, _)| *name == text) {
         return *colour;
     }
@@ -120,7 +121,8 @@ impl<'a> Names<'a> {
     }
 
     /// Returns a command as a label. One without a colour gets the first one.
-    pub(crate) fn label(&self, command: Command) -> Label {
+    #[doc(hidden)]
+    pub fn label(&self, command: Command) -> Label {
         let (text, colour) = self.of(command);
         Label { text, colour: colour.unwrap_or(0) }
     }

@@ -3,7 +3,8 @@
 use consensus_engine::protocol::NodeSet;
 
 /// Stands where the name of a command would, for an entry without one.
-pub(crate) const NO_OP: &str = "no-op";
+#[doc(hidden)]
+pub const NO_OP: &str = "no-op";
 
 /// Formats microseconds as seconds with three digits after the point.
 pub fn seconds(us: u64) -> String {
@@ -46,7 +47,8 @@ pub fn upper(text: &str) -> String {
 }
 
 /// Returns a value for a sentence, so that it keeps its case at the beginning of one. A word is quoted; "B2" and "1" are not.
-pub(crate) fn quoted(name: String) -> String {
+#[doc(hidden)]
+pub fn quoted(name: String) -> String {
     let is_plain = name.chars().all(|character| character.is_ascii_uppercase() || character.is_ascii_digit());
     if is_plain && !name.is_empty() { name } else { format!("“{name}”") }
 }
@@ -77,7 +79,8 @@ pub fn joined(words: &[String]) -> String {
 }
 
 /// Returns a list with commas, and then the same with fewer and fewer of its items: "a, b, c", "a, b, …", "a, …".
-pub(crate) fn shortened_lists(items: &[&str]) -> Vec<String> {
+#[doc(hidden)]
+pub fn shortened_lists(items: &[&str]) -> Vec<String> {
     let first = |count: usize| items[..count].join(", ") + if count < items.len() { ", …" } else { "" };
     (1..=items.len()).rev().map(first).collect()
 }

@@ -16,18 +16,19 @@ impl Point {
     }
 
     /// Returns the point at a part of the way to `other`, from 0 to 1.
-    pub(crate) fn towards(self, other: Point, part: f64) -> Point {
+    #[doc(hidden)]
+    pub fn towards(self, other: Point, part: f64) -> Point {
         point(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
     }
 }
 
-pub(crate) fn point(x: f64, y: f64) -> Point {
+#[doc(hidden)]
+pub fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
 /// A rectangle by its upper left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Rect {
     pub x: f64,
     pub y: f64,
@@ -41,7 +42,8 @@ impl Rect {
     }
 
     /// Returns the rectangle with these edges.
-    pub(crate) fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+    #[doc(hidden)]
+    pub fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
         Rect::new(left, top, right - left, bottom - top)
     }
 
@@ -68,7 +70,8 @@ impl Rect {
     }
 
     /// Returns the rectangle with a margin on the left and on the right.
-    pub(crate) fn widened(self, margin: f64) -> Rect {
+    #[doc(hidden)]
+    pub fn widened(self, margin: f64) -> Rect {
         Rect { x: self.x - margin, width: self.width + 2.0 * margin, ..self }
     }
 

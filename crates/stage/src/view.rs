@@ -2,9 +2,9 @@
 //! changed.
 
 use crate::details::{Details, messages, node, properties};
+use crate::moment;
 use crate::protocols::logs;
 use crate::protocols::{past, picture};
-use crate::scenarios::moment;
 use crate::state::{cluster, violation};
 use crate::timeline::status::PlaybackStatus;
 use crate::timeline::{clock, curve};

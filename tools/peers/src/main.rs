@@ -10,7 +10,7 @@
 mod cluster;
 mod omni_paxos;
 #[allow(dead_code)]
-#[path = "../../../crates/engine/tests/checker/paxos_tla.rs"]
+#[path = "../../../crates/checker/tests/checker/paxos_tla.rs"]
 mod paxos_tla;
 mod playground;
 mod raft_rs;

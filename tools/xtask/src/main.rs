@@ -157,7 +157,7 @@ fn package(arguments: &[String]) -> Result<()> {
     download::package(address)
 }
 
-/// Runs the tests that write the generated files: see `crates/engine/tests/common/generated.rs`.
+/// Runs the tests that write the generated files: see `tests/support/generated.rs`.
 fn update(arguments: &[String]) -> Result<()> {
     let slow: &[&str] = match arguments {
         [] => &[],

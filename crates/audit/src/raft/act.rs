@@ -1,6 +1,6 @@
 //! The rules of the audit, and the acts that break them.
 
-use crate::properties::local_rules::raft::{EntryId, RaftAct, RaftRule};
+use consensus_simulation::properties::local_rules::raft::{EntryId, RaftAct, RaftRule};
 
 /// A rule that the audit checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

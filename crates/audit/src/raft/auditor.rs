@@ -9,11 +9,11 @@ use super::pending::Pending;
 use super::stretch::Stretch;
 use super::survey::Survey;
 use super::terms::Vote;
-use crate::audit::class::Class;
-use crate::audit::json::UNBOUNDED;
-use crate::audit::message::Message;
-use crate::audit::{Detail, Finding, Kind, Line, Log};
-use crate::properties::local_rules::raft::{EntryId, RaftAct};
+use crate::class::Class;
+use crate::json::UNBOUNDED;
+use crate::message::Message;
+use crate::{Detail, Finding, Kind, Line, Log};
+use consensus_simulation::properties::local_rules::raft::{EntryId, RaftAct};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) type Judgement = Result<(), Box<Breach>>;

@@ -1,9 +1,9 @@
 //! What a node certainly has, with the events that prove it.
 
-use crate::audit::Log;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::properties::local_rules::raft::EntryId;
+use crate::Log;
+use crate::class::Class;
+use crate::message::Message;
+use consensus_simulation::properties::local_rules::raft::EntryId;
 
 /// A lower bound of a node's log. It holds until a leader of a later term may have changed the log.
 #[derive(Clone, Copy)]

@@ -2,9 +2,9 @@
 
 use super::act::{Act, Breach, Rule};
 use super::auditor::Auditor;
-use crate::audit::Finding;
-use crate::audit::class::Class;
-use crate::properties::local_rules::raft::RaftRule;
+use crate::Finding;
+use crate::class::Class;
+use consensus_simulation::properties::local_rules::raft::RaftRule;
 
 impl Auditor<'_> {
     /// Returns the breach of the current event.

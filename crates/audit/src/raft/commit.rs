@@ -4,9 +4,9 @@ use super::auditor::{Auditor, Judgement};
 use super::origin::Origin;
 use super::pending::Request;
 use super::terms::{Peer, Term};
-use crate::audit::class::Class;
-use crate::audit::json::UNBOUNDED;
-use crate::properties::local_rules::raft::RaftAct;
+use crate::class::Class;
+use crate::json::UNBOUNDED;
+use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 /// If a leader leaves a voter out of more than this many rounds at the end of its term, it may have removed that voter.
 const SILENT_ROUNDS: usize = 8;

@@ -1,11 +1,11 @@
 //! Reports which rules can be checked in a log, and what the log lacks for the others.
 
 use super::act::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
-use crate::audit::accounting::UnreadLines;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::audit::{Kind, Log, Suspicion, count};
-use crate::properties::local_rules::raft::RaftRule;
+use crate::accounting::UnreadLines;
+use crate::class::Class;
+use crate::message::Message;
+use crate::{Kind, Log, Suspicion, count};
+use consensus_simulation::properties::local_rules::raft::RaftRule;
 
 const TERMS: Rule = Local(RaftRule::TermsNeverGoBack);
 const ONE_VOTE: Rule = Local(RaftRule::OneVotePerTerm);

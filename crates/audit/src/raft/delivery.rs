@@ -5,9 +5,9 @@
 
 use super::stretch::{Past, Stretch};
 use super::survey::Survey;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::audit::{Kind, Line};
+use crate::class::Class;
+use crate::message::Message;
+use crate::{Kind, Line};
 use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
 

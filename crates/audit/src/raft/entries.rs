@@ -3,9 +3,9 @@
 use super::act::Act;
 use super::auditor::{Auditor, Judgement};
 use super::origin::Origin;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::properties::local_rules::raft::EntryId;
+use crate::class::Class;
+use crate::message::Message;
+use consensus_simulation::properties::local_rules::raft::EntryId;
 
 impl Auditor<'_> {
     /// Returns whether the node may have `entry` in its log.

@@ -6,10 +6,10 @@ use super::auditor::{Auditor, Judgement};
 use super::bounds::TermProof;
 use super::origin::Origin;
 use super::pending::{Candidates, Request};
-use crate::audit::class::Class;
-use crate::audit::json::UNBOUNDED;
-use crate::audit::message::Message;
-use crate::properties::local_rules::raft::RaftAct;
+use crate::class::Class;
+use crate::json::UNBOUNDED;
+use crate::message::Message;
+use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 impl<'a> Auditor<'a> {
     pub(super) fn receive_request(&mut self, message: &'a Message) {

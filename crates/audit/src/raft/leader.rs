@@ -5,10 +5,10 @@ use super::bounds::TermProof;
 use super::origin::Origin;
 use super::pending::Request;
 use super::terms::Reach;
-use crate::audit::NONE;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::properties::local_rules::raft::RaftAct;
+use crate::NONE;
+use crate::class::Class;
+use crate::message::Message;
+use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 impl Auditor<'_> {
     pub(super) fn send_request(&mut self, request: &Message) -> Judgement {

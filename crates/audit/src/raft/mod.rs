@@ -45,8 +45,8 @@ mod terms;
 
 use super::names::Field;
 use super::{Audit, Finding, Log, Report, Suspicion};
-use crate::properties::local_rules::raft::RaftRule;
 use auditor::Auditor;
+use consensus_simulation::properties::local_rules::raft::RaftRule;
 use coverage::Coverage;
 use origin::Marks;
 use stretch::{Past, Stretch};

@@ -4,8 +4,8 @@ use super::Reading;
 use super::delivery::{self, Proof};
 use super::stretch::{self, Past, Stretch};
 use super::survey::Survey;
-use crate::audit::class::Class;
-use crate::audit::{Detail, Kind, Line, NONE};
+use crate::class::Class;
+use crate::{Detail, Kind, Line, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Which node has printed a line.

@@ -5,9 +5,9 @@
 
 use super::bounds::{LogBound, TermProof};
 use super::origin::Origin;
-use crate::audit::NONE;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
+use crate::NONE;
+use crate::class::Class;
+use crate::message::Message;
 
 /// With more pending requests, the older half is forgotten.
 const MOST_PENDING: usize = 256;

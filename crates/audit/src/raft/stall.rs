@@ -4,9 +4,9 @@
 use super::coverage::unlogged_node;
 use super::origin::{Marks, Origin};
 use super::stretch::Stretch;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::audit::{Fact, Kind, Log, NONE, count};
+use crate::class::Class;
+use crate::message::Message;
+use crate::{Fact, Kind, Log, NONE, count};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often something must repeat to be a fact.

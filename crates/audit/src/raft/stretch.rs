@@ -1,9 +1,9 @@
 //! Divides a log into stretches within which no run can begin, and says what one stretch leaves to the next.
 
-use crate::audit::class::Class;
-use crate::audit::json::UNBOUNDED;
-use crate::audit::message::Message;
-use crate::audit::{Detail, Kind, Line, Log, NONE};
+use crate::class::Class;
+use crate::json::UNBOUNDED;
+use crate::message::Message;
+use crate::{Detail, Kind, Line, Log, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 

@@ -4,11 +4,11 @@ pub(super) mod signs;
 
 use super::stretch::{Past, Stretch};
 use super::terms::{Term, Terms};
-use crate::audit::class::Class;
-use crate::audit::json::UNBOUNDED;
-use crate::audit::message::Message;
-use crate::audit::{Detail, Kind};
-use crate::properties::local_rules::raft::EntryId;
+use crate::class::Class;
+use crate::json::UNBOUNDED;
+use crate::message::Message;
+use crate::{Detail, Kind};
+use consensus_simulation::properties::local_rules::raft::EntryId;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Survey {

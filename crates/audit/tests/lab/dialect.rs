@@ -1,6 +1,6 @@
 //! Rewrites a log as a program with other conventions would print it.
 
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 use serde_json::Value;
 
 const TERMS: [&str; 3] = ["Term", "LastLogTerm", "PrevLogTerm"];

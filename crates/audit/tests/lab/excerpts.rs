@@ -2,7 +2,7 @@
 
 use super::report;
 use super::tester::{self, Style};
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 
 const EXCERPTS_PER_LOG: usize = 100;
 

@@ -7,8 +7,8 @@ mod tester;
 mod unreadable;
 
 use super::read;
-use consensus_engine::internal::audit::Report;
-use consensus_engine::simulation::Random;
+use consensus_audit::Report;
+use consensus_simulation::simulation::Random;
 use node::Mistake::*;
 use tester::Style;
 

@@ -4,7 +4,7 @@
 //! the requests that were on their way, and the replies to its own. Every line can be printed late.
 
 use super::node::{self, Args, Disk, Mistake, Node, Reply, ReplyTerm};
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

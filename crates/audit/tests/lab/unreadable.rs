@@ -2,7 +2,7 @@
 
 use super::super::{read, unread_lines};
 use super::tester::{self, Style};
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 use serde_json::{Value, json};
 
 /// Returns an unreadable form of an event, or `None` if this fault does not apply to it.

@@ -3,7 +3,7 @@
 use super::cluster::stages::AfterGoals;
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
-use crate::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use internal::AskError;
 
 /// Receives the progress of a search.

@@ -5,12 +5,12 @@ use super::cluster::bounds::UNCOUNTED;
 use super::cluster::trace_step::{TraceAction, TraceStep};
 use super::cluster::{ClusterBounds, Counterexample, Goal};
 use super::{Progress, StopReason};
-use crate::erased::program::NO_FAILURE;
-use crate::properties::sentence::names;
-use crate::protocol::NodeId;
-use crate::protocol::liars::Liars;
-use crate::scenario::{Names, Scenario, json, link};
-use crate::simulation::TooManyLiars;
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::liars::Liars;
+use consensus_simulation::properties::sentence::names;
+use consensus_simulation::scenario::{Names, Scenario, json, link};
+use consensus_simulation::simulation::TooManyLiars;
 use serde::Serialize;
 use serde_json::{Map, Value};
 

@@ -2,8 +2,8 @@
 //! probability 1 (M. Ben-Or 1983). When it does so depends on chance and on the scheduler.
 
 use super::adversary::FlpAdversary;
-use crate::scenario::{Network, Scenario, Scheduler, Stop, Verb};
-use crate::simulation::{Options, World};
+use consensus_simulation::scenario::{Network, Scenario, Scheduler, Stop, Verb};
+use consensus_simulation::simulation::{Options, World};
 use std::rc::Rc;
 use std::sync::Arc;
 

@@ -20,7 +20,8 @@
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod adversary;
 pub mod answer;
-pub(crate) mod answer_report;
+#[doc(hidden)]
+pub mod answer_report;
 mod batch;
 mod breadth;
 pub mod cluster;
@@ -62,5 +63,5 @@ pub mod internal {
     pub use super::observer::{Observer, States, Step};
     pub use super::shrinker::{Pass, Shrinker, halvings};
     pub use super::walks::built_in_rule::BuiltInRule;
-    pub use crate::properties::local_rules::{Acceptances, Act, Entry, Rule};
+    pub use consensus_simulation::properties::local_rules::{Acceptances, Act, Entry, Rule};
 }

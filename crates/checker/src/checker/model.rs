@@ -1,6 +1,6 @@
 //! Models that can be searched: states, and the steps between them.
 
-use crate::fingerprint;
+use consensus_protocols::fingerprint;
 use std::fmt::Debug;
 use std::hash::Hash;
 

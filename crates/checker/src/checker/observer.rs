@@ -1,10 +1,10 @@
-//! Finds the acts that [local rules](crate::properties::local_rules) judge in the states of the nodes, in a run or in a walk.
+//! Finds the acts that [local rules](consensus_simulation::properties::local_rules) judge in the states of the nodes, in a run or in a walk.
 
 mod raft_commits;
 
 use super::cluster::history_events::HistoryEvent;
-use crate::properties::local_rules::{Acceptances, Act, Entry, Rule};
-use crate::protocol::{LogEntry, NodeId, NodeSet, NodeSummary};
+use consensus_protocols::protocol::{LogEntry, NodeId, NodeSet, NodeSummary};
+use consensus_simulation::properties::local_rules::{Acceptances, Act, Entry, Rule};
 use raft_commits::RaftCommits;
 use std::collections::BTreeMap;
 

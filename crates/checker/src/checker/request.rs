@@ -14,11 +14,11 @@
 use super::cluster::{self, EnabledReductions, Question};
 use super::walks::Plan;
 use super::{Bounds, Order};
-use crate::input::InputError;
-use crate::properties::Name;
-use crate::protocol::{NodeId, NodeSet, Problem, TimingModel};
-use crate::scenario::json::{self, found, unsigned};
-use crate::scenario::{Names, Scenario};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
+use consensus_simulation::input::InputError;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::json::{self, found, unsigned};
+use consensus_simulation::scenario::{Names, Scenario};
 use serde_json::Value;
 
 /// The default bound on memory, which a browser's tab can provide.
@@ -182,7 +182,7 @@ pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::scenario::library;
+    use consensus_simulation::scenario::library;
 
     fn asked(text: &str) -> Result<CheckRequest, String> {
         let file = library::shipped("raft-split-brain").expect("a shipped scenario").json;

@@ -2,7 +2,7 @@
 //! of its appendix, action by action. Messages are a set: what was sent can be received at any time and many times.
 
 use crate::checker::model::{Model, ModelProperty, Steps};
-use crate::fingerprint::scramble;
+use consensus_protocols::fingerprint::scramble;
 
 /// The most resource managers that a state has room for.
 pub const MOST: u32 = 15;

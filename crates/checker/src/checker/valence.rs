@@ -9,7 +9,7 @@ use super::cluster::{ClusterModel, ClusterStep, State};
 use super::model::{Model, ModelProperty, Steps};
 use super::results::{Bounds, StopReason, StopWhen};
 use super::search::{Order, Search};
-use crate::protocol::{Problem, Value};
+use consensus_protocols::protocol::{Problem, Value};
 use std::cell::RefCell;
 use std::ops::Deref;
 

@@ -197,7 +197,7 @@ mod tests {
     fn it_stays_full() {
         let mut visited = Visited::default();
         for n in 0..1_000_000 {
-            visited.insert(crate::fingerprint::scramble(n));
+            visited.insert(consensus_protocols::fingerprint::scramble(n));
             assert!(n < 10_000 || visited.bytes() < n * 12, "{} bytes for {n}", visited.bytes());
         }
     }

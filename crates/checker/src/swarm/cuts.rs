@@ -3,9 +3,9 @@
 
 use super::faults::{self, MS, one_of};
 use crate::checker::cluster::manual_run::timed;
-use crate::protocol::{NodeId, NodeSet, Problem, TimingModel};
-use crate::scenario::{LEADER, Links, Scenario, Step, Verb};
-use crate::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
+use consensus_simulation::scenario::{LEADER, Links, Scenario, Step, Verb};
+use consensus_simulation::simulation::Random;
 
 /// Adds lasting cuts or a lasting crash to one scenario in three, half of them on links that keep the order of messages. The
 /// cuts exist from the start, and again from `healed_at` µs on, when all other faults have ended. The crash comes after that.

@@ -1,8 +1,8 @@
 //! What the generators of faults share. Seeds stand in reports, so none of these functions may change its draws.
 
-use crate::protocol::NodeId;
-use crate::scenario::Verb;
-use crate::simulation::Random;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::simulation::Random;
 
 /// A millisecond in µs.
 pub(super) const MS: u64 = 1000;

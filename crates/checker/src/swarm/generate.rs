@@ -3,16 +3,16 @@
 use super::faults::{self, MS, one_of};
 use super::{cuts, membership};
 use crate::checker::cluster::manual_run::timed;
-use crate::erased::AnyProtocol;
-use crate::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
-use crate::protocol::liars::is_about_liars;
-use crate::protocol::{
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
+use consensus_protocols::protocol::liars::is_about_liars;
+use consensus_protocols::protocol::{
     LivenessCondition, NodeId, NodeSet, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel,
 };
-use crate::scenario::{
+use consensus_simulation::scenario::{
     Clients, Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, StateMachine, Step, Stop, Verb,
 };
-use crate::simulation::Random;
+use consensus_simulation::simulation::Random;
 
 /// The time that a node needs to recover, µs.
 const RECOVERY_US: u64 = 500 * MS;

@@ -1,9 +1,9 @@
 //! Liars for the runs of a protocol that tolerates them.
 
-use crate::protocol::SettingValue;
-use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, tolerable};
-use crate::scenario::Scenario;
-use crate::simulation::Random;
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, tolerable};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::Random;
 
 /// Adds as many liars as the protocol tolerates to most runs. They begin before `storm_ends`, µs, and never stop.
 pub(super) fn add(scenario: &mut Scenario, storm_ends: u64, seed: u64) {

@@ -2,10 +2,10 @@
 
 use super::faults::{self, MS};
 use crate::checker::cluster::manual_run::timed;
-use crate::protocol::known_settings::INITIAL_MEMBERS;
-use crate::protocol::{NodeId, SettingValue};
-use crate::scenario::{Scenario, Verb};
-use crate::simulation::Random;
+use consensus_protocols::protocol::known_settings::INITIAL_MEMBERS;
+use consensus_protocols::protocol::{NodeId, SettingValue};
+use consensus_simulation::scenario::{Scenario, Verb};
+use consensus_simulation::simulation::Random;
 
 /// Adds changes of the membership to one scenario in four. All other faults have ended at `healed_at` µs.
 pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {

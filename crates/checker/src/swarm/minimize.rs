@@ -2,7 +2,7 @@
 
 use super::{fails, fails_with_the_rule};
 use crate::checker::shrinker::{Pass, Shrinker, halvings};
-use crate::scenario::{Disk, Scenario};
+use consensus_simulation::scenario::{Disk, Scenario};
 
 /// Returns a smaller scenario that still violates `property`. If only a broken variant does so, that stays true.
 pub fn minimize(scenario: &Scenario, property: &str) -> Scenario {

@@ -14,12 +14,12 @@ pub use generate::generate;
 pub use minimize::{Minimizer, minimize};
 pub use variation::generate_varied;
 
-use crate::erased::program::NO_FAILURE;
-use crate::input::InputError;
-use crate::properties::{Name, Property, Status};
-use crate::protocol::{Command, NodeId, Problem, TimingModel};
-use crate::scenario::{Model, Scenario};
-use crate::simulation::{EndReason, Options, World};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::{Command, NodeId, Problem, TimingModel};
+use consensus_simulation::input::InputError;
+use consensus_simulation::properties::{Name, Property, Status};
+use consensus_simulation::scenario::{Model, Scenario};
+use consensus_simulation::simulation::{EndReason, Options, World};
 use std::sync::Arc;
 
 /// A protocol with coins is still at work if its newest round is younger than this, µs.

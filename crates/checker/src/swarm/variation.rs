@@ -3,14 +3,14 @@
 use super::faults::{self, MS};
 use super::generate::generate;
 use crate::checker::cluster::manual_run::timed;
-use crate::erased::AnyProtocol;
-use crate::protocol::liars::is_about_liars;
-use crate::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
-use crate::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
-use crate::simulation::Random;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::liars::is_about_liars;
+use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
+use consensus_simulation::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
+use consensus_simulation::simulation::Random;
 
 /// Generates the scenario of `seed` with other disks, other timeouts or idle clients. The variation can break the protocol's
-/// [assumptions about time](crate::simulation::World::timing_breaches), and then only has to be safe.
+/// [assumptions about time](consensus_simulation::simulation::World::timing_breaches), and then only has to be safe.
 pub fn generate_varied(protocol: &'static AnyProtocol, variant: &'static str, seed: u64) -> Scenario {
     let mut scenario = generate(protocol, variant, seed);
     let mut random = Random::stream(seed, 0x7661_7269_6564);

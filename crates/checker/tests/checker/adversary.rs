@@ -1,10 +1,10 @@
 //! The scheduler that keeps a run undecided (M. Fischer, N. Lynch, M. Paterson 1985), on every protocol that decides.
 
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Recording, Scenario, Verb, library, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, Options};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Recording, Scenario, Verb, library, link};
+use consensus_simulation::simulation::{EventKind, Options};
 
 fn scenario(protocol: &str, nodes: u8, seed: u64, proposals: &[&str], events: u32) -> Scenario {
     let propose = |(node, value): (usize, &&str)| {
@@ -112,7 +112,7 @@ fn a_seek_finds_the_same_run() {
 #[test]
 fn without_the_adversary_the_same_proposals_are_decided() {
     let mut fair = scenario("paxos", 3, 1, &["red", "blue"], 24_000);
-    fair.network.scheduler = consensus_engine::scenario::Scheduler::Random;
+    fair.network.scheduler = consensus_simulation::scenario::Scheduler::Random;
     let mut session = Session::new(fair).expect("a session");
     session.run();
     assert!(decided(&session));

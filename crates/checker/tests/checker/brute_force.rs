@@ -1,15 +1,15 @@
 //! The checker's answers are right: a search that begins in a run respects its past, also that of crashed nodes; bounds
 //! are reported; a valence considers everything that can still be decided.
 
-use consensus_engine::checker::answer::{self, Answer};
-use consensus_engine::checker::cluster::{ClusterModel, ClusterStep, Goal, NodeEvent, Origin, Question, State};
-use consensus_engine::checker::request;
-use consensus_engine::checker::valence::{self, Valence};
-use consensus_engine::checker::{Bounds, Order, StopReason};
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::cluster::{ClusterModel, ClusterStep, Goal, NodeEvent, Origin, Question, State};
+use consensus_checker::checker::request;
+use consensus_checker::checker::valence::{self, Valence};
+use consensus_checker::checker::{Bounds, Order, StopReason};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::{Recording, Scenario};
 use std::collections::BTreeSet;
 
 const SYNCHRONOUS: &str = r#"{"model": "synchronous", "min_ms": 50, "delta_ms": 50}"#;

@@ -1,13 +1,13 @@
 //! Searches that begin in a run: their counterexamples continue the run.
 
-use consensus_engine::checker::answer::{self, Answer};
-use consensus_engine::checker::cluster::manual_run::CounterexampleRun;
-use consensus_engine::checker::cluster::{Origin, Question};
-use consensus_engine::checker::{Bounds, Order, request};
-use consensus_engine::properties::{Name, Property, Status};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Recording, Scenario, Verb, link};
+use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::cluster::manual_run::CounterexampleRun;
+use consensus_checker::checker::cluster::{Origin, Question};
+use consensus_checker::checker::{Bounds, Order, request};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::{Name, Property, Status};
+use consensus_simulation::scenario::{Action, Recording, Scenario, Verb, link};
 
 const ASYNCHRONOUS: &str = r#"{"model": "asynchronous", "min_ms": 1}"#;
 const PARTIAL: &str = r#"{"model": "partially-synchronous", "min_ms": 5, "delta_ms": 50, "gst_ms": 400, "drift_ppm": 200,

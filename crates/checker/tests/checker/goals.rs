@@ -1,10 +1,10 @@
 //! Searches by stages, with goals on the way.
 
-use consensus_engine::checker::answer::{self, Answer};
-use consensus_engine::checker::cluster::{Goal, Question};
-use consensus_engine::checker::{Bounds, Order, StopReason};
-use consensus_engine::properties::Name;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::cluster::{Goal, Question};
+use consensus_checker::checker::{Bounds, Order, StopReason};
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::Scenario;
 
 fn ask(variant: &str, goals: &[&str]) -> Result<Answer, String> {
     ask_within(variant, goals, Bounds::NONE)

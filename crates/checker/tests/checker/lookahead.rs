@@ -1,10 +1,10 @@
 //! The valence of a moment, the effect of each next step, and the steps that an adversary avoids.
 
-use consensus_engine::checker::cluster::Question;
-use consensus_engine::checker::decision_rounds::DecisionRounds;
-use consensus_engine::checker::lookahead::Lookahead;
-use consensus_engine::scenario::{Recording, Scenario, Scheduler, library};
+use consensus_checker::checker::cluster::Question;
+use consensus_checker::checker::decision_rounds::DecisionRounds;
+use consensus_checker::checker::lookahead::Lookahead;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Recording, Scenario, Scheduler, library};
 use serde_json::{Value, json};
 
 fn shipped(name: &str) -> Scenario {

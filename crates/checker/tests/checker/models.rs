@@ -1,11 +1,11 @@
 //! The search against published counts of Stateright and TLC; see the headers of the models.
 
 use crate::checker::paxos_tla::{self, Paxos, Rule};
-use consensus_engine::checker::answer;
-use consensus_engine::checker::cluster::Question;
-use consensus_engine::checker::two_phase::{self, TwoPhase};
-use consensus_engine::checker::{Bounds, Model, Order, Progress, PropertyKind, Search, StopReason, StopWhen};
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer;
+use consensus_checker::checker::cluster::Question;
+use consensus_checker::checker::two_phase::{self, TwoPhase};
+use consensus_checker::checker::{Bounds, Model, Order, Progress, PropertyKind, Search, StopReason, StopWhen};
+use consensus_simulation::scenario::Scenario;
 
 /// Generated and distinct states, and depth.
 type Counts = (u64, u64, u32);

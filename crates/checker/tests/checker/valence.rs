@@ -1,9 +1,9 @@
 //! The valence of configurations (M. Fischer, N. Lynch, M. Paterson 1985) by exhaustive search.
 
-use consensus_engine::checker::cluster::{ClusterBounds, ClusterModel, NodeEvent, Question, State};
-use consensus_engine::checker::valence::{self, ReachableDecisions, Valence};
-use consensus_engine::protocol::Value;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::cluster::{ClusterBounds, ClusterModel, NodeEvent, Question, State};
+use consensus_checker::checker::valence::{self, ReachableDecisions, Valence};
+use consensus_protocols::protocol::Value;
+use consensus_simulation::scenario::Scenario;
 
 fn model(protocol: &str, nodes: u8, proposals: &[&str], timeouts: u8) -> ClusterModel {
     let propose = |(node, value): (usize, &&str)| format!(r#"{{"do": "propose", "node": {node}, "value": "{value}"}}"#);

@@ -2,8 +2,8 @@
 
 use crate::checker::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, Variables, Vote};
 use crate::conformance::trace::{Checked, require};
-use consensus_engine::checker::{Model, ModelProperty, Steps};
-use consensus_engine::fingerprint;
+use consensus_checker::checker::{Model, ModelProperty, Steps};
+use consensus_protocols::fingerprint;
 use smallvec::{SmallVec, smallvec};
 
 /// One instance of Paxos.

@@ -1,8 +1,8 @@
 //! `raft.tla` within bounds, with the safety properties of the paper's Figure 3.
 
 use crate::conformance::raft_tla::{Action, Entry, Role, Server, State};
-use consensus_engine::checker::{Model, ModelProperty, Steps};
-use consensus_engine::fingerprint;
+use consensus_checker::checker::{Model, ModelProperty, Steps};
+use consensus_protocols::fingerprint;
 use smallvec::SmallVec;
 
 /// The specification, with the bounds of a search. Clients send one value, because index and term identify an entry as

@@ -1,10 +1,10 @@
 //! Random runs within the scope of the specifications, with crashes aimed at handlers that wait for the disk.
 
 use consensus_engine::internal::trace::Tracer;
-use consensus_engine::protocol::Effect;
-use consensus_engine::scenario::{Disk, Step};
-use consensus_engine::simulation::{Random, World};
 use consensus_engine::{Recording, Scenario, Session, Verb, registry, swarm};
+use consensus_protocols::protocol::Effect;
+use consensus_simulation::scenario::{Disk, Step};
+use consensus_simulation::simulation::{Random, World};
 
 /// The most events of a run.
 const EVENTS: u64 = 4_000;

@@ -6,9 +6,9 @@ use crate::conformance::raft::RaftMapping;
 use crate::conformance::random::{self, is_within_scope};
 use crate::conformance::trace::{self, Checked, Mapping, Tally, items};
 use consensus_engine::internal::trace::JsonLines;
-use consensus_engine::scenario::library;
 use consensus_engine::{Scenario, registry};
 use consensus_position::internal::{Effort, Position, answer};
+use consensus_simulation::scenario::library;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use crate::conformance::paxos_widened::Widened;
 use crate::conformance::raft_search::Raft;
-use consensus_engine::checker::{Bounds, Model, Order, PropertyKind, Search, StopReason};
+use consensus_checker::checker::{Bounds, Model, Order, PropertyKind, Search, StopReason};
 
 /// Searches all states of `model`, and returns their number and the depth. No property is violated, and every
 /// "sometimes" property is seen.

@@ -5,7 +5,7 @@ use super::*;
 const MANUAL: &str = include_str!("../../../../docs/histories.md");
 
 fn example() -> String {
-    repository("crates/presentation/logs/raft-two-votes.log")
+    repository("crates/figures/logs/raft-two-votes.log")
 }
 
 /// Returns the manual's block of code in this language.
@@ -17,7 +17,7 @@ fn block(language: &str) -> &'static str {
 #[test]
 fn the_manual_shows_the_report_of_the_example() {
     let output =
-        program(&["audit", "raft-two-votes.log"]).current_dir(repository("crates/presentation/logs")).output().unwrap();
+        program(&["audit", "raft-two-votes.log"]).current_dir(repository("crates/figures/logs")).output().unwrap();
     assert_eq!((output.status.code(), text(&output.stdout)), (Some(3), block("text")));
 }
 
@@ -58,7 +58,7 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
 
 #[test]
 fn a_log_whose_commits_stop_gets_the_facts() {
-    let damaged = repository("crates/engine/tests/audit/logs/damaged-late-reply.jsonl");
+    let damaged = repository("crates/audit/tests/logs/damaged-late-reply.jsonl");
     let report = outcome(&["audit", &damaged]).1;
     assert!(!report.contains("The commits stop.") && report.contains("Could not read 1 line"), "{report}");
     let text = std::fs::read_to_string(damaged).unwrap();
@@ -71,7 +71,7 @@ fn a_log_whose_commits_stop_gets_the_facts() {
 
 #[test]
 fn unknown_names_are_listed_and_can_be_mapped() {
-    let known = repository("crates/engine/tests/audit/logs/unrecognised.jsonl");
+    let known = repository("crates/audit/tests/logs/unrecognised.jsonl");
     let (code, report, _) = outcome(&["audit", &known]);
     assert!(code == 3 && report.contains("by their words: CandidateTerm=term, "), "{report}");
     let text = std::fs::read_to_string(known).unwrap().replace("Candidate", "Nominee").replace("Voter", "Elector");

@@ -18,7 +18,7 @@ fn check_begins_at_an_event() {
     assert_eq!(good(&["explain", answer["link"].as_str().expect("a link"), "--event", "7"]), explained);
     let file = file("own-value-from-8.json", answer["scenario"].to_string().as_bytes());
     assert_eq!(headless(&["run", &file]).status.code(), Some(3), "the scenario file breaks, too");
-    let correct = concat!(env!("CARGO_MANIFEST_DIR"), "/../engine/tests/testdata/check/paxos.json");
+    let correct = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
     assert!(good(&["check", correct, "--at", "4", "--timeouts", "0"]).contains("event 4 of the run"));
     assert!(bad(&["check", correct, "--at", "4000"]).starts_with("--at: the run has "));
 }
@@ -26,7 +26,7 @@ fn check_begins_at_an_event() {
 /// Bounds under which a verdict would say less than it seems to are refused.
 #[test]
 fn check_refuses_bounds_that_cannot_be_meant() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../engine/tests/testdata/check/paxos.json");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
     for (arguments, sentence) in [
         (&["--crashes", "-1"][..], "--crashes: expected a number from 0 to 255, found \"-1\""),
         (&["--crashes", "1", "--crashes-at", "0,3"], "--crashes-at: the nodes are 0 to 2"),
@@ -80,7 +80,7 @@ fn walks_print_a_counterexample_whose_link_and_file_violate_the_property() {
 
 #[test]
 fn walks_without_a_violation_are_inconclusive() {
-    let path = repository("crates/engine/tests/testdata/check/paxos.json");
+    let path = repository("crates/checker/tests/testdata/check/paxos.json");
     let walks = ["check", &path, "--walks", "10", "--seed", "7", "--walk-steps", "50", "--walk-nodes", "7"];
     let output = good(&walks);
     assert!(output.starts_with("paxos, correct: no violation in 10 random walks of up to 50 steps on 7 nodes\n"));
@@ -108,7 +108,7 @@ fn walks_refuse_options_that_they_would_ignore() {
 
 #[test]
 fn a_search_that_reaches_a_bound_is_inconclusive() {
-    let path = repository("crates/engine/tests/testdata/check/paxos.json");
+    let path = repository("crates/checker/tests/testdata/check/paxos.json");
     let check = |more: &[&str]| outcome(&[&["check", &path, "--timeouts", "0"], more].concat());
     for bound in ["--max-states", "--max-depth"] {
         let (code, output, _) = check(&[bound, "3"]);

@@ -81,7 +81,7 @@ fn advice_goes_to_standard_error() {
 #[test]
 fn a_figure_ends_with_a_manual_script_unless_the_retries_are_asked_for() {
     let scenario =
-        std::fs::read_to_string(repository("crates/engine/tests/testdata/verdicts/script-ends.json")).unwrap();
+        std::fs::read_to_string(repository("crates/simulation/tests/testdata/verdicts/script-ends.json")).unwrap();
     let path = file("long-retries.json", scenario.replace("1000", "20000"));
     let (_, rows, advice) = outcome(&["export", &path]);
     assert!(rows.contains("at 0.0") && advice.contains("\"retry\": false"), "{advice}");

@@ -1,11 +1,11 @@
 //! What is the case in a run, for people whose goal is not met.
 
 use super::{Moment, commands, holds, past, searched};
-use crate::diagnosis::{diagnose, names};
-use crate::protocol::{NodeId, NodeSet};
-use crate::scenario::condition::{Condition, List, Lists, NodeState, Which};
-use crate::scenario::condition_words::measured;
-use crate::simulation::{EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::diagnosis::{diagnose, names};
+use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Which};
+use consensus_simulation::scenario::condition_words::measured;
+use consensus_simulation::simulation::{EventKind, World};
 
 /// The greatest number of parts of a condition on which a sentence reports.
 const CLAUSES: usize = 4;

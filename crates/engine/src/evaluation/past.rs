@@ -1,9 +1,9 @@
 //! What has happened in a run, for people who ask about a condition over time.
 
 use super::{Evaluation, Stretch, holds, longest_stretch};
-use crate::scenario::condition::{Condition, Time};
-use crate::scenario::condition_words::{duration, measured};
-use crate::simulation::World;
+use consensus_simulation::scenario::condition::{Condition, Time};
+use consensus_simulation::scenario::condition_words::{duration, measured};
+use consensus_simulation::simulation::World;
 
 /// Returns the moment that decides a `never`, `always`, `once` or `finally`: its time, µs, and the run at that moment.
 pub(super) fn decisive_moment(

@@ -1,12 +1,12 @@
 //! The conditions that rest on a search. Each is `None` if its search has given up.
 
 use super::has;
-use crate::checker::adversary::ReachByMajorities;
-use crate::diagnosis::diagnose;
-use crate::protocol::{NodeId, Problem};
-use crate::report;
-use crate::scenario::condition::List;
-use crate::simulation::World;
+use consensus_checker::checker::adversary::ReachByMajorities;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::report;
+use consensus_simulation::scenario::condition::List;
+use consensus_simulation::simulation::World;
 
 /// Returns the status of a property as the report names it, or `None` if the protocol has no such property.
 pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {

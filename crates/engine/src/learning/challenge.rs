@@ -3,13 +3,15 @@
 use super::help::Help;
 use super::personal::Personal;
 use super::{elements, id, optional_elements, scenario, solution, text, value, versioned};
-use crate::checker::request::CheckRequest;
-use crate::properties::Assumption;
-use crate::protocol::NodeId;
-use crate::scenario::fields::{Object, list, unexpected};
-use crate::scenario::json::{Path, is_word, unsigned};
-use crate::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Step, Verb, bounds, parse};
 use crate::session::Session;
+use consensus_checker::checker::request::CheckRequest;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::json::{Path, is_word, unsigned};
+use consensus_simulation::scenario::{
+    Action, Condition, Intervention, Recording, Scenario, Scheduler, Step, Verb, bounds, parse,
+};
 use serde_json::Value;
 
 const FIELDS: &[&str] = &[

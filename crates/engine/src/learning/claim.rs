@@ -5,12 +5,12 @@
 //! verdict says what they leave out.
 
 use super::challenge::{Challenge, Solution};
-use crate::checker::request::CheckRequest;
-use crate::checker::{StopReason, answer, answer_report};
-use crate::properties::Assumption;
-use crate::protocol::NodeId;
-use crate::scenario::fields::list;
-use crate::scenario::{Model, Scenario, Scheduler};
+use consensus_checker::checker::request::CheckRequest;
+use consensus_checker::checker::{StopReason, answer, answer_report};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::fields::list;
+use consensus_simulation::scenario::{Model, Scenario, Scheduler};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -39,7 +39,7 @@ pub use table::Table;
 
 use super::challenge::Challenge;
 use super::grade::{Grade, grade_claim};
-use crate::scenario::link;
+use consensus_simulation::scenario::link;
 
 /// The limits of a table. A table past one of the first four is refused before any row is marked.
 pub mod bounds {

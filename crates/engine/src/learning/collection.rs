@@ -4,9 +4,9 @@
 use super::deck::file::DeckFile;
 use super::practice::PracticeSet;
 use super::{AN_ID, Challenge, Deck, Lesson, deck, elements, id, optional_elements, text, value, versioned};
-use crate::scenario::bounds;
-use crate::scenario::fields::{Object, list, unexpected};
-use crate::scenario::json::Path;
+use consensus_simulation::scenario::bounds;
+use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
 const FIELDS: &[&str] =

@@ -6,7 +6,7 @@ pub(super) mod plain;
 
 pub use narration::{Narration, Stop};
 
-use crate::scenario::{Scenario, link};
+use consensus_simulation::scenario::{Scenario, link};
 
 /// The field of a collection that lists the slides.
 pub(super) const FIELD: &str = "scenarios";

@@ -1,8 +1,8 @@
 //! Reads a JSON file of any kind that has to do with lessons. Its fields show its kind.
 
 use super::{AN_ID, Challenge, Collection, Lesson, id, value};
-use crate::scenario::fields::{Object, array, unexpected};
-use crate::scenario::json::Path;
+use consensus_simulation::scenario::fields::{Object, array, unexpected};
+use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
 /// The fields of saved progress. Only the page reads those after the first two.

@@ -3,12 +3,12 @@
 use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
 use crate::comparison;
-use crate::erased::AnyProtocol;
 use crate::evaluation::{Evaluation, actual, is_unknown};
-use crate::protocol::NodeId;
-use crate::scenario::{Condition, Recording, Scenario, Verb};
 use crate::session::{Session, describe};
-use crate::simulation::{Event, EventKind, MessageRecord, Options, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Condition, Recording, Scenario, Verb};
+use consensus_simulation::simulation::{Event, EventKind, MessageRecord, Options, World};
 use serde::Serialize;
 use std::ptr;
 

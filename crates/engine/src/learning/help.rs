@@ -2,9 +2,9 @@
 
 use super::{optional_elements, read_condition, sentence, text};
 use crate::evaluation::Evaluation;
-use crate::scenario::Condition;
-use crate::scenario::fields::Object;
-use crate::simulation::World;
+use consensus_simulation::scenario::Condition;
+use consensus_simulation::scenario::fields::Object;
+use consensus_simulation::simulation::World;
 use serde_json::Value;
 
 /// The greatest length of a hint, in characters.

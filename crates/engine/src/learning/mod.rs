@@ -52,9 +52,9 @@ pub use document::Document;
 pub use grade::{Grade, Reason, grade};
 pub use lesson::Lesson;
 
-use crate::scenario::fields::{Object, array, unexpected};
-use crate::scenario::json::{Path, unsigned};
-use crate::scenario::{Condition, Scenario, bounds, json, library, parse};
+use consensus_simulation::scenario::fields::{Object, array, unexpected};
+use consensus_simulation::scenario::json::{Path, unsigned};
+use consensus_simulation::scenario::{Condition, Scenario, bounds, json, library, parse};
 use serde_json::Value;
 
 /// The sentence on a programming exercise, which the engine cannot read.
@@ -63,7 +63,7 @@ const EXERCISE: &str = "the file is an exercise in JavaScript; open it in the pl
 
 /// Reads the text of a file.
 fn value(text: &str) -> Result<Value, String> {
-    crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    consensus_simulation::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
     json::parse(text.as_bytes())
 }
 
@@ -150,5 +150,9 @@ fn scenario(object: &Object<'_>) -> Result<Option<Scenario>, String> {
 
 /// Reads the field `name`, a condition on a run with this number of nodes.
 fn read_condition(object: &Object<'_>, name: &str, nodes: u8) -> Result<Condition, String> {
-    crate::scenario::condition::read(object.required(name, "a condition", Some)?, &object.path_of(name), nodes)
+    consensus_simulation::scenario::condition::read(
+        object.required(name, "a condition", Some)?,
+        &object.path_of(name),
+        nodes,
+    )
 }

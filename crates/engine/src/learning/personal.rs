@@ -1,8 +1,8 @@
 //! The fields of a challenge that give each student an instance of it.
 
 use super::{optional_elements, student_id};
-use crate::scenario::fields::{Object, unexpected};
-use crate::scenario::json::unsigned;
+use consensus_simulation::scenario::fields::{Object, unexpected};
+use consensus_simulation::scenario::json::unsigned;
 use serde_json::Value;
 
 /// The number of instances for which `"personal": true` stands. It never changes: marks depend on it.

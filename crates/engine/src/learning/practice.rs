@@ -1,8 +1,8 @@
 //! The kinds of practice question that a lesson can name, and sets of them as homework. `docs/file-formats.md` describes both.
 
 use super::{AN_ID, elements, id, student_id, text, versioned};
-use crate::scenario::fields::{Object, list, unexpected};
-use crate::scenario::json::{Path, is_word};
+use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::json::{Path, is_word};
 use serde_json::{Value, json};
 
 /// The id of each kind. A new one goes to the end, because released tests draw from the first ones.

@@ -2,8 +2,8 @@
 
 use super::challenge::{Challenge, Solution};
 use super::{grade, solution};
-use crate::scenario::{Recording, Step};
 use crate::session::Session;
+use consensus_simulation::scenario::{Recording, Step};
 use std::ops::Range;
 
 /// Returns the number of events up to the last moment of `recording` from which the reference solution, or its end, still

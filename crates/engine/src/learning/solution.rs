@@ -1,7 +1,7 @@
 //! Plays steps as a person would: each one is an intervention.
 
-use crate::scenario::Step;
 use crate::session::Session;
+use consensus_simulation::scenario::Step;
 
 /// Executes `steps` in a run, from its present moment on. The error names the first step that has no effect.
 pub fn play(session: &mut Session, steps: &[Step]) -> Result<(), String> {

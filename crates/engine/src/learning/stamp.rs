@@ -5,12 +5,12 @@
 
 use super::Challenge;
 use super::challenge::Limits;
-use crate::fingerprint;
-use crate::properties::Assumption;
-use crate::scenario::Scenario;
-use crate::scenario::link::Found;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
+use consensus_protocols::fingerprint;
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::scenario::link::Found;
 use serde_json::json;
 
 /// What stands in place of a link, or after it as in `#v2.…&impossible`, if a person claims that a challenge is impossible.

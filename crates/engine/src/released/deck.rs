@@ -3,10 +3,10 @@
 
 use crate::learning::deck::{Deck, Narration, Run, Slide, Stop};
 use crate::learning::internal::{self, DeckEntry, DeckFile};
-use crate::scenario::fields::Object;
-use crate::scenario::json::{self, Path};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
+use consensus_simulation::scenario::fields::Object;
+use consensus_simulation::scenario::json::{self, Path};
 use serde_json::{Value, json};
 
 /// The parameter after a link that holds the JSON of a narration, in base64url.

@@ -1,8 +1,8 @@
 //! Writes the interventions of a recording as steps of its script, so that a scenario file can hold the run.
 
 use super::Session;
-use crate::scenario::{Action, Count, Intervention, Pattern, Recording, Scenario, Scheduler, Step, Verb};
-use crate::simulation::{Event, World};
+use consensus_simulation::scenario::{Intervention, Recording, Scenario, Scheduler, Step};
+use consensus_simulation::simulation::{Event, World};
 
 impl Session {
     /// Returns a scenario with the same events in the same order as the whole run of `recording`. The error is one sentence
@@ -53,34 +53,6 @@ impl Session {
         let before = interventions.iter().rev().find(|intervention| intervention.event <= event as u64);
         let name = before.or(interventions.first()).map_or("the script".to_owned(), name);
         Err(format!("{name}: as a step of the script it would change the run"))
-    }
-}
-
-impl Action {
-    /// Returns the step of a script that does the same in `world`, if there is one.
-    pub fn as_verb(&self, world: &World) -> Option<Verb> {
-        let only = |id: u32| {
-            let (_, message) = world.in_flight().find(|(_, message)| message.id == id && message.from != message.to)?;
-            let older = world.in_flight().filter(|(_, other)| {
-                other.id < id && (other.from, other.to, other.kind) == (message.from, message.to, message.kind)
-            });
-            let skip = older.count() as u32;
-            Some(Pattern { from: Some(message.from), to: Some(message.to), kind: Some(message.kind), skip })
-        };
-        let count = Count::Number(1);
-        match *self {
-            Action::Step(ref verb) => Some(verb.clone()),
-            Action::DeliverMessage { id } if world.network().manual() => {
-                Some(Verb::Deliver { pattern: only(id)?, count })
-            }
-            Action::DelayMessage { id, by_us } => Some(Verb::Delay { pattern: only(id)?, count, by_us }),
-            Action::DuplicateMessage { id } => Some(Verb::Duplicate { pattern: only(id)?, count }),
-            Action::DropMessage { id } => Some(Verb::Drop { pattern: only(id)?, count }),
-            Action::DeliverMessage { .. }
-            | Action::HoldMessage { .. }
-            | Action::ReleaseMessage { .. }
-            | Action::TakeOver { .. } => None,
-        }
     }
 }
 

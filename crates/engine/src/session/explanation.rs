@@ -3,9 +3,9 @@
 //! A run stores none of this. The event is executed again on a copy of the world, and this time the handler's reports are kept.
 
 use super::Session;
-use crate::protocol::pseudocode::{AppliedRule, Block, Line, Operand, Rule};
-use crate::protocol::{NodeId, Value};
-use crate::simulation::{Event, EventKind, World};
+use consensus_protocols::protocol::pseudocode::{AppliedRule, Block, Line, Operand, Rule};
+use consensus_protocols::protocol::{NodeId, Value};
+use consensus_simulation::simulation::{Event, EventKind, World};
 
 /// What a node did in one event, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]

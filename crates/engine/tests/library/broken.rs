@@ -139,7 +139,7 @@ its protocol and its variant:
 consensus run raft-commit-older-term
 ```
 
-`cargo xtask update` writes this file from the variants in `crates/engine/src/protocols/` and the results of their scenarios.
+`cargo xtask update` writes this file from the variants in `crates/protocols/src/protocols/` and the results of their scenarios.
 ";
 
 /// Returns the text of `docs/broken-variants.md`.

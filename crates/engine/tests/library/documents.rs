@@ -66,7 +66,7 @@ fn sources(folder: &std::path::Path, all: &mut String) {
 #[test]
 fn every_deviation_is_pinned_by_a_test() {
     let mut tests = String::new();
-    sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests"), &mut tests);
+    sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut tests);
     let file = document("deviations.md");
     let mut rows = 0;
     for line in file.lines().filter(|line| line.starts_with("| ") && !line.starts_with("| #")) {
@@ -115,19 +115,20 @@ fn documents_name_files_that_exist() {
     assert!(missing.is_empty(), "these files do not exist:\n{}", missing.join("\n"));
 }
 
-/// Paths in comments start in the project's folder or in `crates/engine/`.
+/// Paths in comments start in the folder of the project or of their crate.
 #[test]
 fn comments_name_files_that_exist() {
-    let engine = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut code = String::new();
-    for folder in [".", "../../src", "../../tests", "../../tools/xtask"] {
-        sources(&engine.join(folder), &mut code);
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let crates = std::fs::read_dir(root.join("crates")).expect("crates").map(|entry| entry.expect("an entry").path());
+    let others = ["src", "tests", "tools/xtask"].map(|folder| root.join(folder));
+    let mut missing = Vec::new();
+    for folder in crates.filter(|path| path.is_dir()).chain(others) {
+        let mut code = String::new();
+        sources(&folder, &mut code);
+        let comments = code.lines().map(str::trim_start).filter(|line| line.starts_with("//"));
+        let is_missing = |path: &&str| !folder.join(path).exists() && !root.join(path).exists();
+        missing.extend(comments.flat_map(quoted_paths).filter(is_missing).map(str::to_owned));
     }
-    let comments = code.lines().map(str::trim_start).filter(|line| line.starts_with("//"));
-    let missing: Vec<&str> = comments
-        .flat_map(quoted_paths)
-        .filter(|path| !engine.join(path).exists() && !engine.join("../..").join(path).exists())
-        .collect();
     assert!(missing.is_empty(), "comments name files that do not exist: {missing:?}");
 }
 
@@ -136,7 +137,7 @@ fn comments_name_files_that_exist() {
 fn the_manual_names_labels_that_exist() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut code = String::new();
-    for folder in ["src", "crates/presentation/src"] {
+    for folder in ["src", "crates/stage/src", "crates/figures/src", "crates/presentation/src"] {
         sources(&root.join(folder), &mut code);
     }
     let pages = document("SUMMARY.md");

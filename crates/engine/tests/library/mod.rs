@@ -1,11 +1,10 @@
-//! Everything that comes with the engine: recordings, scenarios, documents, and its layers.
+//! Everything that comes with the engine: recordings, scenarios and documents.
 
 mod broken;
 mod comparison;
 mod documents;
 pub mod examples;
 mod golden;
-mod layering;
 mod partial_connectivity;
 mod reference;
 mod scenario_format;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 const RUNGS: [&str; 5] = ["best-effort", "reliable", "fifo", "causal", "sequencer"];
 
 fn world(scenario: &Value) -> World {
-    let scenario = crate::support::scenario(scenario);
+    let scenario = super::runs::scenario(scenario);
     let mut world = World::new(Arc::new(scenario), Arc::default(), Options { trace: false, properties: true }).unwrap();
     while world.step() {}
     world

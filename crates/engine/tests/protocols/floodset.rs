@@ -1,6 +1,6 @@
 //! FloodSet in the simulated world: at home, and elsewhere.
 
-use crate::support::with_fields;
+use super::runs::with_fields;
 use consensus_engine::properties::Status;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Model;
@@ -20,7 +20,7 @@ fn run(network: Value, disk_us: u64, more: Value) -> Session {
         ],
         "stop": { "at_ms": 2000 }
     });
-    crate::support::run(&with_fields(file, more))
+    super::runs::run(&with_fields(file, more))
 }
 
 fn decisions(session: &Session) -> Vec<Vec<String>> {

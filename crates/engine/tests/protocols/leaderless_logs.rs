@@ -1,6 +1,6 @@
 //! The FloodSet log and the randomised log: what each survives, and what it costs.
 
-use crate::support::with_fields;
+use super::runs::with_fields;
 use consensus_engine::checker::{answer, request::CheckRequest};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::report::Report;
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 fn run(protocol: &str, nodes: u8, model: &str, more: Value) -> Session {
     let file = json!({"version": 1, "protocol": protocol, "nodes": nodes, "network": {"model": model}});
-    crate::support::run(&with_fields(file, more))
+    super::runs::run(&with_fields(file, more))
 }
 
 /// Returns a run with clients that never stop, and these steps at one second.

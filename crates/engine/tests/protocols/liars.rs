@@ -1,6 +1,6 @@
 //! Two-faced nodes in the four logs for crashes, and in PBFT.
 
-use crate::support::with_fields;
+use super::runs::with_fields;
 use consensus_engine::checker::walks::{Plan, Walks};
 use consensus_engine::diagnosis::{Cause, diagnose};
 use consensus_engine::protocol::{NodeId, NodeSet, liars};
@@ -22,7 +22,7 @@ pub fn scenario(protocol: &str, nodes: u8, model: &str, more: Value) -> Result<S
 }
 
 pub fn run(protocol: &str, nodes: u8, model: &str, more: Value) -> Session {
-    crate::support::run(&file(protocol, nodes, model, more))
+    super::runs::run(&file(protocol, nodes, model, more))
 }
 
 /// Returns a run whose leader at two seconds lies from then on.
@@ -113,7 +113,7 @@ fn a_command_of_pbft_costs_two_n_times_n_minus_one_messages() {
         let script = json!([{"at_ms": 0, "do": "propose", "node": 0, "value": "x"}]);
         let scenario = json!({"version": 1, "protocol": "pbft", "nodes": nodes, "network": {"model": "synchronous"},
             "script": script, "stop": {"at_ms": 5000}});
-        let session = crate::support::run(&scenario);
+        let session = super::runs::run(&scenario);
         let sent: u64 = session.world().message_counts().iter().map(|counts| counts.sent).sum();
         assert_eq!(sent, 2 * u64::from(nodes) * u64::from(nodes - 1));
     }

@@ -110,7 +110,7 @@ fn only_invariants_that_can_speak_of_honest_nodes_are_watched() {
 
 /// Asserts that the run and the judge of histories agree. Returns the verdict, and the number of replies without a result.
 fn judge_both_ways(file: &Value) -> (bool, usize) {
-    let session = crate::support::run(file);
+    let session = super::runs::run(file);
     let history = report::history(session.world());
     let holds = property(&session, "Linearizability").status == Status::Holds;
     assert_eq!(linearizable::check(&linearizable::parse(&history).unwrap()).linearizable, Some(holds), "{file}");

@@ -1,23 +1,22 @@
-//! Every protocol against the sentences of its paper.
+//! The protocols in whole runs and searches. `crates/protocols/tests` tests their handlers.
 
 mod ben_or;
-mod ben_or_log;
 mod broadcast;
 mod example;
 mod floodset;
-mod floodset_log;
 mod inspection;
 mod lamport;
 mod leaderless_logs;
 mod liars;
 mod liars_judged;
-mod multi_paxos;
-mod paxos;
-mod pbft;
+mod paxos_owners;
+mod pbft_repair;
 mod pseudocode;
-mod raft;
 mod replication;
+mod runs;
 mod swarm;
 mod transcripts;
-mod vr;
+mod vr_checked;
+mod vr_failures;
 mod zab;
+mod zab_walks;

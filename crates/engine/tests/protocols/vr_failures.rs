@@ -14,7 +14,7 @@ fn run(nodes: u8, script: Value) -> Report {
         "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 20 },
         "script": script, "stop": { "at_ms": 90_000, "quiescent": true }
     });
-    crate::support::run(&scenario).report()
+    super::runs::run(&scenario).report()
 }
 
 fn at(at_ms: u64, verb: &str, node: u8) -> Value {
@@ -102,7 +102,7 @@ fn no_restart_is_proposed_that_would_only_recover() {
         "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 20 },
         "script": script, "stop": { "at_ms": 5_000 }
     });
-    let session = crate::support::run(&scenario);
+    let session = super::runs::run(&scenario);
     let diagnosis = session.diagnosis().expect("stalled");
     assert!(diagnosis.change.is_empty(), "{:?}", diagnosis.change);
     assert!(diagnosis.stuck);

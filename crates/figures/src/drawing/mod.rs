@@ -14,10 +14,10 @@ mod text;
 
 pub use path::{Path, Segment};
 pub use style::{Ink, Stroke, Style};
-pub(crate) use text::line_height;
+pub use text::line_height;
 pub use text::{Align, Text};
 
-use crate::geometry::{Point, Rect};
+use consensus_stage::geometry::{Point, Rect};
 
 /// The outline of a shape.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,15 +66,18 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    pub(crate) fn add(&mut self, form: Form, style: Style) {
+    #[doc(hidden)]
+    pub fn add(&mut self, form: Form, style: Style) {
         self.shapes.push(Shape { form, style, whole_pixels: false });
     }
 
-    pub(crate) fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
+    #[doc(hidden)]
+    pub fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
         self.add(Form::Line(from, to), Style::stroked(stroke));
     }
 
-    pub(crate) fn write(&mut self, text: Text, ink: Ink) {
+    #[doc(hidden)]
+    pub fn write(&mut self, text: Text, ink: Ink) {
         self.add(Form::Text(text), Style::filled(ink));
     }
 
@@ -91,7 +94,8 @@ impl Drawing {
     }
 
     /// Puts the shapes of `other` in front, as one group.
-    pub(crate) fn append_group(&mut self, other: Drawing, origin: Point) {
+    #[doc(hidden)]
+    pub fn append_group(&mut self, other: Drawing, origin: Point) {
         self.add(Form::Group(origin, other.shapes), Style::default());
     }
 }

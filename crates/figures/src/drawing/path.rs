@@ -1,6 +1,6 @@
 //! Outlines that consist of straight lines, and the symbols that the stage and its figure both draw with them.
 
-use crate::geometry::Point;
+use consensus_stage::geometry::Point;
 
 /// An outline of straight lines.
 #[derive(Clone, Debug, PartialEq)]

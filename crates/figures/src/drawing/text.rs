@@ -1,7 +1,7 @@
 //! The texts of a drawing.
 
-use crate::geometry::{Point, Rect};
-use crate::text::Font;
+use consensus_stage::geometry::{Point, Rect};
+use consensus_stage::text::Font;
 
 /// One line of text.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +25,8 @@ pub enum Align {
 
 impl Text {
     /// Returns a text whose side `align` is at a point, at half its height.
-    pub(crate) fn new(words: &str, at: Point, align: Align, font: Font) -> Text {
+    #[doc(hidden)]
+    pub fn new(words: &str, at: Point, align: Align, font: Font) -> Text {
         let (width, size) = (f64::from(font.width(words)), f64::from(font.0));
         let x = match align {
             Align::Left => at.x + width / 2.0,
@@ -53,6 +54,6 @@ impl Text {
 }
 
 /// Returns the height of a line of text.
-pub(crate) fn line_height(font: Font) -> f64 {
+pub fn line_height(font: Font) -> f64 {
     f64::from(font.0 + 1)
 }

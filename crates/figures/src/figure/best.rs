@@ -2,7 +2,7 @@
 
 use super::storyboard::{self, Storyboard};
 use super::{Figure, Moment, Options, Request, words};
-use crate::scenarios::endings;
+use crate::figure::endings;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 

@@ -2,7 +2,6 @@
 
 use super::excerpt::{Excerpt, Filter, at_start, not_drawn};
 use super::words;
-use crate::beats::Beat;
 use crate::spacetime::columns::{Exchange, Source};
 use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
@@ -10,6 +9,7 @@ use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
+use consensus_stage::beats::Beat;
 
 /// The most events before an excerpt in which causes are searched, and the most after it in which its rounds may end.
 const BEFORE: u32 = 600;

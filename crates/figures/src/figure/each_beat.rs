@@ -5,8 +5,8 @@ use super::rows::steady::{self, Still};
 use super::slide::{self, Slide};
 use super::symbol::Symbol;
 use super::{Figure, Kind, Moment, Options, Request, replay, svg, words};
-use crate::beats::{Beat, Story};
 use consensus_engine::session::Session;
+use consensus_stage::beats::{Beat, Story};
 use std::ops::Range;
 
 /// The most slides of one series.

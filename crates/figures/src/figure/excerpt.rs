@@ -2,20 +2,20 @@
 
 use super::extent::{Extent, READ};
 use super::{Options, words};
-use crate::beats::{Beat, BeatClaim};
-use crate::english::upper;
-use crate::perspective::Perspective;
 use crate::spacetime::content::{Content, Heading, Mark, MarkKind, Message, State, Title};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::words::violated;
-use crate::stage::words as stage;
-use crate::state::cluster::{Cluster, Status};
-use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_stage::beats::{Beat, BeatClaim};
+use consensus_stage::english::upper;
+use consensus_stage::perspective::Perspective;
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::cluster::{Cluster, Status};
+use consensus_stage::state::violation::BrokenGuarantee;
 use indexmap::IndexSet;
 
 /// The most messages that are drawn.

@@ -1,8 +1,8 @@
 //! The events that a diagram covers, and their beats.
 
 use super::Moment;
-use crate::beats::{self, Beat};
 use consensus_engine::session::Session;
+use consensus_stage::beats::{self, Beat};
 use std::ops::Range;
 
 /// The number of beats in a range whose beginning is not given, and the number of events in which they are searched.

@@ -4,7 +4,7 @@ pub use super::best::has_storyboard;
 pub use super::document::{Document, Size};
 pub use super::palette::{FAINT, SHADE, colour, fill};
 pub use super::svg::inline_svg;
-pub use crate::text::printable;
+pub use consensus_stage::text::printable;
 
 use super::{Figure, Slides};
 use crate::drawing::Text;

@@ -2,12 +2,12 @@
 
 use super::excerpt::Excerpt;
 use super::words;
-use crate::labels;
 use crate::spacetime::content::MarkKind;
-use crate::state::origin::missing_rule;
-use crate::text::printable;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_stage::labels;
+use consensus_stage::state::origin::missing_rule;
+use consensus_stage::text::printable;
 use indexmap::IndexMap;
 
 /// The longest text that Mermaid draws unless its `maxTextSize` is raised.

@@ -38,6 +38,7 @@ mod best;
 mod closing;
 mod document;
 mod each_beat;
+mod endings;
 mod episode;
 mod excerpt;
 mod extent;
@@ -47,27 +48,34 @@ mod mermaid;
 mod one_episode;
 mod options;
 mod palette;
-pub(crate) mod pixels;
+#[doc(hidden)]
+pub mod pixels;
 mod point;
 mod rows;
-pub(crate) mod sheet;
-pub(crate) mod slide;
+#[doc(hidden)]
+pub mod sheet;
+#[doc(hidden)]
+pub mod slide;
 mod spacetime;
-pub(crate) mod storyboard;
-pub(crate) mod svg;
-pub(crate) mod symbol;
+#[doc(hidden)]
+pub mod storyboard;
+#[doc(hidden)]
+pub mod svg;
+#[doc(hidden)]
+pub mod symbol;
 pub mod words;
 
 pub use each_beat::{MOST_SLIDES, Slides};
-pub(crate) use one_episode::episode_names;
+#[doc(hidden)]
+pub use one_episode::episode_names;
 pub use options::{Options, WIDTH_MM};
 
-use crate::beats;
 use crate::spacetime::columns::MOST_NODES;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_stage::beats;
 use document::Document;
 use episode::Episodes;
 use excerpt::{Excerpt, Filter};
@@ -151,7 +159,8 @@ pub struct Figure<'a> {
     request: Request,
     options: Options,
     /// Whether it names the rule that a broken variant skips.
-    pub(crate) names_rule: bool,
+    #[doc(hidden)]
+    pub names_rule: bool,
     /// Whether the end in `request` is [that of the script](end_of_script), and not the author's choice.
     ends_with_script: bool,
     /// The indices of the chosen kinds of message.

@@ -4,15 +4,16 @@ use super::episode::Episodes;
 use super::excerpt::{Excerpt, Filter};
 use super::sheet::Sheet;
 use super::{Figure, Kind, spacetime, words};
-use crate::english::upper;
 use crate::spacetime::columns::{Exchange, MOST_NODES};
 use crate::spacetime::episodes::Topic;
+use consensus_stage::english::upper;
 
 /// The most other episodes that the advice lists.
 const LISTED: usize = 8;
 
 /// Returns the names of the episodes up to the end of a figure.
-pub(crate) fn episode_names(figure: &Figure<'_>) -> Vec<String> {
+#[doc(hidden)]
+pub fn episode_names(figure: &Figure<'_>) -> Vec<String> {
     figure.episodes().all.iter().map(|episode| episode.name.clone()).collect()
 }
 
@@ -72,7 +73,8 @@ impl Figure<'_> {
     }
 
     /// Returns the advice on a diagram without the list of other episodes.
-    pub(crate) fn advice_beside_menu(&self) -> String {
+    #[doc(hidden)]
+    pub fn advice_beside_menu(&self) -> String {
         let advice = self.advice().join(" ");
         let Some((shown, list)) = self.episode().and_then(|shown| Some((shown, self.advice_on_episodes(shown)?)))
         else {

@@ -1,7 +1,7 @@
 //! The colours of figures: those of the style sheet's light scheme.
 
-use crate::colour::COLOURS;
 use crate::drawing::{Ink, Style};
+use consensus_stage::colour::COLOURS;
 
 /// The opacity of a faint shape, and of the background of a time without a leader.
 pub const FAINT: f64 = 0.35;

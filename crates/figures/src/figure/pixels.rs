@@ -1,8 +1,8 @@
 //! Adds shapes to a drawing at whole pixels. The rows and the sheet around a figure are laid out in integers.
 
 use crate::drawing::{Align, Drawing, Form, Ink, Path, Segment, Shape, Stroke, Style, Text};
-use crate::geometry::{Point, Rect};
-use crate::text::Font;
+use consensus_stage::geometry::{Point, Rect};
+use consensus_stage::text::Font;
 
 /// A point: x, and y downwards.
 pub type At = (i32, i32);

@@ -5,11 +5,11 @@ use super::excerpt::{Excerpt, Filter};
 use super::extent::{Beginning, Extent};
 use super::sheet::Sheet;
 use super::{Options, WIDTH_MM, spacetime};
-use crate::beats::BeatClaim;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::MilestoneKind;
+use consensus_stage::beats::BeatClaim;
 
 /// The longest time from a fault to the opening moment of a scenario that is about it, µs.
 const RECENT_US: u64 = 1_500_000;

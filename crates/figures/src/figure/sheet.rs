@@ -4,13 +4,13 @@ use super::document::{Document, Size};
 use super::pixels;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
-use crate::claims::LiarClaim;
 use crate::drawing::{Drawing, Ink, Style};
-use crate::labels;
-use crate::state::origin::missing_rule;
-use crate::state::violation::BrokenGuarantee;
-use crate::text::{BODY, BOLD, Font, SMALL, TITLE};
 use consensus_engine::simulation::World;
+use consensus_stage::claims::LiarClaim;
+use consensus_stage::labels;
+use consensus_stage::state::origin::missing_rule;
+use consensus_stage::state::violation::BrokenGuarantee;
+use consensus_stage::text::{BODY, BOLD, Font, SMALL, TITLE};
 
 const MARGIN: i32 = 14;
 /// The least width of the texts.

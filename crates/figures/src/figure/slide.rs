@@ -18,8 +18,8 @@ use super::document::{Document, Size};
 use super::sheet::{self, Page, Sheet};
 use super::{pixels, words};
 use crate::drawing::{Drawing, Ink, Style};
-use crate::text::{self, BOLD, Font, SMALL, TITLE};
 use consensus_engine::simulation::World;
+use consensus_stage::text::{self, BOLD, Font, SMALL, TITLE};
 
 /// A slide is at most this many times as high as its smallest type. That is 13.5 pt on a slide of PowerPoint.
 pub const LEAST_TYPE: i32 = 40;

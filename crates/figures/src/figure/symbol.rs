@@ -1,11 +1,11 @@
 //! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
 
 use super::pixels::{self, At};
-use crate::colour::Label;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
-use crate::protocols::logs::Look;
-use crate::stage::signs::Glyph;
-use crate::text::{BODY, BOLD, SMALL, shortened};
+use consensus_stage::colour::Label;
+use consensus_stage::protocols::logs::Look;
+use consensus_stage::stage::signs::Glyph;
+use consensus_stage::text::{BODY, BOLD, SMALL, shortened};
 
 /// Half the height of a cell, if its row has space for that.
 pub const HALF_CELL: i32 = 14;
@@ -75,14 +75,14 @@ pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
         Glyph::Commit => {
             pixels::rect(drawing, (x - 5, y - 5), (10, 10), 2, Style::tinted(Ink::Soft, Stroke::solid(Ink::Text, 1.4)))
         }
-        Glyph::Plain | Glyph::Command => pixels::head(drawing, (x - 8, y), (x + 4, y), Ink::Soft),
+        _ => pixels::head(drawing, (x - 8, y), (x + 4, y), Ink::Soft),
     }
     match glyph {
         Glyph::Ask => pixels::centred(drawing, (x, y), "?", BOLD, Ink::Paper),
         Glyph::Yes => pixels::path(drawing, (x - 4, y), SMALL_TICK, stroke(Ink::Paper)),
         Glyph::Stored => pixels::path(drawing, (x - 4, y), SMALL_TICK, stroke(Ink::Text)),
         Glyph::No => pixels::cross(drawing, (x, y), 4, stroke(Ink::Paper)),
-        Glyph::Commit | Glyph::Plain | Glyph::Command => {}
+        _ => {}
     }
 }
 

@@ -4,16 +4,16 @@ mod slides;
 
 pub use slides::*;
 
-use crate::details::words::guarantee;
-pub(super) use crate::english::NO_OP;
-use crate::english::{count, joined, seconds, thousands, upper};
 pub(super) use crate::spacetime::words::{BLOCKED, IN_FLIGHT, LOST};
-use crate::stage::words as stage;
-use crate::state::violation::BrokenGuarantee;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
+use consensus_stage::details::words::guarantee;
+pub(super) use consensus_stage::english::NO_OP;
+use consensus_stage::english::{count, joined, seconds, thousands, upper};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::violation::BrokenGuarantee;
 use std::ops::Range;
 
 pub const OPEN: &str = "Make a figure";
@@ -220,7 +220,7 @@ pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
     format!(
         "{} has no message \"{}\"; its messages are {}",
         protocol.title,
-        crate::text::shortened(name),
+        consensus_stage::text::shortened(name),
         joined(&names)
     )
 }

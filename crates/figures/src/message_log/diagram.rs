@@ -1,8 +1,8 @@
 //! Gives the nodes of a log their lines, and the messages of some events their arrows.
 
-use crate::geometry::{Point, point};
-use crate::text;
 use consensus_engine::internal::audit::{Kind, Log};
+use consensus_stage::geometry::{Point, point};
+use consensus_stage::text;
 
 /// The height of the names above the lines, px.
 pub const HEAD: f64 = 32.0;

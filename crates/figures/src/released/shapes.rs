@@ -2,12 +2,12 @@
 //! uses another rectangle.
 
 use crate::drawing;
-use crate::geometry::{Point, Rect};
 use crate::spacetime::history::{History, Window};
 use consensus_engine::session::Session;
+use consensus_stage::geometry::{Point, Rect};
 
-pub use super::area::Area;
 pub use crate::drawing::{Align, Ink, Stroke, Style};
+pub use consensus_stage::geometry::Area;
 
 /// The outline of a shape.
 #[derive(Clone, Debug, PartialEq)]

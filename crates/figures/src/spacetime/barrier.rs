@@ -1,8 +1,8 @@
 //! Partitions and cuts, as far as a diagram shows them: where they stop a message, and where their lines run.
 
-use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, World};
+use consensus_stage::state::run;
 
 /// The partition or cut in the way of a message.
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,9 @@
 //! The words about logical clocks in the history.
 
 use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, MOST_NODES};
-use crate::english::thousands;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use consensus_stage::english::thousands;
 
 pub const LABEL: &str = "Clocks";
 pub const CHOICES: [(&str, Option<ClockKind>); 3] =

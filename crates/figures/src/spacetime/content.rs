@@ -2,13 +2,13 @@
 
 use super::barrier::Barrier;
 use super::clocks::Causality;
-use crate::beats::faces::Face;
-use crate::beats::{Beat, BeatClaim};
 use crate::drawing::Ink;
-use crate::protocols::narration::Part;
 use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{FieldValue, MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, MessageStatus, Trace};
+use consensus_stage::beats::faces::Face;
+use consensus_stage::beats::{Beat, BeatClaim};
+use consensus_stage::protocols::narration::Part;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -91,8 +91,8 @@ impl Message {
 
     /// Returns what follows its kind in a label, as in "(term 2, A3, face 1)".
     pub fn details(&self) -> String {
-        let face = self.face.map(|face| crate::stage::words::face(face as usize));
-        crate::protocols::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
+        let face = self.face.map(|face| consensus_stage::stage::words::face(face as usize));
+        consensus_stage::protocols::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
     }
 
     /// Returns what decides its label: its kind, its payload and its face.

@@ -10,14 +10,14 @@ use super::layout::{Axis, Frame, Label, Layout, lay_out};
 use super::milestones::Milestones;
 use super::transcript::Transcript;
 use super::{markers, story, words};
-use crate::beats::{self, Beat, BeatClaim};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Point, Rect, point};
-use crate::text::Font;
 use consensus_engine::protocol::{NodeId, Purpose};
 use consensus_engine::scenario::{Intervention, Scenario};
 use consensus_engine::session::{Cone, Session, describe};
 use consensus_engine::simulation::{MessageStatus, Trace, World};
+use consensus_stage::beats::{self, Beat, BeatClaim};
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::Font;
 use indexmap::IndexSet;
 use std::ops::Range;
 

@@ -1,7 +1,7 @@
 //! The periods in which no node leads.
 
-use crate::state::run;
 use consensus_engine::simulation::World;
+use consensus_stage::state::run;
 
 /// The number of leaderships that are read to find the periods without a leader.
 const RECENT_LEADERSHIPS: usize = 200;
@@ -14,7 +14,7 @@ pub fn leaderless(world: &World, now: u64) -> Vec<(u64, u64)> {
 /// Returns those periods from the leadership with the index `first` on.
 pub(crate) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64, u64)> {
     let mut periods = Vec::new();
-    if !run::is_log(world) || crate::state::origin::may_be_leaderless(world) {
+    if !run::is_log(world) || consensus_stage::state::origin::may_be_leaderless(world) {
         return periods;
     }
     // Leaderships are in the order of their beginnings. They may overlap.

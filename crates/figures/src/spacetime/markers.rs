@@ -3,21 +3,24 @@
 
 use super::words;
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Point, Rect, point};
-use crate::protocols::payload;
-use crate::text::Font;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::protocols::payload;
+use consensus_stage::text::Font;
 use std::collections::BTreeSet;
 
-pub(crate) const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
+#[doc(hidden)]
+pub const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
 pub(crate) const FAULT: Stroke = Stroke { ink: Ink::Alarm, width: 1.1, dashes: &[9.0, 3.0, 2.0, 3.0] };
 pub(crate) const CUT: Stroke = Stroke { ink: Ink::Alarm, width: 2.0, dashes: &[12.0, 3.0] };
 pub(crate) const OMITTED: Stroke = Stroke::dotted(Ink::Text, 1.2);
-pub(crate) const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
+#[doc(hidden)]
+pub const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
 pub(crate) const LEADS: Stroke = Stroke::solid(Ink::Soft, 5.0);
 /// The length of an arrow's head.
-pub(crate) const HEAD: f64 = 8.0;
+#[doc(hidden)]
+pub const HEAD: f64 = 8.0;
 /// Half the height of the band of a causal past or future.
 pub(crate) const BAND: f64 = 6.0;
 /// The length of a line in the legend.
@@ -25,7 +28,8 @@ const SAMPLE: f64 = 24.0;
 
 /// A marker, in the order of the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Marker {
+#[doc(hidden)]
+pub enum Marker {
     /// An event with logical clocks, and its relations to the chosen one.
     Event,
     Past,
@@ -274,7 +278,8 @@ pub(crate) fn rails(drawing: &mut Drawing, from: Point, to: Point) {
 }
 
 /// Draws the head of an arrow from `from` to `tip`.
-pub(crate) fn head(drawing: &mut Drawing, from: Point, tip: Point, ink: Ink, hollow: bool) {
+#[doc(hidden)]
+pub fn head(drawing: &mut Drawing, from: Point, tip: Point, ink: Ink, hollow: bool) {
     let length = from.distance(tip).max(0.1);
     let (x, y) = ((from.x - tip.x) / length, (from.y - tip.y) / length);
     let corner = |side: f64| point(tip.x + HEAD * x - side * y, tip.y + HEAD * y + side * x);

@@ -4,11 +4,11 @@
 use super::commits::Commits;
 use super::content::{Mark, MarkKind, Span, State};
 use super::{leaderless, words};
-use crate::english::short_seconds;
-use crate::state::run;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
+use consensus_stage::english::short_seconds;
+use consensus_stage::state::run;
 use std::ops::Range;
 
 /// The time in which a node is down, by the events of its crash and of its restart.

@@ -7,7 +7,8 @@
 //!
 //! `episodes` divides a run into the parts of which a figure shows one.
 
-pub(crate) mod axis;
+#[doc(hidden)]
+pub mod axis;
 pub(crate) mod barrier;
 mod clock_view;
 pub mod clock_words;
@@ -17,9 +18,11 @@ pub mod commits;
 pub(crate) mod content;
 pub(crate) mod episodes;
 pub mod history;
-pub(crate) mod layout;
+#[doc(hidden)]
+pub mod layout;
 pub mod leaderless;
-pub(crate) mod markers;
+#[doc(hidden)]
+pub mod markers;
 pub(crate) mod milestones;
 pub mod rounds;
 pub(crate) mod story;
@@ -28,13 +31,13 @@ pub mod words;
 
 pub use crate::released::shapes;
 
-use crate::events::detail::EventDetail;
 use crate::spacetime::rounds::{Round, Rounds};
-use crate::state::node_log::NodeLog;
-use crate::state::{origin, run};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_stage::events::detail::EventDetail;
+use consensus_stage::state::node_log::NodeLog;
+use consensus_stage::state::{origin, run};
 
 /// How a command was committed.
 #[derive(Clone, Debug, PartialEq)]
@@ -131,7 +134,7 @@ fn is_counted(session: &Session, round: &Round, commit: u32) -> bool {
 
 /// Returns whether the nodes of a run toss coins between rounds in which they act on the first messages only.
 pub(crate) fn tosses_coins(world: &World) -> bool {
-    crate::protocols::view(world.scenario().protocol).narration.coin_rounds.is_some()
+    consensus_stage::protocols::view(world.scenario().protocol).narration.coin_rounds.is_some()
 }
 
 /// Returns the event at which the command at a position was committed first.
@@ -174,7 +177,7 @@ impl Summary {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::setup;
+    use consensus_stage::setup;
 
     #[test]
     fn three_of_five_had_it() {

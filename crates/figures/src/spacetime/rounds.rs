@@ -1,12 +1,12 @@
 //! Groups the messages that a node sent together, with their purpose and their answers.
 
-use crate::colour;
-use crate::state::deliveries::is_first;
-use crate::state::run;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_stage::colour;
+use consensus_stage::state::deliveries::is_first;
+use consensus_stage::state::run;
 use indexmap::IndexMap;
 
 /// Messages that a node has sent in one event for one purpose.
@@ -166,7 +166,7 @@ impl Rounds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::setup;
+    use consensus_stage::setup;
 
     #[test]
     fn a_round_has_answers_and_an_end() {

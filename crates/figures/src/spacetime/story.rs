@@ -1,9 +1,9 @@
 //! Reduces the content of a diagram to the story that its beats tell.
 
 use super::content::{Content, Heading, Mark, MarkKind, Message, Title};
-use crate::beats::{Beat, BeatClaim};
-use crate::state::run;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
+use consensus_stage::beats::{Beat, BeatClaim};
+use consensus_stage::state::run;
 use indexmap::IndexSet;
 
 /// The most messages of a range in which a broadcast that takes several events is drawn whole.

@@ -1,10 +1,10 @@
 //! The history: titles, and the words in the diagram.
 
-use crate::english::{count, nodes, number, short_seconds, upper};
-use crate::events::detail::EventDetail;
 use crate::spacetime::{Confirmation, Summary};
 use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo};
 use consensus_engine::simulation::{Event, EventKind};
+use consensus_stage::english::{count, nodes, number, short_seconds, upper};
+use consensus_stage::events::detail::EventDetail;
 
 pub const ZOOM_IN: &str = "Show less time";
 pub const ZOOM_OUT: &str = "Show more time";
@@ -78,7 +78,7 @@ pub fn event(detail: &EventDetail, all: usize) -> (String, String) {
 
 /// Says what led to the violation of a guarantee.
 pub fn violation(detail: &EventDetail, missing: Option<&str>) -> (String, String) {
-    let missing = missing.map_or(String::new(), |rule| format!(" {}{rule}", crate::labels::LEFT_OUT));
+    let missing = missing.map_or(String::new(), |rule| format!(" {}{rule}", consensus_stage::labels::LEFT_OUT));
     ("What led to the violation".to_owned(), format!("Its causal past has {}.{missing}", events(detail.cone.0)))
 }
 
@@ -143,7 +143,7 @@ pub(crate) fn leaderless_for(time: &str) -> String {
 }
 
 pub(crate) fn violated(property: &str) -> String {
-    let name = crate::details::words::guarantee(property);
+    let name = consensus_stage::details::words::guarantee(property);
     if name == property { format!("{name} is violated") } else { format!("Violated: {name}") }
 }
 

@@ -2,9 +2,7 @@
 
 pub use crate::teaching::deck::*;
 
-use crate::player::Player;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::Slide;
 use std::rc::Rc;
 
 /// A deck whose files are loaded.
@@ -36,12 +34,5 @@ impl Place {
     /// Returns the previous slide, if there is one.
     pub fn previous(&self, entry: Entry) -> Option<Place> {
         Some(Place { slides: self.slides.clone(), slide: self.slide.checked_sub(1)?, entry })
-    }
-}
-
-impl Player {
-    /// Takes the caption and the stops of the slide whose run has just been opened, if it has some.
-    pub fn narrate(&mut self, slide: &Run) {
-        self.narrate_slide(&Slide::of(slide.clone()));
     }
 }

@@ -2,8 +2,6 @@
 
 use super::item::{Item, Kind, Target};
 use super::{Index, words};
-use crate::glossary::ENTRIES;
-use crate::setup::setting_words;
 use crate::teaching::learning::course::pages;
 use crate::teaching::practice::KINDS;
 use consensus_engine::erased::AnyProtocol;
@@ -12,6 +10,8 @@ use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::pseudocode::{Part, Switch};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
+use consensus_stage::glossary::ENTRIES;
+use consensus_stage::setup::setting_words;
 use serde_json::Value;
 
 impl Default for Index {
@@ -68,7 +68,9 @@ impl Index {
         let Ok(scenario) = shipped.scenario() else { return };
         let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
         let text = match variant {
-            Some(variant) if scenario.watch.is_empty() => format!("{}{}", crate::labels::LEFT_OUT, variant.rule),
+            Some(variant) if scenario.watch.is_empty() => {
+                format!("{}{}", consensus_stage::labels::LEFT_OUT, variant.rule)
+            }
             _ => scenario.watch.clone(),
         };
         let item = |target, text: &str| Item::new(Kind::Scenario, target, &scenario.title, text);

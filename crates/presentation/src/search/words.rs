@@ -1,7 +1,7 @@
 //! The words of the search.
 
 use super::Kind;
-use crate::setup::setting_words as settings;
+use consensus_stage::setup::setting_words as settings;
 
 pub const TITLE: &str = "Search";
 pub const PLACEHOLDER: &str = "A term, a protocol, a feature …";

@@ -45,9 +45,9 @@ pub enum Entry {
 #[doc(hidden)]
 pub mod internal {
     use super::Entry;
-    use crate::player::Player;
     use consensus_engine::learning::deck::Run;
     use consensus_engine::learning::internal::{PlainSlide, Slide};
+    use consensus_stage::player::Player;
     use std::rc::Rc;
 
     pub use super::paper::PrintedSlide;

@@ -4,12 +4,12 @@
 pub mod steps;
 pub mod words;
 
-use crate::headline::program;
-use crate::state::violation::BrokenGuarantee;
 use consensus_engine::simulation::World;
+use consensus_stage::headline::program;
+use consensus_stage::state::violation::BrokenGuarantee;
 use consensus_workbench::unmet_goal;
 
-pub use crate::state::origin::{is_correct_built_in as is_proven, is_script, may_be_leaderless};
+pub use consensus_stage::state::origin::{is_correct_built_in as is_proven, is_script, may_be_leaderless};
 
 /// Says which promise or rule a run has broken, or which goal it has missed.
 pub fn violation(world: &World) -> Option<String> {

@@ -4,14 +4,14 @@
 //! node to itself belongs to the step that caused it.
 
 use super::words;
-use crate::colour::{Label, Names};
-use crate::details::node::{NodeDetail, Variable, WorldBefore};
-use crate::english::upper;
-use crate::state::run;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_stage::colour::{Label, Names};
+use consensus_stage::details::node::{NodeDetail, Variable, WorldBefore};
+use consensus_stage::english::upper;
+use consensus_stage::state::run;
 use consensus_workbench::internal::answers_to_reads;
 use consensus_workbench::{broken_rule, event_that_lost_goal, is_step};
 

@@ -1,7 +1,7 @@
 //! The ways into the workbench, and the words beside its stage.
 
-use crate::details::node::Variable;
 use consensus_engine::protocol::NodeId;
+use consensus_stage::details::node::Variable;
 
 pub const YOURS: &str = "Your own";
 pub const WRITE: &str = "Write a protocol";

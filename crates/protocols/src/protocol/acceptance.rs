@@ -8,17 +8,22 @@ use super::NodeSet;
 /// The extent of a node's acceptances, and how many nodes must accept an entry to choose it.
 #[derive(Clone, Copy, Debug)]
 pub struct Acceptances {
-    pub(crate) scope: AcceptanceScope,
+    #[doc(hidden)]
+    pub scope: AcceptanceScope,
     /// The highest index that the node has accepted.
-    pub(crate) last: u64,
+    #[doc(hidden)]
+    pub last: u64,
     /// The nodes whose acceptances count.
-    pub(crate) voters: NodeSet,
-    pub(crate) need: usize,
+    #[doc(hidden)]
+    pub voters: NodeSet,
+    #[doc(hidden)]
+    pub need: usize,
 }
 
 /// What one acceptance covers.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum AcceptanceScope {
+#[doc(hidden)]
+pub enum AcceptanceScope {
     /// The node has accepted a prefix of the log of this epoch's leader, including its entries of earlier epochs.
     Prefix { epoch: u64 },
     /// The node has accepted each entry by itself, in the epoch of that entry.

@@ -79,7 +79,8 @@ impl FieldValue {
 }
 
 /// Returns the items as text: "a, b".
-pub(crate) fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
+#[doc(hidden)]
+pub fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
 }
 

@@ -119,7 +119,8 @@ impl Setup<'_> {
     }
 
     /// Returns the items of the [list](super::ProtocolModel::lists) `name`.
-    pub(crate) fn list(&self, name: &str) -> Vec<u64> {
+    #[doc(hidden)]
+    pub fn list(&self, name: &str) -> Vec<u64> {
         let items = self.given.iter().filter_map(|(given, value)| match value {
             SettingValue::Integer(item) if *given == name => Some(*item),
             _ => None,
@@ -268,7 +269,7 @@ pub struct ProtocolInfo {
     pub leader_word: Option<&'static str>,
     /// Whether links must deliver messages in the order in which they were sent.
     pub fifo_channels: bool,
-    /// The names of the promised properties. `crates/engine/src/properties/rules/` states them.
+    /// The names of the promised properties. `crates/simulation/src/properties/rules/` states them.
     pub promises: &'static [&'static str],
     /// The broken variants.
     pub variants: &'static [Variant],

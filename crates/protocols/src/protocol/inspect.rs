@@ -172,7 +172,8 @@ pub struct Quorum {
 }
 
 /// What a [`Wait::Quorum`] waits for if each node gives it to one candidate of an epoch. Such votes can be split.
-pub(crate) const VOTES: &str = "votes";
+#[doc(hidden)]
+pub const VOTES: &str = "votes";
 
 /// What a node waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,45 +4,55 @@
 use super::{ProtocolInfo, SettingKind, SettingValue};
 
 /// A flag: a node asks whether it could win an election before it raises its epoch.
-pub(crate) const PRE_VOTE: &str = "pre_vote";
+#[doc(hidden)]
+pub const PRE_VOTE: &str = "pre_vote";
 /// A flag: a leader steps down if it stops hearing from a quorum.
-pub(crate) const CHECK_QUORUM: &str = "check_quorum";
+#[doc(hidden)]
+pub const CHECK_QUORUM: &str = "check_quorum";
 /// A flag: a leader answers reads under a lease.
-pub(crate) const LEASE_READS: &str = "lease_reads";
+#[doc(hidden)]
+pub const LEASE_READS: &str = "lease_reads";
 /// The clock drift that a lease tolerates, in parts per million.
 pub(crate) const CLOCK_DRIFT_PPM: &str = "clock_drift_ppm";
 /// The number of members at the start. A protocol with this setting can change its membership.
-pub(crate) const INITIAL_MEMBERS: &str = "initial_members";
+#[doc(hidden)]
+pub const INITIAL_MEMBERS: &str = "initial_members";
 /// A flag: nodes send lost messages again.
 pub(crate) const RETRANSMIT: &str = "retransmit";
 /// The upper limit of a timeout that doubles, in ms.
-pub(crate) const BACKOFF_MAX_MS: &str = "backoff_max_ms";
+#[doc(hidden)]
+pub const BACKOFF_MAX_MS: &str = "backoff_max_ms";
 
 type Given = [(&'static str, SettingValue)];
 
 impl ProtocolInfo {
     /// Returns whether a node outside the cluster raises its epoch at each timeout, and so deposes the leader that adds it.
-    pub(crate) fn has_disruptive_outsiders(&self, given: &Given) -> bool {
+    #[doc(hidden)]
+    pub fn has_disruptive_outsiders(&self, given: &Given) -> bool {
         value(given, PRE_VOTE) == Some(SettingValue::Flag(false))
     }
 
     /// Returns whether the protocol makes progress only if its links lose nothing.
-    pub(crate) fn needs_reliable_links(&self, given: &Given) -> bool {
+    #[doc(hidden)]
+    pub fn needs_reliable_links(&self, given: &Given) -> bool {
         given.contains(&(RETRANSMIT, SettingValue::Flag(false)))
     }
 
     /// Returns whether members can be added and removed.
-    pub(crate) fn can_change_members(&self) -> bool {
+    #[doc(hidden)]
+    pub fn can_change_members(&self) -> bool {
         self.settings.iter().any(|setting| setting.name == INITIAL_MEMBERS)
     }
 
     /// Returns how many of `nodes` nodes are members at the start.
-    pub(crate) fn initial_members(&self, nodes: usize, given: &Given) -> usize {
+    #[doc(hidden)]
+    pub fn initial_members(&self, nodes: usize, given: &Given) -> usize {
         integer(given, INITIAL_MEMBERS).map_or(nodes, |members| nodes.min(members as usize))
     }
 
     /// Returns the clock drift that leases tolerate, in parts per million, or `None` if leases are not in use.
-    pub(crate) fn lease_drift(&self, given: &Given) -> Option<u32> {
+    #[doc(hidden)]
+    pub fn lease_drift(&self, given: &Given) -> Option<u32> {
         let leases = value(given, LEASE_READS) == Some(SettingValue::Flag(true));
         let declared = self.settings.iter().find(|setting| setting.name == CLOCK_DRIFT_PPM)?;
         let SettingKind::Integer { default, .. } = declared.kind else { return None };

@@ -35,7 +35,8 @@ pub fn is_about_liars(name: &str) -> bool {
 }
 
 /// Returns the settings with which the liars lie from the start, for a search, which has no clock.
-pub(crate) fn at_once(given: &[(&'static str, SettingValue)]) -> Vec<(&'static str, SettingValue)> {
+#[doc(hidden)]
+pub fn at_once(given: &[(&'static str, SettingValue)]) -> Vec<(&'static str, SettingValue)> {
     given.iter().filter(|(name, _)| *name != LIE_FROM_MS.name).copied().collect()
 }
 

@@ -10,13 +10,15 @@
 //! protocol is in `info.rs` and `model.rs`, what it shows is in `inspect.rs`, `roles.rs` and `datum.rs`, what its messages carry is in
 //! `contents.rs` and `fields.rs`, its pseudocode is in `pseudocode.rs`, and what makes searches smaller is in `reductions.rs`.
 
-pub(crate) mod acceptance;
+#[doc(hidden)]
+pub mod acceptance;
 mod contents;
 mod datum;
 mod fields;
 mod info;
 mod inspect;
-pub(crate) mod known_settings;
+#[doc(hidden)]
+pub mod known_settings;
 pub mod liars;
 mod model;
 pub mod pseudocode;

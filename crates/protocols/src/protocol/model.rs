@@ -26,7 +26,8 @@ pub struct ProtocolModel {
     /// A sentence that says why a leader that hears nothing stays in office, if the design allows that.
     pub deaf_leader: Option<&'static str>,
     /// Whether it commits as Raft does: only a leader counts copies, and only those of an entry of its own epoch.
-    pub(crate) commits_own_epoch: bool,
+    #[doc(hidden)]
+    pub commits_own_epoch: bool,
 }
 
 /// The ways in which nodes may fail.
@@ -154,16 +155,22 @@ pub type MessagePhase = (&'static str, &'static [&'static str]);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deadline {
     /// The setting, in ms.
-    pub(crate) setting: &'static str,
+    #[doc(hidden)]
+    pub setting: &'static str,
     /// Whether the width of the setting's range counts, and not its least value.
-    pub(crate) is_spread: bool,
+    #[doc(hidden)]
+    pub is_spread: bool,
     /// What must fit into it, as the subject of "can take".
-    pub(crate) what: &'static str,
+    #[doc(hidden)]
+    pub what: &'static str,
     /// The number of message delays, and of writes, that follow each other in that time.
-    pub(crate) messages: u64,
-    pub(crate) writes: u64,
+    #[doc(hidden)]
+    pub messages: u64,
+    #[doc(hidden)]
+    pub writes: u64,
     /// The setting of an interval that comes on top.
-    pub(crate) interval: Option<&'static str>,
+    #[doc(hidden)]
+    pub interval: Option<&'static str>,
 }
 
 impl Deadline {

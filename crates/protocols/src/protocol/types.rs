@@ -67,7 +67,8 @@ impl NodeSet {
     }
 
     /// Returns this set without `node`.
-    pub(crate) fn without(self, node: NodeId) -> NodeSet {
+    #[doc(hidden)]
+    pub fn without(self, node: NodeId) -> NodeSet {
         self.difference(NodeSet::of(node))
     }
 

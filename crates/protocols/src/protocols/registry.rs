@@ -1,7 +1,7 @@
 //! The list of protocols, in the order of the menu. A new protocol is a folder and a line here.
 
 use crate::erased::AnyProtocol;
-use crate::protocol::{ProtocolInfo, ProtocolModel};
+use crate::protocol::{Preset, ProtocolInfo, ProtocolModel, SettingValue};
 
 /// All protocols. A `static`, because crates that use a constant would compile every protocol again.
 pub static ALL: &[&AnyProtocol] = &[
@@ -31,4 +31,17 @@ pub fn find(id: &str) -> Option<&'static AnyProtocol> {
 /// Returns the model of the protocol with this description.
 pub fn model(info: &ProtocolInfo) -> ProtocolModel {
     find(info.id).map_or_else(|| ProtocolModel::implied_by(info), |protocol| *protocol.model())
+}
+
+impl Preset {
+    /// Returns the presets of the protocol with this id.
+    pub fn of(protocol: &str) -> impl Iterator<Item = &'static Preset> {
+        find(protocol).into_iter().flat_map(|protocol| protocol.model().presets)
+    }
+
+    /// Returns the value that it gives to a setting of `protocol`, unless that is the default.
+    pub fn value(&self, protocol: &ProtocolInfo, name: &str) -> Option<SettingValue> {
+        let default = protocol.settings.iter().find(|setting| setting.name == name)?.default_value();
+        self.settings.iter().find(|(own, value)| *own == name && *value != default).map(|(_, value)| *value)
+    }
 }

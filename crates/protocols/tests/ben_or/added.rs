@@ -2,11 +2,9 @@
 
 use super::rig::{ONE, ZERO, ben_or, proposal, report};
 use crate::support::{n, nodes};
-use consensus_engine::protocol::{ClientId, Command, SettingValue, Value};
-use consensus_engine::protocols::ben_or::message::BenOrMessage::Decided;
-use consensus_engine::protocols::ben_or::{BenOr, Retry};
-use consensus_engine::scenario::{Scenario, Verb};
-use consensus_engine::session::Session;
+use consensus_protocols::protocol::{ClientId, Command, SettingValue, Value};
+use consensus_protocols::protocols::ben_or::message::BenOrMessage::Decided;
+use consensus_protocols::protocols::ben_or::{BenOr, Retry};
 
 /// Deviation 1: whoever has no input takes a proposed one.
 #[test]
@@ -146,21 +144,9 @@ fn a_global_coin_falls_alike() {
     assert!(tossed[0].contains(&ZERO) && tossed[0].contains(&ONE));
 }
 
-/// Binary values only: in a file, by hand, and should another come all the same.
+/// A node accepts only binary values.
 #[test]
 fn other_values_are_refused() {
-    let file = |value: &str| {
-        format!(
-            r#"{{"version": 1, "protocol": "ben-or", "nodes": 3, "network": {{"model": "asynchronous"}},
-                "script": [{{"do": "propose", "node": 0, "value": "{value}"}}], "stop": {{"at_ms": 9000}}}}"#
-        )
-    };
-    let error = Scenario::from_json(file("red")).unwrap_err();
-    assert_eq!(error, "script[0].value: expected one of 0, 1, found \"red\"");
-    let mut session = Session::new(Scenario::from_json(file("1")).expect("a scenario")).expect("a run");
-    session.seek(2);
-    assert!(!session.perform(Verb::Propose { node: n(1), value: "2".to_owned() }));
-    assert!(session.perform(Verb::Propose { node: n(1), value: "0".to_owned() }));
     let mut c = ben_or(3, "correct");
     let other = Command { client: ClientId(1), serial: 1, value: Value(2) };
     c.request(n(0), other);

@@ -3,8 +3,8 @@
 
 use super::rig::{ONE, ZERO, ben_or, proposal, report, with_f};
 use crate::support::{n, nodes};
-use consensus_engine::protocol::{Fact, Inspect, Protocol, SettingValue, Setup, Wait};
-use consensus_engine::protocols::ben_or::{BenOr, Retry, command};
+use consensus_protocols::protocol::{Fact, Inspect, Protocol, SettingValue, Setup, Wait};
+use consensus_protocols::protocols::ben_or::{BenOr, Retry, command};
 
 /// Send (R, k, x) to all processes. Reference: Ben-Or's algorithm, step 1.
 #[test]

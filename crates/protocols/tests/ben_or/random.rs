@@ -4,9 +4,9 @@
 
 use super::rig::{ONE, ZERO};
 use crate::support::{Cluster, Random};
-use consensus_engine::protocol::{Fact, NodeId, SettingValue, Value};
-use consensus_engine::protocols::ben_or::variant::VARIANTS;
-use consensus_engine::protocols::ben_or::{BenOr, Retry};
+use consensus_protocols::protocol::{Fact, NodeId, SettingValue, Value};
+use consensus_protocols::protocols::ben_or::variant::VARIANTS;
+use consensus_protocols::protocols::ben_or::{BenOr, Retry};
 use std::collections::BTreeMap;
 
 struct Run {

@@ -1,9 +1,9 @@
 //! Ben-Or on the hand-driven cluster.
 
 use crate::support::{Cluster, n};
-use consensus_engine::protocol::{SettingValue, Value};
-use consensus_engine::protocols::ben_or::message::BenOrMessage::{self, Proposal, Report};
-use consensus_engine::protocols::ben_or::{BenOr, command};
+use consensus_protocols::protocol::{SettingValue, Value};
+use consensus_protocols::protocols::ben_or::message::BenOrMessage::{self, Proposal, Report};
+use consensus_protocols::protocols::ben_or::{BenOr, command};
 
 pub const ZERO: Value = Value(0);
 pub const ONE: Value = Value(1);

@@ -2,8 +2,8 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::Protocol;
-use consensus_engine::protocols::best_effort::BestEffort;
+use consensus_protocols::protocol::Protocol;
+use consensus_protocols::protocols::best_effort::BestEffort;
 
 fn cluster() -> Cluster<BestEffort> {
     Cluster::new(4, "correct", &[])

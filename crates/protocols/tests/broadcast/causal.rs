@@ -3,8 +3,8 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::{Inspect, Message, Protocol, Wait};
-use consensus_engine::protocols::causal::Causal;
+use consensus_protocols::protocol::{Inspect, Message, Protocol, Wait};
+use consensus_protocols::protocols::causal::Causal;
 
 fn cluster(variant: &str) -> (Cluster<Causal>, Referee) {
     (Cluster::new(3, variant, &[]), Referee::default())

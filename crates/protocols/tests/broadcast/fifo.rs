@@ -2,8 +2,8 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::{Inspect, Protocol, Wait};
-use consensus_engine::protocols::fifo::Fifo;
+use consensus_protocols::protocol::{Inspect, Protocol, Wait};
+use consensus_protocols::protocols::fifo::Fifo;
 
 /// n0 says 1, 2, 3; they reach n1 in the order 3, 1, 2.
 fn out_of_order(variant: &str) -> (Cluster<Fifo>, Referee) {

@@ -1,9 +1,9 @@
 //! Perfect point-to-point links, seen through best-effort broadcast, which adds nothing to them.
 
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocols::best_effort::BestEffort;
-use consensus_engine::protocols::links::{LONGEST_SILENCE_US, Retransmit, WINDOW};
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocols::best_effort::BestEffort;
+use consensus_protocols::protocols::links::{LONGEST_SILENCE_US, Retransmit, WINDOW};
 
 fn cluster(nodes: u8) -> Cluster<BestEffort> {
     Cluster::new(nodes, "correct", &[])
@@ -156,7 +156,7 @@ fn a_backlog_is_repeated_in_pieces_the_oldest_first() {
 
 #[test]
 fn an_acknowledgement_of_something_else_settles_nothing() {
-    use consensus_engine::protocols::dissemination::Message;
+    use consensus_protocols::protocols::dissemination::Message;
     let mut c = cluster(3);
     c.request(n(0), value(1));
     c.lose_all();

@@ -11,4 +11,3 @@ mod referee;
 mod reliable;
 mod restart;
 mod sequencer;
-mod world;

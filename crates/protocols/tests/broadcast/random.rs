@@ -3,12 +3,12 @@
 
 use super::referee::{Broadcasts, Referee};
 use crate::support::{Cluster, Random, value};
-use consensus_engine::protocol::{Command, NodeId, Protocol};
-use consensus_engine::protocols::best_effort::BestEffort;
-use consensus_engine::protocols::causal::Causal;
-use consensus_engine::protocols::fifo::Fifo;
-use consensus_engine::protocols::reliable::Reliable;
-use consensus_engine::protocols::sequencer::Sequencer;
+use consensus_protocols::protocol::{Command, NodeId, Protocol};
+use consensus_protocols::protocols::best_effort::BestEffort;
+use consensus_protocols::protocols::causal::Causal;
+use consensus_protocols::protocols::fifo::Fifo;
+use consensus_protocols::protocols::reliable::Reliable;
+use consensus_protocols::protocols::sequencer::Sequencer;
 
 const SAFETY: [&str; 5] = ["No duplication", "No creation", "FIFO order", "Causal order", "Total order"];
 

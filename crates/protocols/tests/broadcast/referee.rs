@@ -2,9 +2,9 @@
 //! any algorithm.
 
 use crate::support::Cluster;
-use consensus_engine::protocol::{Command, NodeId, Protocol};
-use consensus_engine::protocols::dissemination::{Disk, Stamp};
-use consensus_engine::protocols::sequencer;
+use consensus_protocols::protocol::{Command, NodeId, Protocol};
+use consensus_protocols::protocols::dissemination::{Disk, Stamp};
+use consensus_protocols::protocols::sequencer;
 use std::collections::BTreeMap;
 
 /// A disk that tells whether its node has broadcast a command. A request whose write a crash cut off was none.

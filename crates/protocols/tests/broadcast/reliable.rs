@@ -3,8 +3,8 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::Protocol;
-use consensus_engine::protocols::reliable::Reliable;
+use consensus_protocols::protocol::Protocol;
+use consensus_protocols::protocols::reliable::Reliable;
 
 fn cluster(variant: &str) -> Cluster<Reliable> {
     Cluster::new(4, variant, &[])

@@ -2,13 +2,13 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::{Inspect, Protocol, Wait};
-use consensus_engine::protocols::causal::Causal;
-use consensus_engine::protocols::dissemination::Message;
-use consensus_engine::protocols::fifo::Fifo;
-use consensus_engine::protocols::links::Retransmit;
-use consensus_engine::protocols::reliable::Reliable;
-use consensus_engine::protocols::sequencer::Sequencer;
+use consensus_protocols::protocol::{Inspect, Protocol, Wait};
+use consensus_protocols::protocols::causal::Causal;
+use consensus_protocols::protocols::dissemination::Message;
+use consensus_protocols::protocols::fifo::Fifo;
+use consensus_protocols::protocols::links::Retransmit;
+use consensus_protocols::protocols::reliable::Reliable;
+use consensus_protocols::protocols::sequencer::Sequencer;
 
 #[test]
 fn a_restarted_node_delivers_again_what_it_had_delivered_in_the_same_order() {

@@ -3,9 +3,9 @@
 
 use super::referee::Referee;
 use crate::support::{Cluster, n, value};
-use consensus_engine::protocol::{Inspect, NodeId, Protocol, SettingValue, Setup, Wait};
-use consensus_engine::protocols::links::Retransmit;
-use consensus_engine::protocols::sequencer::Sequencer;
+use consensus_protocols::protocol::{Inspect, NodeId, Protocol, SettingValue, Setup, Wait};
+use consensus_protocols::protocols::links::Retransmit;
+use consensus_protocols::protocols::sequencer::Sequencer;
 
 fn cluster(nodes: u8, variant: &str) -> (Cluster<Sequencer>, Referee) {
     (Cluster::new(nodes, variant, &[]), Referee::default())

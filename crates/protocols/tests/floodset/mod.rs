@@ -2,4 +2,3 @@
 
 mod random;
 mod sentences;
-mod world;

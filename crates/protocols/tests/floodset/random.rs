@@ -3,9 +3,9 @@
 
 use super::sentences::{floodset, round};
 use crate::support::{Random, n, value};
-use consensus_engine::protocol::{Command, Inspect, NodeSet};
-use consensus_engine::protocols::floodset::Round;
-use consensus_engine::protocols::floodset::variant::VARIANTS;
+use consensus_protocols::protocol::{Command, Inspect, NodeSet};
+use consensus_protocols::protocols::floodset::Round;
+use consensus_protocols::protocols::floodset::variant::VARIANTS;
 
 /// One run; an error is the property that it breaks.
 fn run(variant: &str, seed: u64) -> Result<(), &'static str> {

@@ -1,9 +1,9 @@
 //! N. Lynch, *Distributed Algorithms*, §6.2.1, one test a sentence; then what the book leaves open.
 
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::{Command, Fact, Inspect, Protocol, SettingValue, Setup, Wait};
-use consensus_engine::protocols::floodset::message::Flood;
-use consensus_engine::protocols::floodset::{FloodSet, Round};
+use consensus_protocols::protocol::{Command, Fact, Inspect, Protocol, SettingValue, Setup, Wait};
+use consensus_protocols::protocols::floodset::message::Flood;
+use consensus_protocols::protocols::floodset::{FloodSet, Round};
 
 /// FloodSet with `nodes` nodes, `f` of which may crash.
 pub fn floodset(nodes: u8, f: u64, variant: &str) -> Cluster<FloodSet> {

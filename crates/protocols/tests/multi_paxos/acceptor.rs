@@ -2,8 +2,8 @@
 
 use super::rig::*;
 use crate::support::{A, B, C, n};
-use consensus_engine::protocol::{Fact, Protocol, SettingValue};
-use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxosTimer};
+use consensus_protocols::protocol::{Fact, Protocol, SettingValue};
+use consensus_protocols::protocols::multi_paxos::{Ballot, MultiPaxosTimer};
 
 /// "It responds to the request with a promise not to accept any more proposals numbered less than n and with the
 /// highest-numbered proposal (if any) that it has accepted", slot by slot. Reference: §2.2, Phase 1(b)
@@ -216,8 +216,8 @@ fn a_node_without_its_old_disk_neither_votes_nor_leads() {
 /// Settings that do not go together are refused with a sentence.
 #[test]
 fn settings_that_do_not_go_together_are_refused() {
-    use consensus_engine::protocol::Setup;
-    use consensus_engine::protocols::multi_paxos::MultiPaxos;
+    use consensus_protocols::protocol::Setup;
+    use consensus_protocols::protocols::multi_paxos::MultiPaxos;
     let refused = |given: &[(&'static str, SettingValue)], variant| {
         let setup = Setup { nodes: 3, variant, given, declared: MultiPaxos::INFO.settings, delta: None };
         MultiPaxos::configure(&setup).unwrap_err()

@@ -2,9 +2,9 @@
 
 use super::rig::*;
 use crate::support::{A, B, Cluster, n};
-use consensus_engine::protocol::{Fact, Inspect, NodeId, SettingValue, Wait};
-use consensus_engine::protocols::multi_paxos::MultiPaxosTimer::{Election, Heartbeat};
-use consensus_engine::protocols::multi_paxos::QUEUE;
+use consensus_protocols::protocol::{Fact, Inspect, NodeId, SettingValue, Wait};
+use consensus_protocols::protocols::multi_paxos::MultiPaxosTimer::{Election, Heartbeat};
+use consensus_protocols::protocols::multi_paxos::QUEUE;
 
 /// A node that hears no leader tries to lead; one that hears one waits on. Deviation 2
 #[test]

@@ -3,8 +3,8 @@
 
 use super::rig::*;
 use crate::support::{A, B, C, n};
-use consensus_engine::protocol::{Command, SettingValue};
-use consensus_engine::protocols::multi_paxos::Ballot;
+use consensus_protocols::protocol::{Command, SettingValue};
+use consensus_protocols::protocols::multi_paxos::Ballot;
 
 /// Acceptors answer the leader alone, and its watermark travels with the next Accept or Heartbeat. Deviation 7
 #[test]

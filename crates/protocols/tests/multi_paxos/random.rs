@@ -3,8 +3,8 @@
 
 use super::rig::Nodes;
 use crate::support::{BallotOracle, Move, Random, Walk, command, mostly_old, n};
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
 
 const MOVES: &[(usize, Move<MultiPaxosTimer>)] = &[
     (54, Move::Deliver),

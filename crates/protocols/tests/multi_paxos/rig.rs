@@ -1,8 +1,8 @@
 //! Multi-Paxos on the hand-driven cluster: its messages and disks in few words.
 
 use crate::support::{Cluster, command, n};
-use consensus_engine::protocol::{Command, Inspect, LogEntry};
-use consensus_engine::protocols::multi_paxos::{
+use consensus_protocols::protocol::{Command, Inspect, LogEntry};
+use consensus_protocols::protocols::multi_paxos::{
     Ballot, Disk, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Proposal, Slot,
 };
 

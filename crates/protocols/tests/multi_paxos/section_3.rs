@@ -2,8 +2,8 @@
 
 use super::rig::*;
 use crate::support::{A, B, C, n};
-use consensus_engine::protocol::{Command, Fact, Inspect, SettingValue, Wait};
-use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxosMessage, MultiPaxosTimer};
+use consensus_protocols::protocol::{Command, Fact, Inspect, SettingValue, Wait};
+use consensus_protocols::protocols::multi_paxos::{Ballot, MultiPaxosMessage, MultiPaxosTimer};
 
 /// "Clients send commands to the leader, who decides where in the sequence each command should appear." Who is none sends
 /// them there. Reference: §3

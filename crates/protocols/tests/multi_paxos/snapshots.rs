@@ -2,8 +2,8 @@
 
 use super::rig::*;
 use crate::support::{A, B, n};
-use consensus_engine::protocol::{Fact, SettingValue, SnapshotRef};
-use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxosMessage, MultiPaxosTimer};
+use consensus_protocols::protocol::{Fact, SettingValue, SnapshotRef};
+use consensus_protocols::protocols::multi_paxos::{Ballot, MultiPaxosMessage, MultiPaxosTimer};
 
 fn every(nodes: u8, slots: u64) -> Nodes {
     Nodes::with(nodes, &[("snapshot_every", SettingValue::Integer(slots))])

@@ -3,9 +3,9 @@
 
 use super::rig::*;
 use crate::support::{A, B, BallotOracle, C, Cluster, n};
-use consensus_engine::protocol::{Command, Inspect, Wait};
-use consensus_engine::protocol::{Effect, Protocol};
-use consensus_engine::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
+use consensus_protocols::protocol::{Command, Inspect, Wait};
+use consensus_protocols::protocol::{Effect, Protocol};
+use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
 
 /// A schedule that a variant does not survive.
 type Schedule = fn(&str) -> Nodes;
@@ -133,8 +133,8 @@ fn a_gap_that_is_not_filled_stalls() {
 /// M4: the variant does not let the application see that it knows the command.
 #[test]
 fn a_variant_executes_without_asking_for_repeats() {
-    use consensus_engine::protocol::{Context, NodeId, Setup};
-    use consensus_engine::protocols::multi_paxos::MultiPaxos;
+    use consensus_protocols::protocol::{Context, NodeId, Setup};
+    use consensus_protocols::protocols::multi_paxos::MultiPaxos;
     for (variant, checked) in [("executes-twice", false), ("correct", true)] {
         let setup = Setup { nodes: 1, variant, given: &[], declared: MultiPaxos::INFO.settings, delta: None };
         let config = MultiPaxos::configure(&setup).unwrap();

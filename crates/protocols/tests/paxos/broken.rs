@@ -6,12 +6,12 @@
 use super::fair::{self, Bounds};
 use super::rig::{paxos, violated};
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::{Command, Protocol};
-use consensus_engine::protocols::paxos::Paxos;
-use consensus_engine::protocols::paxos::PaxosTimer;
-use consensus_engine::protocols::paxos::ballot::Ballot;
-use consensus_engine::protocols::paxos::message::PaxosMessage;
-use consensus_engine::protocols::paxos::variant::{Broken, VARIANTS};
+use consensus_protocols::protocol::{Command, Protocol};
+use consensus_protocols::protocols::paxos::Paxos;
+use consensus_protocols::protocols::paxos::PaxosTimer;
+use consensus_protocols::protocols::paxos::ballot::Ballot;
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocols::paxos::variant::{Broken, VARIANTS};
 
 /// The oldest message of this kind (and value) arrives, if there is one.
 fn may_pass(c: &mut Cluster<Paxos>, kind: &str, from: u8, to: u8, value: Option<Command>) {

@@ -1,7 +1,7 @@
 //! From here on the world is kind: messages arrive within bounds, timers fire when they are due, nobody crashes.
 
 use crate::support::{Cluster, Envelope, Random};
-use consensus_engine::protocol::{Effect, NodeId, Protocol, Timer};
+use consensus_protocols::protocol::{Effect, NodeId, Protocol, Timer};
 use std::collections::BTreeMap;
 
 /// Bounds on delays and on disk writes, in microseconds.

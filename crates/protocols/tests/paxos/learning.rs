@@ -3,11 +3,11 @@
 use super::fair;
 use super::rig::{facts, paxos, proposal};
 use crate::support::{A, B, C, Cluster, n, nodes, value};
-use consensus_engine::protocol::{Fact, Inspect, Message, SettingValue, Wait};
-use consensus_engine::protocols::paxos::PaxosTimer;
-use consensus_engine::protocols::paxos::ballot::Ballot;
-use consensus_engine::protocols::paxos::message::PaxosMessage::{Accept, Accepted, Decided, Nack, Prepare, Promise};
-use consensus_engine::protocols::paxos::{MAX_TALLIES, Paxos};
+use consensus_protocols::protocol::{Fact, Inspect, Message, SettingValue, Wait};
+use consensus_protocols::protocols::paxos::PaxosTimer;
+use consensus_protocols::protocols::paxos::ballot::Ballot;
+use consensus_protocols::protocols::paxos::message::PaxosMessage::{Accept, Accepted, Decided, Nack, Prepare, Promise};
+use consensus_protocols::protocols::paxos::{MAX_TALLIES, Paxos};
 
 const B3: Ballot = Ballot(3);
 

@@ -3,7 +3,6 @@
 mod broken;
 mod fair;
 mod learning;
-mod owners;
 mod random;
 mod rig;
 mod sentences;

@@ -3,10 +3,10 @@
 
 use super::fair::{self, Bounds, Ending, USUAL};
 use crate::support::{BallotOracle, Cluster, Envelope, Random, n, value};
-use consensus_engine::protocol::{Command, Message, NodeId, NodeSet, SettingValue, majority};
-use consensus_engine::protocols::paxos::message::PaxosMessage;
-use consensus_engine::protocols::paxos::variant::VARIANTS;
-use consensus_engine::protocols::paxos::{Paxos, PaxosTimer};
+use consensus_protocols::protocol::{Command, Message, NodeId, NodeSet, SettingValue, majority};
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocols::paxos::variant::VARIANTS;
+use consensus_protocols::protocols::paxos::{Paxos, PaxosTimer};
 
 struct Run {
     c: Cluster<Paxos>,
@@ -229,7 +229,7 @@ fn chaos_breaks_nothing() {
 /// Liveness after chaos: within the bound that the card states, and then silence.
 #[test]
 fn a_kind_world_after_chaos_decides() {
-    let (base, factor) = consensus_engine::protocols::paxos::config::INFO.liveness_bound;
+    let (base, factor) = consensus_protocols::protocols::paxos::config::INFO.liveness_bound;
     let bound = base * 1000 + factor * USUAL.delay.1;
     let (mut tried, mut slowest) = (0, 0);
     for seed in 0..10_000 {

@@ -1,9 +1,9 @@
 //! Paxos on the hand-driven cluster.
 
 use crate::support::{BallotOracle, Cluster};
-use consensus_engine::protocol::{Command, Fact, NodeId};
-use consensus_engine::protocols::paxos::stable::Proposal;
-use consensus_engine::protocols::paxos::{Paxos, ballot::Ballot};
+use consensus_protocols::protocol::{Command, Fact, NodeId};
+use consensus_protocols::protocols::paxos::stable::Proposal;
+use consensus_protocols::protocols::paxos::{Paxos, ballot::Ballot};
 
 /// The proposal of `command` numbered `ballot`.
 pub fn proposal(ballot: u64, command: Command) -> Proposal {

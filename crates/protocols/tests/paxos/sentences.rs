@@ -3,10 +3,10 @@
 
 use super::rig::{facts, paxos, proposal};
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::{Fact, Inspect, Protocol, SettingValue, Wait};
-use consensus_engine::protocols::paxos::ballot::Ballot;
-use consensus_engine::protocols::paxos::message::PaxosMessage::{Accept, Accepted, Nack, Prepare, Promise};
-use consensus_engine::protocols::paxos::{Paxos, PaxosTimer};
+use consensus_protocols::protocol::{Fact, Inspect, Protocol, SettingValue, Wait};
+use consensus_protocols::protocols::paxos::ballot::Ballot;
+use consensus_protocols::protocols::paxos::message::PaxosMessage::{Accept, Accepted, Nack, Prepare, Promise};
+use consensus_protocols::protocols::paxos::{Paxos, PaxosTimer};
 
 const B3: Ballot = Ballot(3);
 const B4: Ballot = Ballot(4);
@@ -477,7 +477,7 @@ fn the_first_proposal_of_a_node_stands() {
 /// A bound that the waits cannot keep is refused with a sentence.
 #[test]
 fn a_bound_below_the_first_wait_is_refused() {
-    use consensus_engine::protocol::Setup;
+    use consensus_protocols::protocol::Setup;
     let given = [("backoff_max_ms", SettingValue::Integer(400))];
     let setup = Setup { nodes: 3, variant: "correct", given: &given, declared: Paxos::INFO.settings, delta: None };
     let refusal = Paxos::configure(&setup).unwrap_err();

@@ -2,12 +2,11 @@
 //! two-faced node would send.
 
 mod normal;
-mod repair;
 mod view_change;
 
 use crate::support::Cluster;
-use consensus_engine::protocol::Command;
-use consensus_engine::protocols::pbft::{Message, Pbft};
+use consensus_protocols::protocol::Command;
+use consensus_protocols::protocols::pbft::{Message, Pbft};
 
 /// Returns a cluster in view 0, whose primary is n0. Four replicas tolerate one liar, and seven tolerate two.
 fn replicas(count: u8) -> Cluster<Pbft> {

@@ -2,7 +2,7 @@
 
 use super::{commit, pre_prepare, prepare, replicas};
 use crate::support::{A, B, n};
-use consensus_engine::protocols::pbft::Message;
+use consensus_protocols::protocols::pbft::Message;
 
 /// Reference: §4.1
 #[test]

@@ -2,8 +2,8 @@
 
 use super::{commit, pre_prepare, prepare, replicas};
 use crate::support::{A, B, C, Cluster, n};
-use consensus_engine::protocol::Command;
-use consensus_engine::protocols::pbft::{Message, Pbft, Timer};
+use consensus_protocols::protocol::Command;
+use consensus_protocols::protocols::pbft::{Message, Pbft, Timer};
 use std::collections::BTreeMap;
 
 /// These backups wait for A until their timers fire. The primary does not hear of A.

@@ -2,8 +2,8 @@
 
 use super::rig::{answer, append, beat, elect, led, paper, request_vote};
 use crate::support::{command, n};
-use consensus_engine::protocol::Fact;
-use consensus_engine::protocols::raft::{Entries, RaftMessage, RaftTimer};
+use consensus_protocols::protocol::Fact;
+use consensus_protocols::protocols::raft::{Entries, RaftMessage, RaftTimer};
 
 /// A node starts as a follower, the first time and every time.
 /// Reference: §5.2

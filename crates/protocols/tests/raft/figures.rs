@@ -2,7 +2,7 @@
 
 use super::rig::{PAPER, Rafts, beat, elect, entry, start_from, terms, violations, with_logs};
 use crate::support::{Cluster, command, n};
-use consensus_engine::protocols::raft::RaftTimer;
+use consensus_protocols::protocols::raft::RaftTimer;
 
 /// Figure 7's logs: the leader of term 8, then followers (a) to (f).
 const FIGURE_7: [&[u32]; 7] = [
@@ -60,7 +60,7 @@ fn figure_7_repair_takes_a_message_per_conflicting_term() {
     let mut refusals = [0; 7];
     while let Some(id) = rafts.in_flight(|_| true).first().copied() {
         let envelope = rafts.network.iter().find(|m| m.id == id).expect("under way");
-        let refused = !consensus_engine::protocol::Message::positive(&envelope.message);
+        let refused = !consensus_protocols::protocol::Message::positive(&envelope.message);
         if refused {
             refusals[envelope.from.index()] += 1;
         }

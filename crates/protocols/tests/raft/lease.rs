@@ -2,8 +2,8 @@
 
 use super::rig::{Rafts, beat, elect};
 use crate::support::{command, n};
-use consensus_engine::protocol::{Protocol, SettingValue, Setup};
-use consensus_engine::protocols::raft::{Raft, RaftMessage, RaftTimer};
+use consensus_protocols::protocol::{Protocol, SettingValue, Setup};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage, RaftTimer};
 
 /// A shortest election timeout of 100 ms; clocks drift by a tenth at most: a lease of 81.818 ms.
 const LEASES: &[(&str, SettingValue)] = &[

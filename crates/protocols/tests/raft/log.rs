@@ -2,8 +2,8 @@
 
 use super::rig::entry;
 use crate::support::{Random, n};
-use consensus_engine::protocol::SnapshotRef;
-use consensus_engine::protocols::raft::{Entry, Log};
+use consensus_protocols::protocol::SnapshotRef;
+use consensus_protocols::protocols::raft::{Entry, Log};
 
 /// A log as one would write it down.
 #[derive(Default)]

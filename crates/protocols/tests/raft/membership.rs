@@ -2,8 +2,8 @@
 
 use super::rig::{Rafts, beat, elect, violations};
 use crate::support::{Random, command, n};
-use consensus_engine::protocol::{ClientId, Command, Fact, Inspect, Membership, NodeSet, SettingValue};
-use consensus_engine::protocols::raft::RaftTimer;
+use consensus_protocols::protocol::{ClientId, Command, Fact, Inspect, Membership, NodeSet, SettingValue};
+use consensus_protocols::protocols::raft::RaftTimer;
 
 fn change(serial: u32, change: Membership) -> Command {
     Command { client: ClientId(9), serial, value: change.into() }

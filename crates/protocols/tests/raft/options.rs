@@ -2,8 +2,8 @@
 
 use super::rig::{Rafts, answer, append, beat, defaults, elect, entry, start_from, terms, terms_on_disk};
 use crate::support::{command, n};
-use consensus_engine::protocol::{Fact, Inspect, NodeSet, Protocol, SettingValue, Setup, Wait};
-use consensus_engine::protocols::raft::{Entries, Raft, RaftMessage, RaftTimer};
+use consensus_protocols::protocol::{Fact, Inspect, NodeSet, Protocol, SettingValue, Setup, Wait};
+use consensus_protocols::protocols::raft::{Entries, Raft, RaftMessage, RaftTimer};
 
 const OFF: SettingValue = SettingValue::Flag(false);
 

@@ -2,8 +2,8 @@
 
 use super::rig::{Rafts, append, beat, defaults, elect, led, start_from, terms};
 use crate::support::{command, n};
-use consensus_engine::protocol::{Message, SettingValue};
-use consensus_engine::protocols::raft::{Entries, RaftMessage, RaftTimer};
+use consensus_protocols::protocol::{Message, SettingValue};
+use consensus_protocols::protocols::raft::{Entries, RaftMessage, RaftTimer};
 
 /// The AppendEntries that are under way from node 0 to node 1, oldest first.
 fn on_the_way(rafts: &Rafts) -> Vec<u64> {

@@ -3,8 +3,8 @@
 use super::rig::{Rafts, log_matching, violations};
 use super::variants::BY_SCENARIO;
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
-use consensus_engine::protocol::{Protocol, SettingValue};
-use consensus_engine::protocols::raft::{Raft, RaftTimer};
+use consensus_protocols::protocol::{Protocol, SettingValue};
+use consensus_protocols::protocols::raft::{Raft, RaftTimer};
 use std::collections::BTreeSet;
 
 const MOVES: &[(usize, Move<RaftTimer>)] = &[
@@ -63,7 +63,7 @@ fn heal(rafts: &mut Rafts, random: &mut Random) {
 }
 
 /// Whether the node's snapshot includes the command.
-fn covered(rafts: &Rafts, node: u8, wanted: &consensus_engine::protocol::Command) -> bool {
+fn covered(rafts: &Rafts, node: u8, wanted: &consensus_protocols::protocol::Command) -> bool {
     let from = rafts.slots[usize::from(node)].delivered_from;
     rafts.order.iter().any(|(position, command)| command == wanted && *position < from)
 }

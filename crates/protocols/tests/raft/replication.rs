@@ -4,7 +4,7 @@ use super::rig::{
     Under, answer, append, beat, disk, elect, entries, entry, led, paper, start_from, terms, terms_on_disk, with_logs,
 };
 use crate::support::{command, n};
-use consensus_engine::protocols::raft::{Entries, RaftMessage, RaftTimer};
+use consensus_protocols::protocols::raft::{Entries, RaftMessage, RaftTimer};
 
 /// The entries' terms and prevLogIndex of an AppendEntries.
 fn carried(message: &RaftMessage) -> (u32, Vec<u32>) {

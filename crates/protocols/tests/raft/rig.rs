@@ -1,8 +1,8 @@
 //! Raft on the hand-driven cluster: settings, logs as short lists, and the five properties of Figure 3.
 
 use crate::support::{Cluster, Envelope, LogOracle, command, n};
-use consensus_engine::protocol::{Inspect, SettingValue};
-use consensus_engine::protocols::raft::{Entries, Entry, Raft, RaftMessage, RaftStable, RaftTimer, Term};
+use consensus_protocols::protocol::{Inspect, SettingValue};
+use consensus_protocols::protocols::raft::{Entries, Entry, Raft, RaftMessage, RaftStable, RaftTimer, Term};
 
 pub type Rafts = Cluster<Raft>;
 pub type Under = Envelope<RaftMessage>;

@@ -2,7 +2,7 @@
 
 use super::rig::{answer, append, elect, entries, paper, request_vote, terms, with_logs};
 use crate::support::{command, n};
-use consensus_engine::protocols::raft::{RaftMessage, RaftTimer};
+use consensus_protocols::protocols::raft::{RaftMessage, RaftTimer};
 
 /// A node votes for a candidate whose log is at least as up-to-date as its own, and for no other: the later last
 /// term wins, and with equal last terms the longer log.

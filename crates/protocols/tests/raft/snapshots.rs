@@ -2,8 +2,8 @@
 
 use super::rig::{Rafts, answer, beat, disk, elect, entries, entry, terms, terms_on_disk, violations};
 use crate::support::{Cluster, command, n};
-use consensus_engine::protocol::{Fact, SettingValue, SnapshotRef};
-use consensus_engine::protocols::raft::{RaftMessage, RaftTimer};
+use consensus_protocols::protocol::{Fact, SettingValue, SnapshotRef};
+use consensus_protocols::protocols::raft::{RaftMessage, RaftTimer};
 
 fn every(nodes: u8, entries: u64) -> Rafts {
     let settings = [

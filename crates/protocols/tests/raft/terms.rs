@@ -2,8 +2,8 @@
 
 use super::rig::{answer, append, beat, broken, elect, led, paper, request_vote};
 use crate::support::{command, n};
-use consensus_engine::protocol::{Fact, SnapshotRef};
-use consensus_engine::protocols::raft::{Entries, RaftMessage, RaftTimer};
+use consensus_protocols::protocol::{Fact, SnapshotRef};
+use consensus_protocols::protocols::raft::{Entries, RaftMessage, RaftTimer};
 
 /// In normal operation there is one leader and all others follow.
 /// Reference: §5.1

@@ -4,8 +4,8 @@
 use super::figures::figure_8_to_d;
 use super::rig::{Rafts, broken, start_from, violations};
 use crate::support::{command, n};
-use consensus_engine::protocol::Protocol;
-use consensus_engine::protocols::raft::{Raft, RaftTimer};
+use consensus_protocols::protocol::Protocol;
+use consensus_protocols::protocols::raft::{Raft, RaftTimer};
 
 /// A schedule that a variant does not survive.
 type Schedule = fn(&str) -> Rafts;

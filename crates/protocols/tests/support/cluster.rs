@@ -4,7 +4,7 @@
 //! The effects of a handler happen in order and, at first, immediately. After [`Cluster::hold_disk`] they stop before the
 //! next disk write, and a crash drops those that have not happened, as in the simulation.
 
-use consensus_engine::protocol::{
+use consensus_protocols::protocol::{
     Chooser, Command, Context, Effect, Fact, Inspect, Message, Messages, NodeId, NodeSummary, Protocol, SettingValue,
     Setup, SnapshotRef, Stable, Timer, Writes,
 };

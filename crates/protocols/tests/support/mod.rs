@@ -2,22 +2,19 @@
 //!
 //! - `cluster`: a cluster of any protocol, in which nothing happens unless the test calls for it;
 //! - `steps`, `views`: what a test does to numbered nodes and messages, and what it sees of them;
-//! - `walk`: random steps; `oracles`: safety properties, written independently of the engine's;
-//! - `runs`: whole runs in the simulation.
+//! - `walk`: random steps; `oracles`: safety properties, written independently of the engine's.
 
 mod cluster;
 mod oracles;
-mod runs;
 mod steps;
 mod views;
 mod walk;
 
 pub use cluster::{Cluster, Envelope, Random};
 pub use oracles::{BallotOracle, LogOracle};
-pub use runs::{run, scenario, with_fields};
 pub use walk::{Move, Walk, mostly_old};
 
-use consensus_engine::protocol::{ClientId, Command, NodeId, NodeSet, Value};
+use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet, Value};
 
 /// Returns a node by its number.
 pub fn n(node: u8) -> NodeId {

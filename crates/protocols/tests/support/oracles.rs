@@ -2,7 +2,7 @@
 //! other. An oracle reads each fact once, however often it is asked.
 
 use super::Cluster;
-use consensus_engine::protocol::{Command, Fact, NodeId, NodeSet, Problem, Protocol, majority};
+use consensus_protocols::protocol::{Command, Fact, NodeId, NodeSet, Problem, Protocol, majority};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The log of one node, as its facts describe it.

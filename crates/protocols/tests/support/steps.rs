@@ -1,7 +1,7 @@
 //! What a test does to a cluster, with nodes by their numbers and messages by their kinds.
 
 use super::{Cluster, n};
-use consensus_engine::protocol::{NodeId, Protocol, Stable};
+use consensus_protocols::protocol::{NodeId, Protocol, Stable};
 
 impl<P: Protocol> Cluster<P> {
     /// Delivers the messages of this kind that are on the link now. Returns their number.

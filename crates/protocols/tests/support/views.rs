@@ -1,7 +1,7 @@
 //! What a test sees of a cluster, with nodes by their numbers and messages by their kinds.
 
 use super::{Cluster, n};
-use consensus_engine::protocol::{Command, Inspect, LogEntry, Protocol};
+use consensus_protocols::protocol::{Command, Inspect, LogEntry, Protocol};
 
 impl<P: Protocol> Cluster<P> {
     /// Returns the messages on a link, the oldest first.

@@ -1,7 +1,7 @@
 //! Random steps of a cluster: loss, duplication, reordering, timers at any moment, and crashes between any two writes.
 
 use super::{Cluster, Random, command};
-use consensus_engine::protocol::{NodeId, Protocol};
+use consensus_protocols::protocol::{NodeId, Protocol};
 
 /// What a step does to its node or its message. A move that is impossible does nothing.
 #[derive(Clone, Copy, PartialEq)]

@@ -4,8 +4,8 @@ use super::rig::{
     answer, beat, full_answer, group, op, prepare, serials, start_view_change, time_out, violations, write,
 };
 use crate::support::{Cluster, n};
-use consensus_engine::protocol::{Protocol, Setup, Stable};
-use consensus_engine::protocols::vr::{Disk, Vr, VrMessage, VrTimer};
+use consensus_protocols::protocol::{Protocol, Setup, Stable};
+use consensus_protocols::protocols::vr::{Disk, Vr, VrMessage, VrTimer};
 
 /// The view-number is on the disk before DOVIEWCHANGE leaves.
 /// Reference: §8.2, "write the new view number to disk before sending the DOVIEWCHANGE messages"

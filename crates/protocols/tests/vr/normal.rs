@@ -2,7 +2,7 @@
 
 use super::rig::{beat, do_view_change, entry, group, op, prepare, prepare_ok, serials, start_view_change, write};
 use crate::support::n;
-use consensus_engine::protocols::vr::{VrMessage, VrTimer};
+use consensus_protocols::protocols::vr::{VrMessage, VrTimer};
 
 /// The primary is chosen round-robin, by the number of the view.
 /// Reference: §4

@@ -3,8 +3,8 @@
 
 use super::rig::{Group, entry, group, violations};
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
-use consensus_engine::protocol::{Inspect, Protocol};
-use consensus_engine::protocols::vr::{Report, Vr, VrMessage, VrTimer};
+use consensus_protocols::protocol::{Inspect, Protocol};
+use consensus_protocols::protocols::vr::{Report, Vr, VrMessage, VrTimer};
 
 /// How many have failed: down, or up and not yet recovered.
 fn failed(group: &Group) -> usize {

@@ -5,7 +5,7 @@ use super::rig::{
     violations, write,
 };
 use crate::support::n;
-use consensus_engine::protocols::vr::{VrMessage, VrTimer};
+use consensus_protocols::protocols::vr::{VrMessage, VrTimer};
 
 /// A replica that comes back asks all others, with a nonce that it has not used before.
 /// Reference: §4.3, step 1

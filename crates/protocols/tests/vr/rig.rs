@@ -1,8 +1,8 @@
 //! VR on the hand-driven cluster: messages in few words, logs as short lists, and what must hold of a history.
 
 use crate::support::{Cluster, LogOracle, command, n};
-use consensus_engine::protocol::Command;
-use consensus_engine::protocols::vr::{Entry, Report, Vr, VrMessage, VrTimer};
+use consensus_protocols::protocol::Command;
+use consensus_protocols::protocols::vr::{Entry, Report, Vr, VrMessage, VrTimer};
 
 pub type Group = Cluster<Vr>;
 

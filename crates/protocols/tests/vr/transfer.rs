@@ -2,7 +2,7 @@
 
 use super::rig::{entry, group, log, op, prepare, prepare_ok, serials, start_view_change, time_out, write};
 use crate::support::n;
-use consensus_engine::protocols::vr::{VrMessage, VrTimer};
+use consensus_protocols::protocols::vr::{VrMessage, VrTimer};
 
 fn get_state(v: u32, from: u32, i: u8) -> VrMessage {
     VrMessage::GetState { v, n: from, i: n(i) }

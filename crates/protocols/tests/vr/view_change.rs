@@ -5,7 +5,7 @@ use super::rig::{
     write,
 };
 use crate::support::n;
-use consensus_engine::protocols::vr::{Report, VrMessage, VrTimer};
+use consensus_protocols::protocols::vr::{Report, VrMessage, VrTimer};
 
 /// A backup that does not hear from the primary for a timeout starts a view change: it advances its view-number and
 /// tells all others.
@@ -100,7 +100,7 @@ fn chosen(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Gro
 fn the_log_of_the_latest_normal_view_starts_the_view() {
     let group = chosen((&[0, 0, 0], 0, 0), (&[3], 3, 0));
     assert_eq!(serials(&group, 1), [1]);
-    let row = consensus_engine::protocol::Inspect::log_entry(group.node(n(1)), 1).unwrap();
+    let row = consensus_protocols::protocol::Inspect::log_entry(group.node(n(1)), 1).unwrap();
     assert_eq!(row.epoch, 3, "the other one's");
 }
 

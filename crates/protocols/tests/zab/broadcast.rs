@@ -2,7 +2,7 @@
 
 use super::rig::*;
 use crate::support::{command, n};
-use consensus_engine::protocols::zab::{Body, ZabTimer};
+use consensus_protocols::protocols::zab::{Body, ZabTimer};
 
 /// Proposals go to all followers in increasing order of zxid, each of the leader's epoch; the counter starts at 1.
 /// Reference: step ℓ.3.1

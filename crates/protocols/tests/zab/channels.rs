@@ -2,9 +2,7 @@
 
 use super::rig::*;
 use crate::support::{command, n};
-use consensus_engine::protocols::zab::ZabTimer;
-use consensus_engine::{Scenario, Session};
-use serde_json::json;
+use consensus_protocols::protocols::zab::ZabTimer;
 
 /// A message that is missing breaks the channel at the follower's end, which looks for a leader; nothing that comes
 /// later on that channel is heard.
@@ -151,28 +149,4 @@ fn a_restarted_node_opens_a_channel_of_another_name() {
     assert_eq!(on_disk(&zabs, 0), []);
     zabs.settle_where(|m| !m.is("Notification"));
     assert_eq!(on_disk(&zabs, 0), [(1, 1)]);
-}
-
-/// A node that has lost its disk rejoins, although its leader remembers the names of its earlier channels.
-#[test]
-fn a_follower_rejoins_after_any_sequence_of_restarts_and_lost_disks() {
-    for disks in [&["lost"][..], &["kept", "lost"], &["kept", "lost", "kept"], &["kept", "kept", "lost", "lost"]] {
-        let restart = |(round, disk): (u64, &&str)| {
-            let at_ms = 5000 * round;
-            [
-                json!({"at_ms": at_ms, "do": "crash", "node": 0}),
-                json!({"at_ms": at_ms + 500, "do": "restart", "node": 0, "disk": disk}),
-            ]
-        };
-        let script: Vec<_> = (1..).zip(disks).flat_map(restart).collect();
-        let scenario = json!({
-            "version": 1, "protocol": "zab", "nodes": 3, "seed": 1, "network": {"model": "partially-synchronous"},
-            "clients": {"count": 1, "operations": 5}, "script": script, "stop": {"at_ms": 25_000}
-        });
-        let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
-        while session.step() {}
-        let applied = |node| session.world().application(n(node)).applied;
-        assert!(applied(1) >= 5);
-        assert_eq!(applied(0), applied(1), "{disks:?}");
-    }
 }

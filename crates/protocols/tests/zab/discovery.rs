@@ -2,7 +2,7 @@
 
 use super::rig::*;
 use crate::support::n;
-use consensus_engine::protocols::zab::{Body, Sync, ZabTimer};
+use consensus_protocols::protocols::zab::{Body, Sync, ZabTimer};
 
 /// A follower sends the prospective leader its last promise: CEPOCH(f.p).
 /// Reference: step f.1.1

@@ -2,9 +2,9 @@
 
 use super::rig::*;
 use crate::support::n;
-use consensus_engine::protocols::zab::ZabTimer;
+use consensus_protocols::protocols::zab::ZabTimer;
 
-fn leader_of(disks: &[consensus_engine::protocols::zab::ZabStable]) -> u8 {
+fn leader_of(disks: &[consensus_protocols::protocols::zab::ZabStable]) -> u8 {
     let mut zabs = from_disks(disks);
     zabs.settle();
     (0..disks.len() as u8).find(|node| zabs.leads(*node)).expect("somebody leads")

@@ -6,7 +6,6 @@ mod channels;
 mod cuts;
 mod discovery;
 mod election;
-mod random;
 mod rig;
 mod synchronization;
 mod timeouts;

@@ -1,7 +1,7 @@
 //! Zab on the hand-driven cluster: histories as short lists, and the ways into each phase.
 
 use crate::support::{Cluster, Envelope, command, n};
-use consensus_engine::protocols::zab::{Body, History, Txn, Vote, Zab, ZabMessage, ZabStable, ZabTimer, Zxid};
+use consensus_protocols::protocols::zab::{Body, History, Txn, Vote, Zab, ZabMessage, ZabStable, ZabTimer, Zxid};
 
 pub type Zabs = Cluster<Zab>;
 pub type Under = Envelope<ZabMessage>;

@@ -2,8 +2,8 @@
 
 use super::rig::*;
 use crate::support::{command, n};
-use consensus_engine::protocol::{Fact, SettingValue};
-use consensus_engine::protocols::zab::{Body, Sync};
+use consensus_protocols::protocol::{Fact, SettingValue};
+use consensus_protocols::protocols::zab::{Body, Sync};
 
 /// Three nodes whose leader, node 2, has just sent NEWLEADER(2, h) to node 1; node 0 is not there.
 fn synchronising(leader: &[(u32, u32)], follower: &[(u32, u32)]) -> Zabs {

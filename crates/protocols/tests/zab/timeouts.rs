@@ -2,8 +2,8 @@
 
 use super::rig::*;
 use crate::support::{command, n};
-use consensus_engine::protocol::Fact;
-use consensus_engine::protocols::zab::ZabTimer;
+use consensus_protocols::protocol::Fact;
+use consensus_protocols::protocols::zab::ZabTimer;
 
 /// A follower that hears nothing from its leader starts a new iteration; every message of the leader's puts it off.
 /// Reference: §V, heartbeats

@@ -1,9 +1,9 @@
 //! A broadcast in which every delivery needs a message from every node.
 
 use super::{Cause, Diagnosis, be, names, revive};
-use crate::protocol::NodeSet;
 use crate::scenario::Verb;
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeSet;
 
 /// Finds the nodes that are down or paused, or else a node that does not hear another one.
 pub fn find(world: &World) -> Option<Diagnosis> {

@@ -1,9 +1,9 @@
 //! Elections that disturb each other: epochs begin and end without a delivery.
 
 use super::{Cause, Diagnosis, names};
-use crate::protocol::NodeSet;
 use crate::scenario::Verb;
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeSet;
 
 /// The number of epochs without a delivery that is reported.
 const EPOCHS: u64 = 6;

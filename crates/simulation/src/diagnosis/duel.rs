@@ -2,9 +2,9 @@
 //! numbers, none of which are ever chosen" (L. Lamport, *Paxos Made Simple*, §2.4).
 
 use super::{Cause, Diagnosis, down, names};
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem};
 use crate::scenario::Verb;
 use crate::simulation::World;
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem};
 
 /// The number of ballots after which alternating proposers count as a duel.
 const BALLOTS: usize = 6;

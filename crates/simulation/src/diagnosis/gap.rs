@@ -1,8 +1,8 @@
 //! A gap in the log of a leader: no later entry is executed.
 
 use super::{Cause, Diagnosis, capitalized, newest_leader};
-use crate::protocol::{NodeSet, Wait};
 use crate::simulation::World;
+use consensus_protocols::protocol::{NodeSet, Wait};
 
 /// Finds a gap in the log of the leader of the highest epoch. No other node can fill it.
 pub fn find(world: &World) -> Option<Diagnosis> {

@@ -2,9 +2,9 @@
 
 use super::missing_answers::MissingAnswer;
 use super::{Cause, Diagnosis, be, capitalized, idle, leader, lost_disks, names, patience};
-use crate::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use crate::scenario::{Model, Verb};
 use crate::simulation::{Obligation, TimingAssumption, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// The longest unscheduled time without progress and without a reason, µs, however long timeouts and delays are.
 const LONGEST_US: u64 = 10_000_000;

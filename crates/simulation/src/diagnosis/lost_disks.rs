@@ -1,8 +1,8 @@
 //! Nodes that have lost their disks and never vote again.
 
 use super::{Cause, Diagnosis, enough, have, names};
-use crate::protocol::{NodeRole, NodeSet};
 use crate::simulation::World;
+use consensus_protocols::protocol::{NodeRole, NodeSet};
 
 /// Returns the running nodes that only learn, because they have lost their disks.
 pub(super) fn learners(world: &World) -> NodeSet {

@@ -1,8 +1,8 @@
 //! A run that has come to rest without a decision, because no running node has a value to propose.
 
 use super::{Cause, Diagnosis, be, down, names};
-use crate::protocol::NodeId;
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeId;
 
 /// Finds a client that waits for a decision while nothing is under way and a node is down.
 pub fn find(world: &World) -> Option<Diagnosis> {

@@ -1,9 +1,9 @@
 //! Steps that a person has to take: deliver a held message or fire a timer.
 
 use super::{Cause, Diagnosis, idle, leader};
-use crate::protocol::NodeSet;
 use crate::scenario::{Count, Pattern, Scheduler, Verb};
 use crate::simulation::{InFlight, World};
+use consensus_protocols::protocol::NodeSet;
 
 /// The time without progress after which a held message is reported, µs.
 const LONG_US: u64 = 1_000_000;

@@ -1,9 +1,9 @@
 //! Answers that nodes wait for, as the protocol reports them: votes, a quorum, or one node.
 
 use super::{Cause, Diagnosis, names, revive, waits};
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, VOTES, Wait, joined};
 use crate::scenario::Verb;
 use crate::simulation::World;
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, VOTES, Wait, joined};
 
 /// An answer that a node waits for.
 pub struct MissingAnswer {

@@ -15,16 +15,17 @@ mod missing_answers;
 mod older_entry;
 mod retries;
 mod rounds;
-pub(crate) mod stall;
+#[doc(hidden)]
+pub mod stall;
 mod stopped_broadcast;
 mod synchronization;
 mod timeouts;
 
 pub use cause::Cause;
 
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
 use crate::scenario::Verb;
 use crate::simulation::{InFlight, MilestoneKind, World};
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
 
 /// The number of last milestones in which [`idle`] looks for a fault.
 const RECENT_MILESTONES: usize = 64;

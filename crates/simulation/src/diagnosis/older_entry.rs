@@ -1,8 +1,8 @@
 //! An entry of an older epoch that its leader may not commit by counting (Ongaro and Ousterhout 2014, §5.4.2).
 
 use super::{Cause, Diagnosis, be, capitalized, have, missing_answers, names, newest_leader};
-use crate::protocol::NodeSet;
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeSet;
 
 /// Finds an entry that no answer can commit, because the leader of the highest epoch has no entry of its own.
 pub fn find(world: &World) -> Option<Diagnosis> {

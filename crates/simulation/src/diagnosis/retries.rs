@@ -1,8 +1,8 @@
 //! A manual run that its clients have kept going after the last step. They have timeouts of their own.
 
 use super::{Cause, Diagnosis};
-use crate::protocol::{NodeSet, Problem};
 use crate::simulation::World;
+use consensus_protocols::protocol::{NodeSet, Problem};
 
 /// Names the retries with which the run has ended, if there are any: as the cause, or behind the one that was `found`.
 pub fn explain(world: &World, found: Option<Diagnosis>) -> Option<Diagnosis> {

@@ -1,9 +1,9 @@
 //! Protocols that go by rounds: a round that lacks messages, and rounds that end in no decision.
 
 use super::{Cause, Diagnosis, be, names, waits};
-use crate::protocol::{LeaderModel, NodeId, NodeSet, TimingModel, Value, Wait, joined};
 use crate::scenario::{Count, Pattern, Verb};
 use crate::simulation::World;
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimingModel, Value, Wait, joined};
 
 /// The number of rounds without a decision that is reported. Fewer rounds are usual.
 const ROUNDS: u64 = 6;

@@ -1,8 +1,8 @@
 //! A broadcast that has stopped before all nodes have delivered everything.
 
 use super::{Cause, Diagnosis, have, names, waits};
-use crate::protocol::{NodeSet, Wait};
 use crate::simulation::World;
+use consensus_protocols::protocol::{NodeSet, Wait};
 
 /// Finds a node that waits for a message, or has delivered less than another one although the protocol promises
 /// Agreement, while no message is in flight, no timer armed and no disk writing.

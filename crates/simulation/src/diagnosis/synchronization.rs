@@ -2,9 +2,9 @@
 //! channels.
 
 use super::{Cause, Diagnosis, names, waits};
-use crate::protocol::{NodeId, NodeSet, Wait};
 use crate::scenario::Verb;
 use crate::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet, Wait};
 
 /// The time after which waiting is reported, µs. Every change of leader causes a short wait.
 const PATIENCE_US: u64 = 1_000_000;

@@ -2,9 +2,9 @@
 //! (Ongaro and Ousterhout 2014, §5.6) does not hold.
 
 use super::{Cause, Diagnosis, idle, leader, names};
-use crate::protocol::{LivenessCondition, NodeSet, Problem, Setting, SettingKind, SettingValue};
 use crate::scenario::Verb;
 use crate::simulation::{EventKind, World};
+use consensus_protocols::protocol::{LivenessCondition, NodeSet, Problem, Setting, SettingKind, SettingValue};
 use std::collections::BinaryHeap;
 
 /// The number of last arrivals that are measured, and the number of last events that are searched for them.

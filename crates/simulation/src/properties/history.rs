@@ -5,7 +5,7 @@
 //! Both implement these traits, one per subject, and each rule of [`rules`](super::rules) is written once, over the
 //! trait that it needs.
 
-use crate::protocol::{Command, NodeId, NodeSet, Value};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Value};
 
 /// An entry of a log: its epoch and its command.
 pub type Entry = (u64, Command);

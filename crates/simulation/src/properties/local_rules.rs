@@ -7,7 +7,7 @@
 pub mod raft;
 
 use super::sentence::names;
-use crate::protocol::{Command, NodeId, NodeSet, ProtocolInfo, majority};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, ProtocolInfo, majority};
 use raft::{RaftAct, RaftRule};
 
 /// A local rule.

@@ -14,7 +14,8 @@ mod assumptions;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod history;
 pub mod linearizable;
-pub(crate) mod local_rules;
+#[doc(hidden)]
+pub mod local_rules;
 mod monitor;
 mod name;
 mod newcomers;
@@ -23,7 +24,8 @@ mod reference_machine;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod rules;
 mod run_history;
-pub(crate) mod sentence;
+#[doc(hidden)]
+pub mod sentence;
 mod status;
 
 pub use assumptions::{Assumption, AssumptionLedger, BrokenAssumption};
@@ -31,7 +33,8 @@ pub use monitor::Monitor;
 pub use name::{Name, NameSet};
 pub use newcomers::Newcomers;
 pub use observation::{Action, Conditions, Moment, Observation, Operation, Reply};
-pub(crate) use run_history::ballots::Proposal;
+#[doc(hidden)]
+pub use run_history::ballots::Proposal;
 pub use run_history::primaries::PrimaryVariables;
 pub use run_history::snapshot::HistorySnapshot;
 pub use sentence::{Part, Sentence, Words};

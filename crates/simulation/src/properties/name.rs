@@ -10,7 +10,7 @@
 //! "Cachin, Guerraoui and Rodrigues" is *Introduction to Reliable and Secure Distributed Programming*, 2nd edition. It numbers
 //! the properties of each abstraction: property 4 of uniform consensus is its UC4.
 
-use crate::protocol::{Problem, ProtocolInfo};
+use consensus_protocols::protocol::{Problem, ProtocolInfo};
 
 /// Defines the enum, the list of all properties and their texts from one table.
 macro_rules! names {
@@ -250,7 +250,8 @@ impl NameSet {
 
     /// Returns the properties that are watched in a run with liars: those of the problem, and the promises that can be judged
     /// from the deliveries and elections of honest nodes alone.
-    pub(crate) fn among_liars(info: &ProtocolInfo) -> NameSet {
+    #[doc(hidden)]
+    pub fn among_liars(info: &ProtocolInfo) -> NameSet {
         let of_honest_nodes = NameSet::of(&[CommittedLogsAgree, ElectionSafety, Leadership, OnePrimaryPerView]);
         NameSet(NameSet::of_problem(info.problem).0 | (NameSet::promised(info).0 & of_honest_nodes.0))
     }

@@ -1,7 +1,7 @@
 //! The nodes whose addition to the cluster Validity does not demand.
 
 use super::sentence::{Sentence, say};
-use crate::protocol::{Command, Membership, NodeSet};
+use consensus_protocols::protocol::{Command, Membership, NodeSet};
 
 /// Nodes outside the cluster that the protocol need not add.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

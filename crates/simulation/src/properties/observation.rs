@@ -1,6 +1,6 @@
 //! Observations: what the monitor sees of a run, in the order in which it happens.
 
-use crate::protocol::{ClientId, Command, Fact, NodeId, NodeSet, SnapshotRef, Value};
+use consensus_protocols::protocol::{ClientId, Command, Fact, NodeId, NodeSet, SnapshotRef, Value};
 
 /// When something happened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

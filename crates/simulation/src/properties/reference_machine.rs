@@ -1,8 +1,8 @@
 //! The reference state machine: registers by key, and a log that counts.
 
-use crate::persistent_map::PersistentMap;
 use crate::properties::observation::{Action, Operation, Reply};
-use crate::protocol::Value;
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::Value;
 
 /// What one register, or the log, holds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,6 @@
 //! Sentences kept as data: they name nodes, commands and epochs by number, and become text when they are read.
 
-use crate::protocol::{ClientId, Command, NodeId, NodeSet, Value};
+use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet, Value};
 use std::sync::Arc;
 
 /// How values, epochs and clients are written. The world knows the strings and its clients, the protocol its ballots.
@@ -113,12 +113,14 @@ fn time(out: &mut String, us: u64) {
 }
 
 /// Names nodes: "n0, n1 and n3".
-pub(crate) fn names(nodes: NodeSet) -> String {
+#[doc(hidden)]
+pub fn names(nodes: NodeSet) -> String {
     list(nodes.iter().map(|node| node.to_string()).collect())
 }
 
 /// Joins items: "a, b and c".
-pub(crate) fn list(mut items: Vec<String>) -> String {
+#[doc(hidden)]
+pub fn list(mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
 }

@@ -1,7 +1,7 @@
 //! The cost of a command in messages and message delays.
 
-use crate::protocol::{NodeId, Problem, TimingModel};
 use crate::simulation::{ClientOperation, EventKind, World};
+use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
 
 /// The cost of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Events and milestones in words.
 
-use crate::protocol::NodeId;
 use crate::scenario::Model;
 use crate::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_protocols::protocol::NodeId;
 
 /// Describes an event in words.
 pub fn describe(world: &World, event: &Event) -> String {

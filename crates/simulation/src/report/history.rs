@@ -9,8 +9,8 @@
 //! that no client was told: if any choice explains the history, this one does.
 
 use crate::properties::{Action, Operation, Reply};
-use crate::protocol::Value;
 use crate::simulation::{ClientOperation, World};
+use consensus_protocols::protocol::Value;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 

@@ -1,9 +1,9 @@
 //! The lists of a report that grow with the run. Each function returns at most `most` elements.
 
 use super::{EntryReport, FaultReport, LeaderReport, MessageReport, present};
-use crate::protocol::NodeId;
 use crate::scenario::{Names, interventions_to_json};
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeId;
 use serde_json::Value;
 
 /// Returns the last interventions, as in a recording.

@@ -1,8 +1,8 @@
 //! What a report says of faults, and of the state at the end of the run: armed timers and messages in flight.
 
 use super::describe;
-use crate::protocol::NodeId;
 use crate::simulation::{EventKind, World};
+use consensus_protocols::protocol::NodeId;
 use serde::Serialize;
 
 /// A fault.

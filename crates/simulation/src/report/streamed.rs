@@ -1,8 +1,8 @@
 //! The report of a run, written without building its long lists in memory.
 
 use super::{NodeReport, Report, lists};
-use crate::protocol::NodeId;
 use crate::simulation::World;
+use consensus_protocols::protocol::NodeId;
 use serde::ser::{Error, SerializeMap};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};

@@ -8,7 +8,7 @@ use super::fields::{Object, array, list, unexpected, word};
 use super::json::Path;
 use super::node_name;
 use crate::properties::{Assumption, Name};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use serde_json::{Map, Value, json};
 
 /// What holds in a run, at one moment or over time.
@@ -185,6 +185,15 @@ impl Condition {
         read(&super::json::parse(text.as_bytes())?, &Path::Root("the condition"), nodes)
     }
 
+    /// Returns the condition with the shortest possible duration, unless it already has a duration.
+    #[doc(hidden)]
+    pub fn to_lasting(&self) -> Condition {
+        match self {
+            Condition::Lasting { .. } => self.clone(),
+            _ => Condition::Lasting { condition: self.clone().into(), held: true, for_us: 1, from_us: 0, to_us: None },
+        }
+    }
+
     /// Returns the condition as JSON.
     pub fn to_value(&self) -> Value {
         write(self)
@@ -250,7 +259,8 @@ impl Condition {
 }
 
 /// Reads a condition on a run with `nodes` nodes.
-pub(crate) fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, String> {
+#[doc(hidden)]
+pub fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, String> {
     let mut left = bounds::CONDITIONS;
     Reader { nodes, left: &mut left }.condition(json, path)
 }

@@ -23,7 +23,8 @@ impl Condition {
     }
 
     /// Returns whether no node leads exactly if the condition has the value `holds`.
-    pub(crate) fn means_no_leader(&self, holds: bool) -> bool {
+    #[doc(hidden)]
+    pub fn means_no_leader(&self, holds: bool) -> bool {
         match self {
             Condition::Not(part) => part.means_no_leader(!holds),
             Condition::Leader { node: Which::Any, epoch: None }

@@ -1,8 +1,8 @@
 //! The default scenario of each protocol.
 
 use super::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, Verb};
-use crate::erased::AnyProtocol;
-use crate::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
 
 /// The time limit of such a run: one hour.
 const LONGEST_US: u64 = 3_600_000_000;
@@ -88,7 +88,7 @@ fn two(last: u8, x: &str, y: &str) -> Vec<Step> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::registry;
+    use consensus_protocols::protocols::registry;
 
     #[test]
     fn every_default_scenario_is_valid() {

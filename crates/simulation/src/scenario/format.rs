@@ -5,8 +5,8 @@
 //! are 0. Files and links have their own format, in `parse.rs` and `write.rs`.
 
 use super::condition::Condition;
-use crate::erased::AnyProtocol;
-use crate::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 
 pub use super::bounds;
 pub use super::node_name::{FOLLOWER, LEADER};
@@ -27,7 +27,7 @@ pub struct Scenario {
     /// The source of all randomness.
     pub seed: u64,
     /// The given settings, in the order of the protocol's description. All others have their defaults. A
-    /// [list](crate::protocol::ProtocolModel::lists) has one entry for each item.
+    /// [list](consensus_protocols::protocol::ProtocolModel::lists) has one entry for each item.
     pub settings: Vec<(&'static str, SettingValue)>,
     /// The network: delays, losses and clocks.
     pub network: Network,
@@ -71,7 +71,7 @@ pub enum Links {
     /// Messages can overtake each other and can be lost.
     #[default]
     AnyOrder,
-    /// Messages arrive as over TCP. `crates/engine/src/simulation/connections.rs` states the rules.
+    /// Messages arrive as over TCP. `crates/simulation/src/simulation/connections.rs` states the rules.
     InOrder,
 }
 

@@ -191,7 +191,8 @@ fn skip_gap(mut text: &str) -> &str {
 }
 
 /// Returns where the address at the end of `text` begins.
-pub(crate) fn address_start(text: &str) -> usize {
+#[doc(hidden)]
+pub fn address_start(text: &str) -> usize {
     let word = text.trim_end_matches(|letter: char| !letter.is_whitespace() && !"\"<>([“".contains(letter)).len();
     let last_word = &text[word..];
     word + match last_word.find("://") {

@@ -2,8 +2,8 @@
 
 use super::fields::Object;
 use super::json::{is_word, unsigned};
-use crate::erased::AnyProtocol;
-use crate::erased::program::{JAVASCRIPT, Source};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::program::{JAVASCRIPT, Source};
 use serde_json::Value;
 use std::cell::Cell;
 

@@ -23,12 +23,14 @@ pub mod json;
 mod json_mistakes;
 pub mod library;
 pub mod link;
-pub(crate) mod link_text;
+#[doc(hidden)]
+pub mod link_text;
 mod link_v1;
 mod loader;
 mod names;
 mod node_name;
-pub(crate) mod parse;
+#[doc(hidden)]
+pub mod parse;
 pub mod preset;
 pub mod program;
 pub mod recording;

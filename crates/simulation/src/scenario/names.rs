@@ -1,8 +1,8 @@
 //! The names of a protocol's messages and timers, which scripts use.
 
 use super::format::{Model, Scenario};
-use crate::erased::AnyProtocol;
-use crate::protocol::Setup;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Setup;
 
 /// The names of messages and timers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! How a file names a node: by its number or by its role.
 
 use super::json::{is_word, unsigned};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use serde_json::Value;
 
 /// Stands for the leader, wherever a step or a condition names a node.

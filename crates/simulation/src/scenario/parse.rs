@@ -1,6 +1,7 @@
 //! Reads a scenario from JSON. An error is one sentence that begins with the path of the field.
 
-pub(crate) use super::script::moment;
+#[doc(hidden)]
+pub use super::script::moment;
 
 use super::fields::{Object, list, probability, word};
 use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, bounds};
@@ -11,9 +12,9 @@ use super::names::Names;
 use super::preset::Preset;
 use super::recording::{Action, Recording};
 use super::{loader, script};
-use crate::erased::AnyProtocol;
-use crate::protocol::{MAX_NODES, SettingKind, SettingValue};
-use crate::protocols::registry;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{MAX_NODES, SettingKind, SettingValue};
+use consensus_protocols::protocols::registry;
 use serde_json::Value;
 
 const FIELDS: &[&str] = &[
@@ -88,7 +89,8 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
 }
 
 /// Reads steps for a run of `scenario`, as in its script.
-pub(crate) fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, String> {
+#[doc(hidden)]
+pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, String> {
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
     let values = scenario.protocol.values;
@@ -96,7 +98,8 @@ pub(crate) fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Resul
 }
 
 /// Reads a scenario with the loader of this thread.
-pub(crate) fn scenario(json: &Value) -> Result<Scenario, String> {
+#[doc(hidden)]
+pub fn scenario(json: &Value) -> Result<Scenario, String> {
     scenario_of(json, Lookup::Named(&loader::installed))
 }
 

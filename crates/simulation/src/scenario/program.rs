@@ -9,9 +9,9 @@ use super::json::{self, Path};
 pub use super::loader::{INTERFACE, Loader, NO_INTERPRETER, set_loader};
 use super::loader::{Lookup, names_program, source};
 use super::{Recording, Scenario, bounds, link, parse};
-use crate::erased::AnyProtocol;
-pub use crate::erased::program::Source;
 use crate::input::InputError;
+use consensus_protocols::erased::AnyProtocol;
+pub use consensus_protocols::erased::program::Source;
 use serde_json::{Value, json};
 
 /// Returns the program in a link or a scenario file, without running it. Returns `None` if the text has none.
@@ -23,7 +23,8 @@ pub fn peek(text: &str) -> Option<Source> {
 }
 
 /// Returns the JSON of the recording in a link or a scenario file.
-pub(crate) fn recording(text: &str) -> Result<Value, String> {
+#[doc(hidden)]
+pub fn recording(text: &str) -> Result<Value, String> {
     if link::in_file(text) {
         return link::content(text, bounds::CARRIED_BYTES);
     }

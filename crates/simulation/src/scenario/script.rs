@@ -9,7 +9,7 @@ use super::json::unsigned;
 use super::names::Names;
 use super::node_name;
 use super::recording::{Action, Intervention};
-use crate::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use serde_json::Value;
 
 /// The parts of the scenario that a step refers to.
@@ -139,7 +139,8 @@ fn time(json: &Value, earliest: u64) -> Option<u64> {
 }
 
 /// Reads a time in milliseconds with at most three decimal places, as µs.
-pub(crate) fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, String> {
+#[doc(hidden)]
+pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, String> {
     object.given(name, Time { earliest: 0 }, |json| time(json, 0))
 }
 

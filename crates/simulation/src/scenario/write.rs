@@ -9,7 +9,7 @@ use super::names::Names;
 use super::node_name;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
 use super::recording::{Action, Intervention, Recording};
-use crate::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
 
 impl Scenario {
@@ -117,17 +117,6 @@ fn scenario(scenario: &Scenario) -> Map<String, Value> {
     ends.extend(stop.quiescent.then(|| ("quiescent".to_owned(), json!(true))));
     put("stop", ends.into());
     fields
-}
-
-impl SettingValue {
-    /// The value as a scenario file gives it.
-    pub fn to_json(self) -> Value {
-        match self {
-            SettingValue::Flag(flag) => json!(flag),
-            SettingValue::Integer(integer) => json!(integer),
-            SettingValue::Range(low, high) => json!([low, high]),
-        }
-    }
 }
 
 /// The time of a step: whole milliseconds, or up to three decimal places.

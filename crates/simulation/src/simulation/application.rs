@@ -2,12 +2,12 @@
 //! clients.
 
 use super::values::Values;
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::{Action, Operation, Reply};
-use crate::protocol::{Command, Value};
-use crate::protocol::{NodeId, SnapshotRef};
 use crate::scenario::StateMachine;
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{Command, Value};
+use consensus_protocols::protocol::{NodeId, SnapshotRef};
 use std::ops::{Index, IndexMut};
 
 /// A command that the protocol delivered.
@@ -222,7 +222,7 @@ impl IndexMut<NodeId> for Applications {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::ClientId;
+    use consensus_protocols::protocol::ClientId;
 
     #[test]
     fn a_retry_is_applied_once_and_answered_with_the_first_reply() {

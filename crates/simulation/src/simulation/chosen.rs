@@ -3,10 +3,10 @@
 //! The present state of the nodes cannot always show this: an acceptor overwrites the ballot in which it accepted, and a crashed
 //! replica of Viewstamped Replication forgets its log. The acceptances are therefore counted when they happen.
 
-use crate::erased::cluster::Cluster;
-use crate::persistent_vec::PersistentVec;
-use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
-use crate::protocol::{Command, LogEntry, NodeId, NodeSet};
+use consensus_protocols::erased::cluster::Cluster;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::acceptance::{AcceptanceScope, Acceptances};
+use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSet};
 use std::collections::BTreeMap;
 
 /// The chosen entries of a run, and the acceptances that may choose more.

@@ -4,10 +4,10 @@
 use super::application::FIRST_ONE_SHOT;
 use super::random::Random;
 use super::types::Stream;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::Reply;
-use crate::protocol::*;
 use crate::scenario::{Clients as Workload, StateMachine};
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::*;
 
 /// An operation of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

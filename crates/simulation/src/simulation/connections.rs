@@ -8,7 +8,7 @@
 //!   its nodes crashes. All its messages in flight are lost. The next message opens a new connection.
 
 use super::network::{Network, Stopped};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// The time without acknowledgements after which a connection breaks, µs.
 pub const TIMEOUT_US: u64 = 1_000_000;

@@ -2,8 +2,8 @@
 
 use super::random::Random;
 use super::types::Stream;
-use crate::protocol::{Effect, NodeId, NodeSet};
 use crate::scenario::Scenario;
+use consensus_protocols::protocol::{Effect, NodeId, NodeSet};
 
 /// What the disks of all nodes share.
 #[derive(Clone)]

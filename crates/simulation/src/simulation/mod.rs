@@ -7,6 +7,7 @@
 //! the [`Network`], the [`Clients`] and the script. A [`Timeline`] keeps checkpoints of a world, and so can go back.
 
 mod application;
+mod as_verb;
 mod chosen;
 mod clients;
 mod clock;
@@ -18,7 +19,8 @@ mod progress;
 mod queue;
 mod random;
 mod script;
-pub(crate) mod step_failure;
+#[doc(hidden)]
+pub mod step_failure;
 mod step_notes;
 mod timeline;
 mod trace;

@@ -2,8 +2,8 @@
 
 use super::random::Random;
 use super::types::Stream;
-use crate::protocol::{MAX_NODES, NodeId, NodeSet};
 use crate::scenario::{Lateness, Links, Model, Network as NetworkConfig, Scheduler};
+use consensus_protocols::protocol::{MAX_NODES, NodeId, NodeSet};
 
 /// A message in flight. Each message has an id of its own and is never looked up by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use super::clock::Clock;
 use super::disks::Disk;
 use super::queue::Entry;
 use super::types::{LeadershipInterval, Stream};
-use crate::persistent_vec::PersistentVec;
-use crate::protocol::{NodeId, NodeSet};
 use crate::scenario::{Model, Scenario};
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::ops::{Index, IndexMut};
 
 /// Under partial synchrony, each clock starts at a random time below this one, µs.

@@ -1,6 +1,6 @@
 //! The random number generator. Its results must never change: old links depend on them.
 
-use crate::protocol::Chooser;
+use consensus_protocols::protocol::Chooser;
 
 /// SplitMix64 (Steele, Lea, Flood 2014): 64 bits of state, passes BigCrush, the same on every platform.
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use super::network::InFlight;
 use super::step_failure::{StepError, StepFailure};
 use super::traffic::fits;
 use super::types::EndReason;
-use crate::protocol::*;
 use crate::scenario::{Intervention, Pattern, Scenario};
+use consensus_protocols::protocol::*;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! What a step has done and the trace does not keep.
 
-use crate::protocol::pseudocode::AppliedRule;
-use crate::protocol::{Command, Contents, Effect, Fields};
+use consensus_protocols::protocol::pseudocode::AppliedRule;
+use consensus_protocols::protocol::{Command, Contents, Effect, Fields};
 
 /// The notes of the last [reporting](super::World::step_reporting) step.
 #[derive(Clone, Default)]

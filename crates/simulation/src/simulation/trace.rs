@@ -1,8 +1,8 @@
 //! The trace: numbered events, each with its cause, and all messages.
 
-use crate::fingerprint::Digest;
-use crate::persistent_vec::PersistentVec;
-use crate::protocol::NodeId;
+use consensus_protocols::fingerprint::Digest;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::NodeId;
 use std::hash::Hasher;
 
 /// The kind of an event. `data` and `aux` are the fields of [`Event`].
@@ -102,12 +102,14 @@ impl Event {
     }
 
     /// Returns whether a client sends a command that it has sent before.
-    pub(crate) fn is_repeated_request(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_repeated_request(&self) -> bool {
         self.kind == EventKind::Ask && self.aux & Event::REPEATED != 0
     }
 
     /// Returns whether a client sends a command to a node that does not respond.
-    pub(crate) fn is_unheard_request(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_unheard_request(&self) -> bool {
         self.kind == EventKind::Ask && self.aux & Event::UNHEARD != 0
     }
 }
@@ -141,7 +143,7 @@ pub struct MessageRecord {
     pub kind: u8,
     /// Whether it is in flight, was delivered or was lost.
     pub status: MessageStatus,
-    /// See [`crate::protocol::Message::positive`].
+    /// See [`consensus_protocols::protocol::Message::positive`].
     pub positive: bool,
 }
 

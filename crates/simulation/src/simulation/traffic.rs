@@ -2,9 +2,9 @@
 
 use super::network::InFlight;
 use super::types::MessageCounts;
-use crate::persistent_map::PersistentMap;
-use crate::protocol::NodeId;
 use crate::scenario::{Count, Pattern};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::NodeId;
 use std::ops::{Index, IndexMut};
 
 /// The messages in flight, indexed by the slot in which the cluster keeps their contents.

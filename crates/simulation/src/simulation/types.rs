@@ -1,7 +1,7 @@
 //! Types that belong to a world.
 
 use super::random::Random;
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use serde::Serialize;
 
 /// What a run records.

@@ -1,10 +1,10 @@
 //! The values of a run. People see strings; protocols see their numbers.
 
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::{Action, Operation};
-use crate::protocol::{Membership, NodeId, Value};
 use crate::scenario::StateMachine;
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{Membership, NodeId, Value};
 use std::sync::Arc;
 
 /// The meaning of a value: a string, or an operation on the state machine.
@@ -150,7 +150,7 @@ fn membership(text: &str, nodes: usize) -> Option<Membership> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::MAX_NODES;
+    use consensus_protocols::protocol::MAX_NODES;
 
     #[test]
     fn a_parsed_value_prints_the_same() {

@@ -43,12 +43,12 @@ use super::trace::{Event, EventKind, Milestone, MilestoneKind, Trace};
 use super::traffic::Traffic;
 use super::types::{EndReason, Options};
 use super::values::Values;
-use crate::erased::cluster::{Cluster, Input};
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
-use crate::protocol::pseudocode::AppliedRule;
-use crate::protocol::*;
 use crate::scenario::{Action, Condition, Intervention, Model, Scenario, Step};
 use adversary::AdversaryScheduler;
+use consensus_protocols::erased::cluster::{Cluster, Input};
+use consensus_protocols::protocol::pseudocode::AppliedRule;
+use consensus_protocols::protocol::*;
 use lapses::Lapses;
 use lying::Lying;
 use membership::Configuration;
@@ -160,7 +160,8 @@ impl World {
     }
 
     /// Whether an action can still change the run. After any other end, an action lets it go on.
-    pub(crate) fn accepts_actions(&self) -> bool {
+    #[doc(hidden)]
+    pub fn accepts_actions(&self) -> bool {
         !self.at_event_limit() && self.failure().is_none()
     }
 
@@ -430,7 +431,8 @@ impl World {
     }
 
     /// Adds a step to the script. A run that has ended for lack of events goes on.
-    pub(crate) fn append_step(&mut self, step: Step) {
+    #[doc(hidden)]
+    pub fn append_step(&mut self, step: Step) {
         Arc::make_mut(&mut self.scenario).script.push(step);
         self.ended.take_if(|ended| *ended == EndReason::Idle);
     }

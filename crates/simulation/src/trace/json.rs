@@ -1,10 +1,11 @@
 //! The trace as JSON lines. `docs/file-formats.md` describes the format.
 
 use super::{TraceEvent, TraceMessage, Tracer};
-use crate::protocol::pseudocode::AppliedRule;
-use crate::protocol::{Command, Effect, Fact, FieldValue, Fields, NodeSet};
 use crate::scenario::Scenario;
 use crate::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
+use consensus_protocols::json::{command_to_json, fields_to_json};
+use consensus_protocols::protocol::pseudocode::AppliedRule;
+use consensus_protocols::protocol::{Command, Effect, Fact, Fields, NodeSet};
 use serde_json::{Value as Json, json};
 
 /// The version of the format.
@@ -109,29 +110,11 @@ impl Writer<'_> {
     }
 
     fn fields(&self, fields: &Fields) -> Json {
-        Json::Object(fields.iter().map(|(name, value)| ((*name).to_owned(), self.field(value))).collect())
-    }
-
-    fn field(&self, field: &FieldValue) -> Json {
-        match field {
-            FieldValue::None => Json::Null,
-            FieldValue::Flag(flag) => json!(flag),
-            FieldValue::Number(number) => json!(number),
-            FieldValue::Node(node) => json!(node),
-            FieldValue::Value(value) => json!(self.world.values().show(*value)),
-            FieldValue::Command(command) => self.command(*command),
-            FieldValue::Text(text) => json!(text),
-            FieldValue::List(items) | FieldValue::Set(items) => items.iter().map(|item| self.field(item)).collect(),
-            FieldValue::Tuple(parts) => json!(parts),
-            FieldValue::Record(fields) => self.fields(fields),
-        }
+        fields_to_json(fields, &|value| self.world.values().show(value))
     }
 
     fn command(&self, command: Command) -> Json {
-        if command.is_noop() {
-            return json!({"noop": true});
-        }
-        json!({"value": self.world.values().show(command.value), "client": command.client, "serial": command.serial})
+        command_to_json(command, &|value| self.world.values().show(value))
     }
 
     fn rule(&self, applied: &AppliedRule) -> Json {

@@ -9,9 +9,9 @@ mod tracer;
 pub use json::JsonLines;
 pub use tracer::Tracer;
 
-use crate::protocol::pseudocode::AppliedRule;
-use crate::protocol::*;
 use crate::simulation::{Delivery, Event, EventKind, MessageRecord, MilestoneKind};
+use consensus_protocols::protocol::pseudocode::AppliedRule;
+use consensus_protocols::protocol::*;
 use std::rc::Rc;
 
 /// One event, with all that it has done.

@@ -1,8 +1,8 @@
 //! Plays a run and annotates its events.
 
 use super::{NodeState, TraceEvent, TraceMessage};
-use crate::protocol::{Contents, Fields, NodeId};
 use crate::simulation::{Delivery, EventKind, MessageRecord, MessageStatus, World};
+use consensus_protocols::protocol::{Contents, Fields, NodeId};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Scenario files to start from, ways to change them, and how a file is refused.
 
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// The file that the format's documentation shows.

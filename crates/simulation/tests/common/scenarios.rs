@@ -1,10 +1,10 @@
 //! Random scenarios and recordings, all of them valid, over everything that the formats can say.
 
-use consensus_engine::properties::{Assumption, Name};
-use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo, SettingKind, SettingValue};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::condition::{List, Lists, NodeState, Quantity, STATUSES, Time, Which};
-use consensus_engine::scenario::{
+use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo, SettingKind, SettingValue};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::{Assumption, Name};
+use consensus_simulation::scenario::condition::{List, Lists, NodeState, Quantity, STATUSES, Time, Which};
+use consensus_simulation::scenario::{
     Action, Clients, Condition, Count, Disk, FOLLOWER, Intervention, LEADER, Links, Model, Names, Network, Pattern,
     Recording, Scenario, Scheduler, StateMachine, Step, Stop, Verb, bounds,
 };

@@ -1,6 +1,6 @@
 //! The assumption ledger.
 
-use consensus_engine::properties::{Assumption, AssumptionLedger};
+use consensus_simulation::properties::{Assumption, AssumptionLedger};
 
 #[test]
 fn each_assumption_once_in_the_order_of_time() {

@@ -5,7 +5,7 @@ use super::*;
 use consensus_engine::checker::cluster::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use consensus_engine::checker::cluster::history_events::HistoryEvent;
 use consensus_engine::checker::cluster::history_variables::HistoryVariables;
-use consensus_engine::properties::history::Entry;
+use consensus_simulation::properties::history::Entry;
 use proptest::prelude::*;
 
 const JUDGED: [Name; 4] =

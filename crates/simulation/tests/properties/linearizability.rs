@@ -1,7 +1,7 @@
 //! Linearizability: the log as a witness, and the search compared with all permutations.
 
 use super::*;
-use consensus_engine::properties::Action;
+use consensus_simulation::properties::Action;
 use proptest::prelude::*;
 
 fn raft() -> Run {

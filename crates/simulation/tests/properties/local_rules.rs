@@ -1,7 +1,7 @@
 //! The local rules on plain data, without a run.
 
 use consensus_engine::checker::internal::{Acceptances, Act, Entry};
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 const ENTRY: Entry = Entry { position: 1, epoch: Some(1), command: Command::NOOP };
 

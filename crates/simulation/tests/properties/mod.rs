@@ -2,11 +2,13 @@
 //! its event, and to be watched where it is not promised. Order and log properties are compared with their definitions
 //! over random histories.
 
-use consensus_engine::properties::{
+use consensus_protocols::protocol::{
+    ClientId, Command, Fact, NodeId, NodeSet, Problem, ProtocolInfo, SnapshotRef, Value,
+};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::{
     Conditions, Moment, Monitor, Name, Observation, Operation, Property, Reply, Status, Words,
 };
-use consensus_engine::protocol::{ClientId, Command, Fact, NodeId, NodeSet, Problem, ProtocolInfo, SnapshotRef, Value};
-use consensus_engine::protocols::registry;
 
 mod assumptions;
 mod ballots;

@@ -4,9 +4,9 @@
 use crate::common;
 
 use common::files::{DOCUMENTED, documented, manual, network, read, smallest, step, with};
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{
     Clients, Count, Disk, Links, Model, Names, Network, Pattern, Scenario, Scheduler, StateMachine, Step, Stop, Verb,
     library,
 };

@@ -9,7 +9,7 @@ use crate::common;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use common::scenarios::Random;
-use consensus_engine::scenario::{Recording, Scenario, bounds, link};
+use consensus_simulation::scenario::{Recording, Scenario, bounds, link};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -5,10 +5,10 @@ use crate::common;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use common::scenarios::Random;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::link::{self, Notice};
-use consensus_engine::scenario::{
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::link::{self, Notice};
+use consensus_simulation::scenario::{
     Action, Count, ENGINE, Intervention, Names, Pattern, Recording, Scenario, Scheduler, Step, Verb, bounds,
 };
 use miniz_oxide::deflate::compress_to_vec;
@@ -242,7 +242,7 @@ fn an_invalid_recording_gets_no_link() {
     );
     let mut adversary = recording();
     adversary.scenario.network.scheduler = Scheduler::Adversary;
-    assert_ne!(adversary.scenario.network.model, consensus_engine::scenario::Model::Asynchronous);
+    assert_ne!(adversary.scenario.network.model, consensus_simulation::scenario::Model::Asynchronous);
     let sentence = link::encode(&adversary).unwrap_err();
     assert!(sentence.starts_with("network.scheduler: "), "{sentence}");
 }

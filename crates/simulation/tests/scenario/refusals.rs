@@ -6,9 +6,9 @@ use crate::common;
 use common::files::{
     DOCUMENTED, documented, network, read, refused, refused_with, smallest, step_refused, text_refused, with, without,
 };
-use consensus_engine::protocol::SettingKind;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Links, Scenario, Scheduler, bounds};
+use consensus_protocols::protocol::SettingKind;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Links, Scenario, Scheduler, bounds};
 use serde_json::{Value, json};
 
 // ---------------------------------------------------------------- what is refused: the text

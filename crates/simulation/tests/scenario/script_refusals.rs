@@ -3,8 +3,8 @@
 use crate::common;
 
 use common::files::{documented, manual, refused, refused_with, smallest, step, step_refused, text_refused, with};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Names;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Names;
 use serde_json::{Value, json};
 
 #[test]

@@ -1,9 +1,9 @@
 //! Clients: they are sent elsewhere, lose patience, ask again, and are served once.
 
 use super::*;
-use consensus_engine::properties::{Action, Reply};
-use consensus_engine::protocol::{NodeId, Value as Word};
-use consensus_engine::scenario::StateMachine;
+use consensus_protocols::protocol::{NodeId, Value as Word};
+use consensus_simulation::properties::{Action, Reply};
+use consensus_simulation::scenario::StateMachine;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn workload(machine: &str, operations: u32) -> Value {
@@ -126,7 +126,7 @@ fn all_three_state_machines_answer_as_their_reference() {
         }
         assert_eq!(world.clients().history().len(), 240);
         let linearizable = session.properties().into_iter().find(|property| property.name == "Linearizability");
-        assert_eq!(consensus_engine::report::words(linearizable.unwrap().status).0, "holds");
+        assert_eq!(consensus_simulation::report::words(linearizable.unwrap().status).0, "holds");
         let state = session.report().nodes[0].state.clone();
         let shown = match machine {
             StateMachine::Log => "240 values".to_owned(),

@@ -2,11 +2,11 @@
 
 use crate::simulation::{manual_network, partially, run, scenario};
 use consensus_engine::evaluation;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Condition, Recording, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, Options};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Condition, Recording, Verb};
+use consensus_simulation::simulation::{EndReason, Options};
 use serde_json::{Value, json};
 
 fn condition(json: Value) -> Condition {

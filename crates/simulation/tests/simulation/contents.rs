@@ -1,10 +1,10 @@
 //! What messages are for and what they carry agrees with their fields, for every protocol.
 
 use crate::simulation::scenario;
-use consensus_engine::protocol::{Contents, Problem, Purpose, Value};
-use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{InFlight, World};
+use consensus_protocols::protocol::{Contents, Problem, Purpose, Value};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::simulation::{InFlight, World};
 use serde_json::json;
 use std::cell::RefCell;
 use std::collections::BTreeSet;

@@ -3,9 +3,9 @@
 
 use super::*;
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::report::Cost;
-use consensus_engine::scenario::{Model, default_model, default_scenario};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_simulation::report::Cost;
+use consensus_simulation::scenario::{Model, default_model, default_scenario};
 
 /// Message delays, in tenths.
 fn delays(session: &Session) -> Option<u64> {

@@ -1,8 +1,8 @@
 //! Why nothing moves, and the change that ends it.
 
 use super::*;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::scenario::Verb;
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::scenario::Verb;
 
 fn stalled(protocol: &str, nodes: u8, script: Value) -> (Session, Diagnosis) {
     let session = run(protocol, partially(), script, json!({ "nodes": nodes, "stop": { "at_ms": 60_000 } }));

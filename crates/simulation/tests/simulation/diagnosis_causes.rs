@@ -1,11 +1,11 @@
 //! Why nothing moves: every cause, and that its smallest change ends it.
 
-use consensus_engine::diagnosis::{Diagnosis, diagnose, names};
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, Verb, default_model, default_scenario, library};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::{Diagnosis, diagnose, names};
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Scenario, Verb, default_model, default_scenario, library};
 
 fn run(scenario: Scenario) -> Session {
     let mut session = Session::new(scenario).expect("a run");
@@ -284,12 +284,12 @@ fn a_message_that_is_held_is_what_others_wait_for() {
     session.step_until(1000, |world| world.in_flight().count() >= 2);
     let ids: Vec<u32> = session.world().in_flight().map(|(_, flight)| flight.id).collect();
     for id in ids {
-        session.act(consensus_engine::scenario::Action::HoldMessage { id });
+        session.act(consensus_simulation::scenario::Action::HoldMessage { id });
     }
     let diagnosis = until(&mut session, "waiting for a message");
     assert!(diagnosis.why.contains(" is held, and nothing has been delivered since."), "{}", diagnosis.why);
     let [id] = diagnosis.release[..] else { panic!("{:?}", diagnosis.release) };
-    session.act(consensus_engine::scenario::Action::ReleaseMessage { id });
+    session.act(consensus_simulation::scenario::Action::ReleaseMessage { id });
     assert!(session.world().in_flight().all(|(_, flight)| flight.id != id || !flight.held));
 }
 

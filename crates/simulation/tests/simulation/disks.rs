@@ -1,7 +1,7 @@
 //! Disks: a write takes its time and holds back what is behind it; a crash before it is done loses both.
 
 use super::*;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// A broadcast at node 0, 100 ms into the run; a disk that takes exactly a millisecond, or `disk`.
 fn broadcast(values: u32, then: Value, disk: Value) -> Session {

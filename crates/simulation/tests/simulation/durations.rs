@@ -2,9 +2,9 @@
 
 use crate::simulation::{partially, run, scenario, synchronous};
 use consensus_engine::evaluation::{self, Evaluation, actual, holds, longest_stretch};
-use consensus_engine::scenario::{Condition, Recording, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_simulation::scenario::{Condition, Recording, link};
+use consensus_simulation::simulation::EndReason;
 use serde_json::{Value, json};
 
 fn condition(json: Value) -> Condition {

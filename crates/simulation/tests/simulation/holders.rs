@@ -1,10 +1,10 @@
 //! What a leader knows of the nodes that have a command, and what a node that wants to lead knows of its supporters.
 
 use crate::simulation::{partially, scenario};
-use consensus_engine::protocol::{NodeId, Problem, Wait};
-use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, Problem, Wait};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::simulation::World;
 use serde_json::{Value, json};
 
 /// The protocols with a leader that needs a quorum.

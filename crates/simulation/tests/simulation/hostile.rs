@@ -2,10 +2,12 @@
 
 use super::*;
 use crate::common::scenarios::Random;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Clients, Intervention, Recording, StateMachine, Step, Stop, Verb, bounds};
-use consensus_engine::simulation::{EndReason, Options, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{
+    Action, Clients, Intervention, Recording, StateMachine, Step, Stop, Verb, bounds,
+};
+use consensus_simulation::simulation::{EndReason, Options, World};
 use std::sync::Arc;
 
 /// Random recordings over everything that the formats can say run for some thousand events.
@@ -47,7 +49,7 @@ fn recording_does_not_change_the_run() {
     for _ in 0..60 {
         let mut recording = random.recording();
         recording.scenario.stop.events = Some(1_000);
-        if consensus_engine::scenario::Scenario::from_json(recording.scenario.to_json()).is_err() {
+        if consensus_simulation::scenario::Scenario::from_json(recording.scenario.to_json()).is_err() {
             continue; // Settings that do not go together.
         }
         let (scenario, interventions) = (Arc::new(recording.scenario), Arc::new(recording.interventions));
@@ -111,7 +113,7 @@ fn a_message_to_oneself_cannot_be_taken() {
         .messages
         .iter()
         .filter(|message| message.from == message.to && message.sent + 20 < session.world().events());
-    assert!(own.all(|message| message.status == consensus_engine::simulation::MessageStatus::Arrived));
+    assert!(own.all(|message| message.status == consensus_simulation::simulation::MessageStatus::Arrived));
 }
 
 /// Every number at its bound: times, delays, jumps of clocks, one after the other.

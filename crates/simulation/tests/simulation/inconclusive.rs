@@ -4,10 +4,10 @@ use super::{partially, run};
 use consensus_engine::evaluation::{actual, holds, is_unknown};
 use consensus_engine::learning::lesson::{Answer, Answers, Choice, Question};
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::properties::linearizable;
-use consensus_engine::report::{self, Report};
-use consensus_engine::scenario::{Condition, Recording, Scenario};
 use consensus_engine::session::Session;
+use consensus_simulation::properties::linearizable;
+use consensus_simulation::report::{self, Report};
+use consensus_simulation::scenario::{Condition, Recording, Scenario};
 use serde_json::{Value, json};
 
 fn status(session: &Session, name: &str) -> &'static str {

@@ -1,14 +1,14 @@
 //! The engine checks a protocol's invariants after each handler, unless the run can rightly break them.
 #![cfg(debug_assertions)]
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::erased::cluster::{Cluster, Input};
-use consensus_engine::erased::handlers::{self, ErasedProtocol, HandlerOptions};
-use consensus_engine::protocol::*;
-use consensus_engine::protocols::flooding::{Disk, Round};
-use consensus_engine::protocols::floodset::message::Flood;
-use consensus_engine::protocols::raft::Raft;
-use consensus_engine::simulation::Random;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::cluster::{Cluster, Input};
+use consensus_protocols::erased::handlers::{self, ErasedProtocol, HandlerOptions};
+use consensus_protocols::protocol::*;
+use consensus_protocols::protocols::flooding::{Disk, Round};
+use consensus_protocols::protocols::floodset::message::Flood;
+use consensus_protocols::protocols::raft::Raft;
+use consensus_simulation::simulation::Random;
 use std::cell::RefCell;
 
 thread_local! {

@@ -1,8 +1,8 @@
 //! Links in order: what `docs/file-formats.md` says about `"links": "in-order"`.
 
 use super::*;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::{MessageRecord, MessageStatus};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::{MessageRecord, MessageStatus};
 use std::collections::BTreeMap;
 
 /// `network` with links in order.

@@ -1,11 +1,11 @@
 //! The condition under which a run must make progress.
 
 use super::scenario;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::*;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::{Options, Random, World};
 use consensus_engine::swarm;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::*;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{Options, Random, World};
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
 
@@ -206,7 +206,7 @@ fn the_swarm_demands_nothing_from_a_protocol_without_the_nodes_that_it_needs() {
         let result = swarm::judge(&scenario).unwrap();
         assert_eq!(result.failure, None, "seed {seed}: {}", scenario.to_json());
         let crashes =
-            scenario.script.iter().any(|step| matches!(step.verb, consensus_engine::scenario::Verb::Crash { .. }));
+            scenario.script.iter().any(|step| matches!(step.verb, consensus_simulation::scenario::Verb::Crash { .. }));
         *if crashes { &mut incomplete } else { &mut complete } += 1;
     }
     assert!(complete > 50 && incomplete > 50, "{complete} and {incomplete}");

@@ -1,9 +1,9 @@
 //! The manual scheduler: nothing moves by itself, and a step that cannot be done ends the run with a sentence.
 
 use super::*;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Verb, link};
-use consensus_engine::simulation::EndReason;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Verb, link};
+use consensus_simulation::simulation::EndReason;
 
 fn hand(protocol: &str, script: Value) -> Session {
     run(protocol, manual_network(), script, json!({}))

@@ -1,13 +1,13 @@
 //! What the report says about runs in which the membership changes.
 
 use super::{partially, run};
-use consensus_engine::diagnosis::diagnose;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Verb;
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::Verb;
 use serde_json::{Value as Json, json};
 
 fn propose(at_ms: u64, value: &str) -> Json {

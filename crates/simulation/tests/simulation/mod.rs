@@ -28,11 +28,11 @@ mod trace;
 mod travel;
 mod verbs;
 
-use consensus_engine::protocols::registry;
-use consensus_engine::report::{NodeReport, Report};
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::report::{NodeReport, Report};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{Event, EventKind};
 use serde_json::{Value, json};
 
 /// The synchronous model, Δ 10 ms, at least 5 ms.

@@ -1,9 +1,9 @@
 //! The three network models, by the times that a run shows.
 
 use super::*;
-use consensus_engine::protocol::{NodeId, TimingModel};
-use consensus_engine::protocols::registry;
-use consensus_engine::simulation::MessageStatus;
+use consensus_protocols::protocol::{NodeId, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::simulation::MessageStatus;
 
 /// When every message between two nodes was sent and when it ended, µs, and how.
 fn messages(session: &Session) -> Vec<(u64, u64, MessageStatus)> {

@@ -1,8 +1,8 @@
 //! What the report says about faults, events and the end of a run.
 
 use crate::simulation::{events, partially, run, scenario};
-use consensus_engine::protocols::registry;
 use consensus_engine::{NodeId, Session, Verb};
+use consensus_protocols::protocols::registry;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

@@ -1,10 +1,10 @@
 //! Late messages: `destabilize`, `stabilize`, and the adversary that withholds messages.
 
 use super::*;
-use consensus_engine::properties::{Assumption, Status};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Lateness, Recording, Verb, link};
-use consensus_engine::simulation::{MessageStatus, Period};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::{Assumption, Status};
+use consensus_simulation::scenario::{Lateness, Recording, Verb, link};
+use consensus_simulation::simulation::{MessageStatus, Period};
 
 const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 const LINKS: [&str; 2] = ["any-order", "in-order"];

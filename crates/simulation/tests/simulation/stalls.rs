@@ -1,15 +1,15 @@
 //! A violation is the protocol's fault, and a stall has a reason.
 
 use super::{manual_network, partially, run};
-use consensus_engine::diagnosis::{Cause, diagnose};
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel, Wait};
-use consensus_engine::protocols::registry;
-use consensus_engine::report::Report;
-use consensus_engine::scenario::{Disk, Model, Recording, Scenario};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Options, Random, TimingAssumption, World};
 use consensus_engine::swarm;
+use consensus_protocols::protocol::{NodeId, Problem, TimingModel, Wait};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::{Cause, diagnose};
+use consensus_simulation::properties::Status;
+use consensus_simulation::report::Report;
+use consensus_simulation::scenario::{Disk, Model, Recording, Scenario};
+use consensus_simulation::simulation::{Options, Random, TimingAssumption, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -176,7 +176,7 @@ fn floodset_gets_the_time_of_all_its_rounds() {
 }
 
 /// Returns a variation of the swarm with yet slower messages and disks.
-fn hostile(protocol: &'static consensus_engine::erased::AnyProtocol, seed: u64) -> Scenario {
+fn hostile(protocol: &'static consensus_protocols::erased::AnyProtocol, seed: u64) -> Scenario {
     let mut scenario = swarm::generate_varied(protocol, "correct", seed);
     let mut random = Random::stream(seed, 40);
     if protocol.timing != TimingModel::Synchronous && scenario.network.model != Model::Asynchronous {

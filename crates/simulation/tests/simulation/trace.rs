@@ -1,10 +1,10 @@
 //! The annotated trace agrees with the run, and a protocol's model with its description.
 
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
-use consensus_engine::protocol::{Effect, FaultModel, LeaderModel};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EventKind;
 use consensus_engine::{registry, swarm};
+use consensus_protocols::protocol::{Effect, FaultModel, LeaderModel};
+use consensus_simulation::simulation::EventKind;
 use std::rc::Rc;
 
 fn count(event: &TraceEvent, wanted: fn(&Effect) -> bool) -> usize {

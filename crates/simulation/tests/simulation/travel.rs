@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::common::scenarios::Random;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Count, Intervention, Pattern, Recording, Verb, link};
-use consensus_engine::simulation::Options;
 use consensus_engine::swarm;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Count, Intervention, Pattern, Recording, Verb, link};
+use consensus_simulation::simulation::Options;
 
 /// A run of the swarm, short enough to be walked over and over.
 fn wild(random: &mut Random) -> Scenario {

@@ -1,8 +1,8 @@
 //! Every verb of a script, by what it does to a run.
 
 use super::*;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Verb;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
 
 const N0: NodeId = NodeId(0);
 const N1: NodeId = NodeId(1);

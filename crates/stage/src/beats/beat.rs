@@ -33,7 +33,8 @@ pub struct Beat {
     /// Whether it shows only what earlier beats have shown, and no news follows soon. A slide ends before it.
     pub repeats: bool,
     /// Whether a lecturer's text replaces the explanation at the end of its sentence.
-    pub(crate) own_words: bool,
+    #[doc(hidden)]
+    pub own_words: bool,
     /// Its sentence without the remark on what the stage leaves out, if it has that remark.
     pub(crate) diagram_sentence: Option<String>,
 }

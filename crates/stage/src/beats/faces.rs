@@ -5,7 +5,8 @@ use consensus_engine::internal::trace::TraceMessage;
 
 /// One of the two faces of a liar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Face {
+#[doc(hidden)]
+pub enum Face {
     First,
     Second,
 }

@@ -49,14 +49,16 @@ mod beat;
 mod claim;
 mod entry;
 mod epochs;
-pub(crate) mod faces;
+#[doc(hidden)]
+pub mod faces;
 mod folds;
 pub(crate) mod headline;
 mod item;
 mod phrases;
 mod point;
 mod reader;
-pub(crate) mod reasons;
+#[doc(hidden)]
+pub mod reasons;
 mod selection;
 mod story;
 mod template;
@@ -64,7 +66,9 @@ pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};
 pub use claim::{Answer, BeatClaim, Fault, Fold, Merit, Reason, Silence, Support, Tally, Vote};
-pub(crate) use phrases::part;
+#[doc(hidden)]
+pub use phrases::part;
 pub use point::point;
-pub(crate) use story::Story;
+#[doc(hidden)]
+pub use story::Story;
 pub use story::between;

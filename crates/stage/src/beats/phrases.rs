@@ -42,7 +42,8 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
 }
 
 /// Returns the part that a kind of message plays.
-pub(crate) fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Part {
+#[doc(hidden)]
+pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Part {
     of(protocol, kind, purpose).part
 }
 

@@ -3,7 +3,7 @@
 use super::beat::Beat;
 use super::claim::BeatClaim;
 use super::story::Story;
-use crate::scenarios::moment;
+use crate::moment;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;

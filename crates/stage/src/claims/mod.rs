@@ -12,8 +12,10 @@ pub mod nodes;
 pub mod order;
 pub mod paxos;
 pub mod rounds;
-pub(crate) mod stall;
-pub(crate) mod statement;
+#[doc(hidden)]
+pub mod stall;
+#[doc(hidden)]
+pub mod statement;
 pub mod verdict;
 
 pub use crate::released::claim::{Claim, sentences};

@@ -2,7 +2,8 @@
 //! answered them like this.
 
 pub mod history_file;
-pub(crate) mod incidents;
+#[doc(hidden)]
+pub mod incidents;
 mod judged;
 mod naming;
 pub mod words;

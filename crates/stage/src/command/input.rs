@@ -12,7 +12,7 @@ use consensus_engine::simulation::World;
 pub const LONGEST: usize = 24;
 
 /// Returns whether the visitor has sent a command with this text.
-pub(crate) fn is_visitors(world: &World, command: Command) -> bool {
+pub fn is_visitors(world: &World, command: Command) -> bool {
     sent(world).any(|(_, text)| text == crate::colour::name(command, world.values()))
 }
 

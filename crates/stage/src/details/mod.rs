@@ -1,6 +1,7 @@
 //! What opens beside the stage: a node, the messages in flight, the guarantees.
 
-pub(crate) mod arrival;
+#[doc(hidden)]
+pub mod arrival;
 pub mod message_words;
 pub mod messages;
 pub mod node;

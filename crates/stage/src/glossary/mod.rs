@@ -89,7 +89,8 @@ impl Entry {
     }
 
     /// Returns the other words under which the term is known.
-    pub(crate) fn other_names(&self) -> impl Iterator<Item = &'static str> {
+    #[doc(hidden)]
+    pub fn other_names(&self) -> impl Iterator<Item = &'static str> {
         self.forms.iter().copied().chain(words::synonyms(self.id).split_terminator(", "))
     }
 

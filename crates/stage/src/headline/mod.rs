@@ -11,10 +11,12 @@ mod liars;
 mod log;
 mod network;
 mod paxos;
-pub(crate) mod program;
+#[doc(hidden)]
+pub mod program;
 mod stall;
 pub(crate) mod suggestion;
-pub(crate) mod summary;
+#[doc(hidden)]
+pub mod summary;
 pub mod words;
 
 pub use crate::released::account::Account;

@@ -34,12 +34,14 @@ pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
 }
 
 /// Says which local rule a run has broken.
-pub(crate) fn breach(world: &World) -> Option<String> {
+#[doc(hidden)]
+pub fn breach(world: &World) -> Option<String> {
     Some(broken_rule(world)?.1 + ".")
 }
 
 /// Says which progress a run that has ended still owes.
-pub(crate) fn missing_progress(world: &World) -> Option<String> {
+#[doc(hidden)]
+pub fn missing_progress(world: &World) -> Option<String> {
     let has_ended = world.ended().is_some() && world.failure().is_none();
     if has_ended { Some(consensus_workbench::missing_progress(world)?.1 + ".") } else { None }
 }

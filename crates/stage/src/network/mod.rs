@@ -4,7 +4,8 @@ pub mod cuts;
 pub(crate) mod models;
 pub(crate) mod promise;
 pub(crate) mod steps;
-pub(crate) mod subjects;
+#[doc(hidden)]
+pub mod subjects;
 mod timing;
 pub mod words;
 

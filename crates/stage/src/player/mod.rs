@@ -4,7 +4,8 @@ mod advance;
 pub mod ahead;
 mod algorithm;
 mod announcer;
-pub(crate) mod changes;
+#[doc(hidden)]
+pub mod changes;
 mod command;
 mod jump;
 mod navigate;
@@ -27,7 +28,7 @@ pub mod internal {
 use crate::beats;
 use crate::command::{CommandView, Follower};
 use crate::details::Details;
-use crate::scenarios::moment;
+use crate::moment;
 use crate::state::run;
 use crate::view::{View, ViewCache, ViewOptions};
 use ahead::Ahead;

@@ -1,7 +1,7 @@
 //! How fast time passes: slowly while something new is on its way, and faster while there is nothing to follow.
 
+use crate::moment;
 use crate::network;
-use crate::scenarios::moment;
 use crate::state::{flights, run};
 use consensus_engine::session::Session;
 

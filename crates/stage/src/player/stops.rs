@@ -3,7 +3,7 @@
 use super::Player;
 use crate::headline::Headline;
 use crate::labels;
-use crate::scenarios::moment;
+use crate::moment;
 use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::internal::Slide;
 use consensus_engine::scenario::{Intervention, link};

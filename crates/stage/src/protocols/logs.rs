@@ -121,7 +121,8 @@ impl Logs {
     }
 
     /// Returns whether indexes are left out between a column and the one before it.
-    pub(crate) fn skips_before(&self, column: usize) -> bool {
+    #[doc(hidden)]
+    pub fn skips_before(&self, column: usize) -> bool {
         column > 0 && self.columns.get(column).is_some_and(|index| *index > self.columns[column - 1] + 1)
     }
 }

@@ -14,11 +14,13 @@ pub mod lamport;
 pub mod logs;
 mod look;
 pub mod multi_paxos;
-pub(crate) mod narration;
+#[doc(hidden)]
+pub mod narration;
 pub mod neutral;
 pub mod past;
 pub mod paxos;
-pub(crate) mod payload;
+#[doc(hidden)]
+pub mod payload;
 pub mod pbft;
 pub mod picture;
 pub mod raft;
@@ -72,7 +74,8 @@ static VIEWS: &[&ProtocolView] = &[
 ];
 
 /// Returns the view of a protocol, or the neutral one.
-pub(crate) fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
+#[doc(hidden)]
+pub fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
     own_view(protocol).unwrap_or(&neutral::VIEW)
 }
 
@@ -81,7 +84,8 @@ fn own_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
 }
 
 /// Returns what identifies an entry in the log of a protocol.
-pub(crate) fn identity(protocol: &AnyProtocol) -> Identity {
+#[doc(hidden)]
+pub fn identity(protocol: &AnyProtocol) -> Identity {
     if view(protocol).decides_by_position || commits_all_to_all(protocol) {
         Identity::Command
     } else {

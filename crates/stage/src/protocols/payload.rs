@@ -19,7 +19,8 @@ fn command(world: &World, command: Command) -> String {
 }
 
 /// Names a few commands. Of more, it says their number.
-pub(crate) fn commands(world: &World, commands: &[Command]) -> String {
+#[doc(hidden)]
+pub fn commands(world: &World, commands: &[Command]) -> String {
     let names: Vec<String> = commands.iter().take(LISTED).map(|own| command(world, *own)).collect();
     let list = names.join(", ");
     match run::problem(world) {
@@ -30,7 +31,8 @@ pub(crate) fn commands(world: &World, commands: &[Command]) -> String {
 }
 
 /// Returns what a message carries, as in "term 2" and "A3".
-pub(crate) fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> Vec<String> {
+#[doc(hidden)]
+pub fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> Vec<String> {
     let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
     let mut parts = Vec::from_iter(epoch(world, contents));
     parts.extend((!carried.is_empty()).then(|| commands(world, &carried)));
@@ -48,7 +50,8 @@ pub(crate) fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> V
 }
 
 /// Returns the same, or for a vote that can change, its candidate.
-pub(crate) fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<String> {
+#[doc(hidden)]
+pub fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<String> {
     let voting = protocols::view(world.scenario().protocol).narration.voting.as_ref();
     match voting.filter(|_| message.contents.purpose == Purpose::AskToLead).and_then(|own| (own.candidate)(message)) {
         Some((candidate, _)) => vec![format!("for {candidate}")],
@@ -58,7 +61,8 @@ pub(crate) fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> V
 
 /// Returns the key fields of a message, such as its term and the index of its entry. The stage and the diagram of rounds show
 /// them after its name.
-pub(crate) fn key_fields(
+#[doc(hidden)]
+pub fn key_fields(
     world: &World,
     kind: &MessageKind,
     from: NodeId,
@@ -92,13 +96,15 @@ pub(crate) fn epoch(world: &World, contents: &Contents) -> Option<String> {
 }
 
 /// Returns the parts that are not empty as a list in parentheses, or nothing if all are empty.
-pub(crate) fn in_parentheses(parts: &[&str]) -> String {
+#[doc(hidden)]
+pub fn in_parentheses(parts: &[&str]) -> String {
     let parts: Vec<&str> = parts.iter().copied().filter(|part| !part.is_empty()).collect();
     if parts.is_empty() { String::new() } else { format!("({})", parts.join(", ")) }
 }
 
 /// Returns the verb for a delivery, and its meaning in the legend.
-pub(crate) fn delivers(problem: Problem) -> (&'static str, &'static str) {
+#[doc(hidden)]
+pub fn delivers(problem: Problem) -> (&'static str, &'static str) {
     match problem {
         Problem::Replication => ("commits", "first to commit"),
         Problem::Consensus => ("decides", "decision"),

@@ -65,7 +65,8 @@ pub struct ProtocolView {
 
 /// A button that opens a shipped scenario of the same protocol.
 #[derive(Clone, Copy)]
-pub(crate) struct Demonstration {
+#[doc(hidden)]
+pub struct Demonstration {
     pub label: &'static str,
     pub scenario: &'static str,
 }

@@ -5,7 +5,8 @@ pub mod delays;
 mod families;
 pub mod liars;
 mod networks;
-pub(crate) mod restart;
+#[doc(hidden)]
+pub mod restart;
 pub mod setting_words;
 pub mod words;
 

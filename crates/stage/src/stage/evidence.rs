@@ -97,7 +97,8 @@ impl Evidence {
     }
 
     /// Returns the epoch that a crashed node has on its disk.
-    pub(crate) fn epoch_on_disk(&self, node: &Node) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn epoch_on_disk(&self, node: &Node) -> Option<u64> {
         self.facts(node.id).iter().find_map(|fact| match fact {
             Fact::Epoch(epoch) if !node.up() => Some(*epoch),
             _ => None,
@@ -136,7 +137,8 @@ impl Evidence {
     }
 
     /// Returns a sentence for the facts that have no room beside their node, or `None` if there are none.
-    pub(crate) fn footnote(&self, node: NodeId, facts: &[Fact]) -> Option<String> {
+    #[doc(hidden)]
+    pub fn footnote(&self, node: NodeId, facts: &[Fact]) -> Option<String> {
         let words: Vec<String> = facts.iter().map(|fact| self.brief(*fact)).collect();
         (!words.is_empty()).then(|| format!("{node}: {}.", words.join(", ")))
     }

@@ -1,15 +1,18 @@
 //! The stage: a row for each node, the logs, and the messages between the rows.
 
-pub(crate) mod entry_key;
+#[doc(hidden)]
+pub mod entry_key;
 pub mod evidence;
 pub mod inboxes;
 pub mod layout;
 mod receiver;
-pub(crate) mod scene;
+#[doc(hidden)]
+pub mod scene;
 pub mod signs;
 pub mod traffic;
 mod votes;
-pub(crate) mod waves;
+#[doc(hidden)]
+pub mod waves;
 pub mod words;
 
 pub use crate::protocols::logs;

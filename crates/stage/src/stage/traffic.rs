@@ -53,7 +53,8 @@ impl<'a> Telling<'a> {
 
 /// A message on its way.
 #[derive(Clone, Debug)]
-pub(crate) struct Moving {
+#[doc(hidden)]
+pub struct Moving {
     pub id: u32,
     /// Whether it is still in flight, so that its details can be opened.
     pub is_selectable: bool,
@@ -113,15 +114,18 @@ pub(crate) struct Request {
 /// The messages of one frame.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
-    pub(crate) inboxes: Inboxes,
-    pub(crate) moving: Vec<Moving>,
+    #[doc(hidden)]
+    pub inboxes: Inboxes,
+    #[doc(hidden)]
+    pub moving: Vec<Moving>,
     /// The most important one first.
     pub(crate) captions: Vec<Caption>,
     pub(crate) requests: Vec<Request>,
     /// The links that are drawn even while they carry nothing: from, to, and whether the link is cut.
     pub(crate) links: Vec<(NodeId, NodeId, bool)>,
     /// The nodes that the beat is about.
-    pub(crate) highlighted: NodeSet,
+    #[doc(hidden)]
+    pub highlighted: NodeSet,
     /// The message whose details are open.
     pub(crate) selected: Option<u32>,
     /// The message under the pointer.

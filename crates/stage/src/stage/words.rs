@@ -89,7 +89,8 @@ pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, Stri
 }
 
 /// Returns the words before what a broken guarantee says. Too many liars are outside every protocol's model.
-pub(crate) fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static str {
+#[doc(hidden)]
+pub fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static str {
     if broken.outside.is_some() || has_too_many_liars { HOLDS_IN_MODEL } else { SHOULD_HOLD }
 }
 
@@ -113,7 +114,8 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
 }
 
 /// Returns the words after "Committed" at a commit line.
-pub(crate) fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
+#[doc(hidden)]
+pub fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
     let is_behind = logs.lines.iter().any(|other| other.after > line.after);
     match line {
         Line { after: 0, .. } if logs.earlier => FURTHER_LEFT,
@@ -147,7 +149,8 @@ pub(crate) fn waits(line: &Line, holders: Option<&Holders>, logs: &Logs, cluster
 
 /// Returns what a sign means, for the protocol's word for "epoch". A command needs no explanation. Where a log or a
 /// broadcast has open `work`, all nodes vote on commands.
-pub(crate) fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&OpenWork>) -> &'static str {
+#[doc(hidden)]
+pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&OpenWork>) -> &'static str {
     let work = work.filter(|_| problem != Problem::Consensus);
     match (glyph, epoch_word) {
         (Glyph::Stored, _) => work.map_or("acknowledgement", |work| work.votes[0]),
@@ -409,7 +412,8 @@ pub fn status(node: &Node) -> String {
 }
 
 /// The status of a node that leads an older epoch than another one. Where nodes decide one value, there is no leader.
-pub(crate) fn outdated(problem: Problem) -> String {
+#[doc(hidden)]
+pub fn outdated(problem: Problem) -> String {
     if problem == Problem::Consensus { "overtaken" } else { OLD_LEADER }.to_owned()
 }
 

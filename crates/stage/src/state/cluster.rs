@@ -138,7 +138,8 @@ impl Cluster {
     }
 
     /// Returns whether a node leads an older epoch than another one does.
-    pub(crate) fn is_outdated(&self, node: &Node) -> bool {
+    #[doc(hidden)]
+    pub fn is_outdated(&self, node: &Node) -> bool {
         node.status == Status::Leads && self.leaders().first().is_some_and(|newest| node.epoch < newest.epoch)
     }
 
@@ -153,7 +154,8 @@ impl Cluster {
     }
 
     /// Returns whether all nodes have the same role, so that none of them will ever lead.
-    pub(crate) fn has_no_roles(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_no_roles(&self) -> bool {
         self.nodes.iter().all(|node| ["", "node"].contains(&node.role))
     }
 

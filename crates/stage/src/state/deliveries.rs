@@ -5,7 +5,7 @@ use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::{Delivery, MilestoneKind, World};
 
 /// Returns whether a delivery of an event is the first one at its position.
-pub(crate) fn is_first(event: &TraceEvent, delivery: &Delivery) -> bool {
+pub fn is_first(event: &TraceEvent, delivery: &Delivery) -> bool {
     event.milestones.contains(&MilestoneKind::Delivered { position: delivery.position })
 }
 
@@ -16,7 +16,7 @@ pub(crate) fn command_at(world: &World, node: NodeId, position: u64) -> Option<C
 }
 
 /// Returns what a node has delivered at a position.
-pub(crate) fn delivery(world: &World, node: NodeId, position: u64) -> Option<Delivery> {
+pub fn delivery(world: &World, node: NodeId, position: u64) -> Option<Delivery> {
     let list = &world.application(node).delivered;
     // The positions have no gaps, but the list may begin after a snapshot.
     let index = usize::try_from(position.checked_sub(list.get(0)?.position)?).ok()?;

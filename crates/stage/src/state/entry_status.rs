@@ -10,7 +10,6 @@ use consensus_engine::simulation::World;
 
 /// How far a node's copy of an entry has come. The glossary maps these words to the terms of each paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum EntryStatus {
     /// Another entry is chosen at its index, or at an earlier index on which it depends.
     Superseded,

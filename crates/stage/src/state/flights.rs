@@ -125,7 +125,7 @@ pub fn next(session: &mut Session) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenarios::moment;
+    use crate::moment;
     use crate::setup;
     use consensus_engine::scenario::library;
 

@@ -3,12 +3,12 @@
 pub mod cluster;
 pub mod deliveries;
 pub mod elections;
-pub(crate) mod entry_status;
+pub mod entry_status;
 pub mod flights;
 pub mod names;
-pub(crate) mod node_log;
+pub mod node_log;
 pub mod origin;
-pub(crate) mod requests;
+pub mod requests;
 pub mod run;
 pub mod safety;
 pub mod sides;

@@ -5,7 +5,7 @@ use consensus_engine::protocol::Value;
 use consensus_engine::simulation::{Op, World, letters};
 
 /// Returns a value as text, with the command of a client named as in its cell.
-pub(crate) fn name_value(value: Value, world: &World) -> String {
+pub fn name_value(value: Value, world: &World) -> String {
     let text = crate::colour::operand(value, world.values());
     if matches!(world.values().op(value), Some(Op::Write(..) | Op::Cas(..))) {
         name_commands(&text, world)
@@ -16,7 +16,7 @@ pub(crate) fn name_value(value: Value, world: &World) -> String {
 
 /// Returns a sentence of the engine with the commands of clients named as in their cells: "b5" becomes "B5". A value that a
 /// person has typed stays as it is, and so does the name of a node.
-pub(crate) fn name_commands(sentence: &str, world: &World) -> String {
+pub fn name_commands(sentence: &str, world: &World) -> String {
     let clients = world.scenario().clients.as_ref().map_or(0, |clients| u32::from(clients.count));
     // A text that the run has not seen gets a new number.
     let is_typed = |text: &str| world.values().op(world.values().clone().text(text)).is_some();

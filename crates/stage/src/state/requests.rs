@@ -12,7 +12,7 @@ pub(crate) fn follows_timeout(event: &Event) -> bool {
 }
 
 /// Returns the commands that the visitor has sent so far, each with the event of its request.
-pub(crate) fn sent(world: &World) -> impl DoubleEndedIterator<Item = (u32, &str)> {
+pub fn sent(world: &World) -> impl DoubleEndedIterator<Item = (u32, &str)> {
     world.interventions().iter().filter_map(|done| match &done.action {
         Action::Step(Verb::Propose { value, .. }) => Some((u32::try_from(done.event).ok()?, value.as_str())),
         _ => None,

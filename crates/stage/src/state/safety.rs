@@ -31,7 +31,7 @@ pub(crate) fn rests_on(protocol: &ProtocolInfo, property: Option<&str>, assumpti
 }
 
 /// Returns whether the safety of a protocol rests on the bounds of the synchronous model.
-pub(crate) fn rests_on_bounds(protocol: &ProtocolInfo) -> bool {
+pub fn rests_on_bounds(protocol: &ProtocolInfo) -> bool {
     protocol.timing == TimingModel::Synchronous
 }
 

@@ -59,7 +59,8 @@ impl SideNote {
     }
 
     /// Returns the same as [`SideNote::words`], but does not call a recovering or paused node down.
-    pub(crate) fn label(self, cluster: &Cluster) -> (String, &'static str) {
+    #[doc(hidden)]
+    pub fn label(self, cluster: &Cluster) -> (String, &'static str) {
         let (title, text) = self.words();
         let up: Vec<&Node> =
             cluster.nodes.iter().filter(|node| node.up() && cluster.members.contains(node.id)).collect();

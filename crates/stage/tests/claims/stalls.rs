@@ -13,7 +13,7 @@ fn run(file: &str) -> Session {
 }
 
 fn case(name: &str) -> Session {
-    let path = format!("{}/../engine/tests/testdata/verdicts/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../simulation/tests/testdata/verdicts/{name}.json", env!("CARGO_MANIFEST_DIR"));
     run(&std::fs::read_to_string(path).unwrap())
 }
 

@@ -2,10 +2,10 @@
 //! output.
 
 use super::Survey;
-use crate::audit::class::Class;
-use crate::audit::message::Message;
-use crate::audit::raft::stretch::Stretch;
-use crate::audit::{Detail, Kind, Line};
+use crate::class::Class;
+use crate::message::Message;
+use crate::raft::stretch::Stretch;
+use crate::{Detail, Kind, Line};
 use std::collections::BTreeSet;
 
 /// A leader that is elected before a stretch is still in office if it gets this many acceptances.

@@ -3,9 +3,9 @@
 use super::{Configuration, Decision, FlpAdversary, MOST_NODES, Planner, StepOutcome, Undecided, adopt, majorities};
 use crate::checker::cluster::transition_cache::TransitionCache;
 use crate::checker::cluster::{Envelope, NodeEvent};
-use crate::protocol::*;
-use crate::scenario::Scenario;
-use crate::simulation::World;
+use consensus_protocols::protocol::*;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 
 /// The configuration of a run, and the steps from it.
 pub struct ReachByMajorities {
@@ -44,7 +44,8 @@ impl ReachByMajorities {
 
     /// Does the same as [`reaches`](Self::reaches), but returns `None` in place of `false` if a majority was left out or cut
     /// short.
-    pub(crate) fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
+    #[doc(hidden)]
+    pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
         let mut is_complete = config.members.len() <= MOST_NODES;
         for majority in majorities(config.members.len()) {

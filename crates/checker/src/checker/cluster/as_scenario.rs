@@ -3,9 +3,9 @@
 use super::manual_run;
 use super::start::Origin;
 use super::trace_step::{TraceAction, TraceStep};
-use crate::protocol::*;
-use crate::scenario::{Scenario, Verb};
-use crate::simulation::{self, Options, World};
+use consensus_protocols::protocol::*;
+use consensus_simulation::scenario::{Scenario, Verb};
+use consensus_simulation::simulation::{self, Options, World};
 use indexmap::IndexMap;
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub fn of(
     property: &str,
 ) -> Option<Scenario> {
     let scenario = world.scenario();
-    if scenario.clients.is_some() || scenario.network.model == crate::scenario::Model::Synchronous {
+    if scenario.clients.is_some() || scenario.network.model == consensus_simulation::scenario::Model::Synchronous {
         return None;
     }
     let (mut all, asked) = happened(world)?;

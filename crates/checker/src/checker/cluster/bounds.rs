@@ -1,7 +1,7 @@
 //! How far a search goes, and by which reductions.
 
 use super::goal::Goal;
-use crate::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// The bounds of a search on what happens to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! What a search judges, and the commands that clients may ask for.
 
-use crate::properties::Name;
-use crate::protocol::{Command, NodeId, Problem};
+use consensus_protocols::protocol::{Command, NodeId, Problem};
+use consensus_simulation::properties::Name;
 
 /// The properties of primaries.
 pub const PRIMARY_ORDER: &[Name] = &[Name::LocalPrimaryOrder, Name::GlobalPrimaryOrder, Name::PrimaryIntegrity];

@@ -6,8 +6,8 @@ use super::state::State;
 use super::symmetry;
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
 use crate::checker::model::{Model, ModelProperty, Steps};
-use crate::erased::program::NO_FAILURE;
-use crate::protocol::*;
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::*;
 #[cfg(not(target_arch = "wasm32"))]
 use crossbeam_utils::sync::{
     ShardedLock as CacheLock, ShardedLockReadGuard as CacheReadGuard, ShardedLockWriteGuard as CacheWriteGuard,
@@ -81,7 +81,7 @@ impl ClusterModel {
         for start in &mut starts {
             start.print = start.prints(&cache).into_iter().min().unwrap_or(0);
         }
-        let unmatched_logs = cache.checked.mark(crate::properties::Name::LogMatching);
+        let unmatched_logs = cache.checked.mark(consensus_simulation::properties::Name::LogMatching);
         ClusterModel {
             // It follows the judged properties and the two things that a search must see.
             failure: u64::from(cache.handlers.can_fail()) << (cache.checked.judged.len() + 2),

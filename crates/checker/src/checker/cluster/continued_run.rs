@@ -3,9 +3,9 @@
 
 use super::manual_run::{self, CounterexampleRun, FoundMessage};
 use super::trace_step::{TraceAction, TraceStep};
-use crate::protocol::*;
-use crate::scenario::{Action, Stop, Verb};
-use crate::simulation::{Options, Timeline, World};
+use consensus_protocols::protocol::*;
+use consensus_simulation::scenario::{Action, Stop, Verb};
+use consensus_simulation::simulation::{Options, Timeline, World};
 use std::sync::Arc;
 
 /// The highest number of events until a step is done: writes, and messages from a node to itself.
@@ -82,8 +82,9 @@ impl ManualTimeline {
     fn written(&mut self, node: NodeId, writes: u32) {
         let done = |world: &World, first: u32| {
             let events = world.trace().events.from(first as usize);
-            events.filter(|event| event.node == node && event.kind == crate::simulation::EventKind::Write).count()
-                as u32
+            events
+                .filter(|event| event.node == node && event.kind == consensus_simulation::simulation::EventKind::Write)
+                .count() as u32
         };
         let first = self.0.world().events();
         for _ in 0..PATIENCE {

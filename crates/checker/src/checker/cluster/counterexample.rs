@@ -9,9 +9,9 @@ use super::{as_scenario, continued_run, synchronous_run};
 use crate::checker::minimize::minimize;
 use crate::checker::model::{Model, ModelProperty, Steps};
 use crate::checker::{Bounds, Order, Search};
-use crate::properties::Name;
-use crate::protocol::*;
-use crate::scenario;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario;
 
 /// A counterexample.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Events at a node and the transitions that follow, as numbers of a
 //! [`TransitionCache`](super::transition_cache::TransitionCache).
 
-use crate::protocol::*;
+use consensus_protocols::protocol::*;
 
 /// A message with its sender and its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

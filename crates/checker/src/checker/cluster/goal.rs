@@ -1,6 +1,6 @@
 //! The goals of a search by stages.
 
-use crate::protocol::*;
+use consensus_protocols::protocol::*;
 
 /// A goal: conditions that all hold in the same state.
 #[derive(Clone, Debug, PartialEq, Eq)]

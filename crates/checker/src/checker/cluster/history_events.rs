@@ -1,13 +1,13 @@
-//! The events that history variables record. Each is judged as it is recorded, by the rules that [`crate::properties`]
+//! The events that history variables record. Each is judged as it is recorded, by the rules that [`consensus_simulation::properties`]
 //! has for a run. A violation is a mark on the step.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_variables::{Acceptance, BroadcastVariables, HistoryVariables, Leader};
 use super::history_view::HistoryView;
-use crate::properties::history::Entry;
-use crate::properties::rules::*;
-use crate::properties::{Name, Proposal};
-use crate::protocol::*;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::*;
+use consensus_simulation::properties::{Name, Proposal};
 
 /// An event at a node that some property needs to know.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

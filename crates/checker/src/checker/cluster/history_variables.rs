@@ -4,10 +4,10 @@
 //! They are part of every state, so they are kept small: only what a judged property reads is recorded.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
-use crate::properties::history::Entry;
-use crate::properties::rules::leader_completeness;
-use crate::properties::{Name, PrimaryVariables, Proposal};
-use crate::protocol::*;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::leader_completeness;
+use consensus_simulation::properties::{Name, PrimaryVariables, Proposal};
 
 /// A leader and its log when it was elected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

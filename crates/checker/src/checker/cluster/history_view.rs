@@ -1,12 +1,12 @@
-//! The history variables as the rules of [`crate::properties`] read them.
+//! The history variables as the rules of [`consensus_simulation::properties`] read them.
 
 use super::checked_properties::CheckedProperties;
 use super::history_variables::HistoryVariables;
-use crate::properties::history::{
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Value};
+use consensus_simulation::properties::history::{
     BallotHistory, BroadcastHistory, BroadcastMessage, DecisionHistory, DeliveryHistory, Entry, LogHistory,
     OtherDelivery, PrimaryHistory,
 };
-use crate::protocol::{Command, NodeId, NodeSet, Value};
 
 /// History variables with the properties for which they were recorded.
 #[derive(Clone, Copy)]

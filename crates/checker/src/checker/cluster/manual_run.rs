@@ -1,11 +1,13 @@
 //! The run of a trace: a scenario under the manual scheduler that takes exactly the steps of the trace.
 
 use super::trace_step::{TraceAction, TraceStep};
-use crate::erased::program::NO_FAILURE;
-use crate::properties::{Property, Status};
-use crate::protocol::*;
-use crate::scenario::{Count, Disk, Intervention, Network, Pattern, Recording, Scenario, Scheduler, Step, Stop, Verb};
-use crate::simulation::{self, Options, World};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::{Property, Status};
+use consensus_simulation::scenario::{
+    Count, Disk, Intervention, Network, Pattern, Recording, Scenario, Scheduler, Step, Stop, Verb,
+};
+use consensus_simulation::simulation::{self, Options, World};
 use std::sync::Arc;
 
 /// The duration of a write in µs, where a crash must come before it is done. Even, and in whole milliseconds.
@@ -103,7 +105,7 @@ pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
     Scenario {
         network: Network::asynchronous(0, Scheduler::Manual),
         disk: Disk { min_us: write, max_us: write },
-        settings: crate::protocol::liars::at_once(&scenario.settings),
+        settings: consensus_protocols::protocol::liars::at_once(&scenario.settings),
         clients: None,
         script: Vec::new(),
         watch: String::new(),

@@ -13,7 +13,7 @@
 //! The properties:
 //! - `checked_properties`: those that a search judges;
 //! - `history_variables`: what they need to know of the past; [`history_events`]: how that is recorded and judged;
-//!   `history_view`: how the rules of [`crate::properties`] read it.
+//!   `history_view`: how the rules of [`consensus_simulation::properties`] read it.
 //!
 //! The result:
 //! - [`trace_step`]: steps that do not depend on the model; [`counterexample`]: the steps to a violation;

@@ -3,11 +3,11 @@
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_events::HistoryEvent;
-use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input, NumberedEffect};
-use crate::properties::Name;
-use crate::properties::history::Entry;
-use crate::properties::rules::{leader_append_only, leader_completeness, one_value_per_ballot};
-use crate::protocol::*;
+use consensus_protocols::erased::handlers::{ErasedProtocol, HandlerOptions, Input, NumberedEffect};
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::Name;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::{leader_append_only, leader_completeness, one_value_per_ballot};
 
 /// One node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

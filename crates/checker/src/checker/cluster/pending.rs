@@ -1,7 +1,7 @@
 //! Messages in flight and armed timers of a run. Effects that wait for a disk write count as done.
 
-use crate::protocol::{Effect, NodeId};
-use crate::simulation::World;
+use consensus_protocols::protocol::{Effect, NodeId};
+use consensus_simulation::simulation::World;
 
 /// A message in flight.
 pub struct PendingMessage {
@@ -15,7 +15,7 @@ pub struct PendingMessage {
 
 /// Returns the messages in flight, in the order in which they were sent, and the armed timers by node.
 pub fn pending(world: &World) -> (Vec<PendingMessage>, Vec<Vec<u8>>) {
-    let sent = |(slot, flight): (u32, &crate::simulation::InFlight)| PendingMessage {
+    let sent = |(slot, flight): (u32, &consensus_simulation::simulation::InFlight)| PendingMessage {
         from: flight.from,
         to: flight.to,
         slot,

@@ -9,14 +9,14 @@ use super::node_step::{ArmedTimer, Member};
 use super::pending::{PendingMessage, pending};
 use super::state::{self, State};
 use super::transition_cache::{Envelope, NodeEvent, TransitionCache};
-use crate::erased::handlers::ErasedProtocol;
-use crate::properties::NameSet;
-use crate::properties::history::Entry;
-use crate::properties::rules::leader_completeness;
-use crate::properties::{HistorySnapshot, Name};
-use crate::protocol::*;
-use crate::scenario::{FOLLOWER, LEADER, Model, Scenario, StateMachine, Verb};
-use crate::simulation::{Delivery, EventKind, FIRST_ONE_SHOT, Values, World};
+use consensus_protocols::erased::handlers::ErasedProtocol;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::NameSet;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::leader_completeness;
+use consensus_simulation::properties::{HistorySnapshot, Name};
+use consensus_simulation::scenario::{FOLLOWER, LEADER, Model, Scenario, StateMachine, Verb};
+use consensus_simulation::simulation::{Delivery, EventKind, FIRST_ONE_SHOT, Values, World};
 use smallvec::SmallVec;
 
 /// What to search for, and how far.

@@ -3,7 +3,7 @@
 use super::bounds::Channels;
 use super::transition_cache::TransitionCache;
 use super::used_budget::UsedBudget;
-use crate::fingerprint::Fingerprinter;
+use consensus_protocols::fingerprint::Fingerprinter;
 use smallvec::SmallVec;
 use std::hash::Hasher;
 

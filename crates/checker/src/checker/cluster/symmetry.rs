@@ -2,7 +2,7 @@
 
 use super::bounds::ClusterBounds;
 use super::checked_properties::CheckedProperties;
-use crate::protocol::*;
+use consensus_protocols::protocol::*;
 
 /// The highest number of permutations: a state has a fingerprint for each.
 pub const MOST: usize = 24;

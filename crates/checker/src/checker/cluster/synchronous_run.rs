@@ -3,9 +3,9 @@
 
 use super::manual_run::{CounterexampleRun, finish, timed, untimed, world};
 use super::trace_step::{TraceAction, TraceStep};
-use crate::protocol::NodeId;
-use crate::scenario::{Disk, Links, Network, Scenario, Scheduler, Step, Verb};
-use crate::simulation;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Disk, Links, Network, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::simulation;
 
 /// The duration of a write in µs: long enough for a crash at a whole millisecond before it is done.
 const WRITE_US: u64 = 4_000;

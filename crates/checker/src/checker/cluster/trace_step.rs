@@ -3,8 +3,8 @@
 use super::cluster_model::{ClusterModel, ClusterStep};
 use super::state::State;
 use super::transition_cache::NodeEvent;
-use crate::protocol::*;
-use crate::scenario::Verb;
+use consensus_protocols::protocol::*;
+use consensus_simulation::scenario::Verb;
 
 /// A step of a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]

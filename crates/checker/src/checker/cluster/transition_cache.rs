@@ -9,13 +9,13 @@ use super::history_variables::HistoryVariables;
 use super::node_step::{self, ArmedTimer, Member, RecordedFacts, StepRequest};
 use super::symmetry::{self, ClusterPermutation};
 use super::used_budget::UsedBudget;
-use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input};
-use crate::erased::table::{Index, Table};
-use crate::fingerprint::{self, Fingerprinter};
-use crate::properties::Name;
-use crate::properties::history::Entry;
-use crate::properties::rules::log_matching;
-use crate::protocol::*;
+use consensus_protocols::erased::handlers::{ErasedProtocol, HandlerOptions, Input};
+use consensus_protocols::erased::table::{Index, Table};
+use consensus_protocols::fingerprint::{self, Fingerprinter};
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::Name;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::log_matching;
 use std::hash::Hasher;
 
 /// Nodes, messages and histories by number, and the results of steps.

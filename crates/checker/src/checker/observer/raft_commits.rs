@@ -1,12 +1,12 @@
-//! Finds the commits that [Raft's rules](crate::properties::local_rules::raft) judge in the states of the nodes.
+//! Finds the commits that [Raft's rules](consensus_simulation::properties::local_rules::raft) judge in the states of the nodes.
 //!
 //! The fields of a program's messages mean nothing here. So a message counts as an acknowledgement of all that its sender has
 //! stored, and a follower may know all that a leader may have committed. Both bounds err in favour of the node.
 
 use super::{States, Step};
-use crate::properties::local_rules::Act;
-use crate::properties::local_rules::raft::RaftAct;
-use crate::protocol::{LogEntry, NodeId, NodeSummary};
+use consensus_protocols::protocol::{LogEntry, NodeId, NodeSummary};
+use consensus_simulation::properties::local_rules::Act;
+use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 /// How far a node has followed the leader of a term.
 #[derive(Clone, Debug)]

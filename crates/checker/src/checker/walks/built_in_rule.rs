@@ -2,8 +2,8 @@
 
 use super::observed::{Event, LocalRule, Node, Observed};
 use crate::checker::observer::{Observer, States, Step};
-use crate::properties::local_rules::Rule;
-use crate::protocol::{LogEntry, NodeId, NodeSummary};
+use consensus_protocols::protocol::{LogEntry, NodeId, NodeSummary};
+use consensus_simulation::properties::local_rules::Rule;
 
 /// One of the engine's local rules, with its observer.
 #[derive(Clone, Debug)]

@@ -8,9 +8,9 @@ use crate::checker::answer_report::words;
 use crate::checker::cluster::Counterexample;
 use crate::checker::cluster::manual_run::{self, CounterexampleRun, WRITE_US, timed, untimed};
 use crate::checker::cluster::trace_step::TraceStep;
-use crate::properties::{Property, Status};
-use crate::scenario::{Count, Pattern, Scenario, Stop, Verb};
-use crate::simulation::World;
+use consensus_simulation::properties::{Property, Status};
+use consensus_simulation::scenario::{Count, Pattern, Scenario, Stop, Verb};
+use consensus_simulation::simulation::World;
 
 /// A violation that a walk has found.
 #[derive(Clone, Debug)]

@@ -41,9 +41,9 @@ pub use outcome::{Outcome, Progress};
 pub use plan::Plan;
 
 use crate::checker::cluster::manual_run::SEEDS;
-use crate::input::InputError;
-use crate::scenario::Scenario;
-use crate::simulation::Random;
+use consensus_simulation::input::InputError;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::Random;
 use plan::Setting;
 use scheduler::Scheduler;
 use shrinking::Shrinking;

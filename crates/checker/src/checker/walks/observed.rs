@@ -3,10 +3,10 @@
 use crate::checker::cluster::Envelope;
 use crate::checker::cluster::history_events::HistoryEvent;
 use crate::checker::cluster::node_step::Member;
-use crate::erased::AnyProtocol;
-use crate::erased::handlers::{ErasedProtocol, HandlerOptions, Input};
-use crate::protocol::{Command, LogEntry, NodeId, NodeSummary};
-use crate::simulation::{Values, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::handlers::{ErasedProtocol, HandlerOptions, Input};
+use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSummary};
+use consensus_simulation::simulation::{Values, World};
 use std::collections::BTreeMap;
 
 /// No reduction: handlers do exactly what they do in a run.

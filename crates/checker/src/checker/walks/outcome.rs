@@ -3,9 +3,9 @@
 use super::finding::Finding;
 use super::plan::Setting;
 use crate::checker::answer_report::{CounterexampleReport, counterexample_text, liars_in_words, violation};
-use crate::erased::program::NO_FAILURE;
-use crate::protocol::Problem;
-use crate::scenario::{Scenario, json};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::{Scenario, json};
 use serde::Serialize;
 
 /// How far a series of walks has come.

@@ -4,7 +4,7 @@
 use super::built_in_rule::judge;
 use super::observed::{LocalRule, Observed};
 use crate::checker::observer::Observer;
-use crate::properties::local_rules::Rule;
+use consensus_simulation::properties::local_rules::Rule;
 
 /// An entry that a node knows to be committed stays in its log for as long as the node is up.
 #[derive(Clone, Copy, Debug, Default)]

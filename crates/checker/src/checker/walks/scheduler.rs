@@ -4,8 +4,8 @@ use super::plan::Setting;
 use super::step::{Action, Step};
 use super::walker::Walker;
 use super::weights::Weights;
-use crate::protocol::{NodeId, NodeSet, NodeSummary, Problem};
-use crate::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, NodeSummary, Problem};
+use consensus_simulation::simulation::Random;
 
 /// The highest number of requests in a walk of a log or a broadcast.
 const REQUESTS: u32 = 64;

@@ -7,7 +7,7 @@ use super::plan::Setting;
 use super::step::{Action, Path, Step};
 use super::walker::Walker;
 use crate::checker::shrinker::{Pass, Shrinker, halvings};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use std::ops::Range;
 
 /// A change that would make a path simpler.

@@ -1,6 +1,6 @@
 //! The steps of a walk, in terms that keep their meaning when other steps are removed.
 
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// A cluster and the steps that it takes from its start.
 #[derive(Clone, Debug)]

@@ -8,15 +8,15 @@ use crate::checker::cluster::checked_properties::CheckedProperties;
 use crate::checker::cluster::history_variables::HistoryVariables;
 use crate::checker::cluster::node_step::{self, Member, RecordedFacts, StepRequest, StepResult};
 use crate::checker::cluster::trace_step::{TraceAction, TraceStep};
-use crate::erased::AnyProtocol;
-use crate::erased::handlers::{ErasedProtocol, Input};
-use crate::erased::program::NO_FAILURE;
-use crate::properties::Name;
-use crate::properties::history::Entry;
-use crate::properties::rules::log_matching;
-use crate::protocol::*;
-use crate::scenario::StateMachine;
-use crate::simulation::{FIRST_ONE_SHOT, Random, Values, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::handlers::{ErasedProtocol, Input};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::Name;
+use consensus_simulation::properties::history::Entry;
+use consensus_simulation::properties::rules::log_matching;
+use consensus_simulation::scenario::StateMachine;
+use consensus_simulation::simulation::{FIRST_ONE_SHOT, Random, Values, World};
 use std::collections::BTreeMap;
 
 /// A run writes all that waits after its first write together, so a crash can only come before the first or the second.

@@ -1,7 +1,7 @@
 //! The weights of one walk. No single mix of faults finds every mistake, so each walk draws its own, and many leave a kind of
 //! fault out altogether (swarm testing; Groce and others 2012).
 
-use crate::simulation::Random;
+use consensus_simulation::simulation::Random;
 
 /// How often things happen, in thousandths.
 #[derive(Clone, Copy, Debug)]

@@ -4,14 +4,14 @@
 //! The table is `tests/testdata/check.txt`; `cargo xtask update` rewrites it. Counts do not depend on
 //! the machine nor on the number of threads; `tests/web.rs` holds some of them in a browser.
 
-use consensus_engine::checker::answer::{self, Answer};
-use consensus_engine::checker::cluster::{Goal, Question};
-use consensus_engine::checker::request;
-use consensus_engine::checker::{Bounds, Order, StopReason};
-use consensus_engine::properties::{Name, Status};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::cluster::{Goal, Question};
+use consensus_checker::checker::request;
+use consensus_checker::checker::{Bounds, Order, StopReason};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::{Name, Status};
+use consensus_simulation::scenario::Scenario;
 use std::fmt::Write;
 
 mod reductions;

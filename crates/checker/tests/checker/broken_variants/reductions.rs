@@ -1,8 +1,8 @@
 //! Each reduction keeps the verdict on small instances, and leaves out states on some of them.
 
 use super::*;
-use consensus_engine::checker::cluster::{ClusterModel, State};
-use consensus_engine::scenario::Model;
+use consensus_checker::checker::cluster::{ClusterModel, State};
+use consensus_simulation::scenario::Model;
 use std::collections::BTreeSet;
 
 const Z1: Case = Case { variant: "propose-to-synced", property: LOCAL, proposals: JOINING, ..ZAB };

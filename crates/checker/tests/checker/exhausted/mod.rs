@@ -2,10 +2,10 @@
 
 mod known;
 
-use consensus_engine::checker::StopReason;
-use consensus_engine::checker::cluster::Origin;
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_checker::checker::StopReason;
+use consensus_checker::checker::cluster::Origin;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Recording, Scenario};
 use known::{KNOWN, LARGE, answer, exhausts};
 
 #[test]

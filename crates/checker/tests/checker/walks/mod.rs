@@ -1,11 +1,11 @@
 //! Random walks: their counterexamples, slices, local rules and reports.
 
-use consensus_engine::checker::walks::rules::{CommitsAreDurable, CommittedEntriesStay, DecisionsAreChosen};
-use consensus_engine::checker::walks::{Event, Finding, LocalRule, Observed, Outcome, Plan, Walks};
-use consensus_engine::properties::Status;
-use consensus_engine::scenario::{Scenario, library, link};
+use consensus_checker::checker::walks::rules::{CommitsAreDurable, CommittedEntriesStay, DecisionsAreChosen};
+use consensus_checker::checker::walks::{Event, Finding, LocalRule, Observed, Outcome, Plan, Walks};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, EventKind};
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Scenario, library, link};
+use consensus_simulation::simulation::{EndReason, EventKind};
 
 mod variants;
 

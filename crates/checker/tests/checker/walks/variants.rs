@@ -4,9 +4,9 @@
 //! whether nodes restart, whether a disk is lost, and which changes of the members clients ask for.
 
 use super::{assert_replays, walk};
-use consensus_engine::checker::walks::{Plan, Walks};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, Verb, library};
+use consensus_checker::checker::walks::{Plan, Walks};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Scenario, Verb, library};
 use std::fmt::Write;
 
 /// Returns the scenario of each broken variant.

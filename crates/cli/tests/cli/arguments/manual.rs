@@ -1,6 +1,6 @@
 //! The commands in `docs/command-line.md` are generated from the program's help.
 
-#[path = "../../../../engine/tests/common/generated.rs"]
+#[path = "../../../../../tests/support/generated.rs"]
 mod generated;
 
 use crate::{good, repository};

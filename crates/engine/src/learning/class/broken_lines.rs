@@ -1,7 +1,7 @@
 //! Joins links that a mail program or an editor has broken over lines, so that their pieces do not become students.
 
 use super::CLAIM;
-use crate::scenario::link;
+use consensus_simulation::scenario::link;
 
 /// Puts each link on its first line. Empty lines take the place of the pieces, so the other lines keep their numbers.
 pub fn join(text: &str) -> String {

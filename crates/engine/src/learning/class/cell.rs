@@ -1,8 +1,8 @@
 //! Reads one cell of a table: its text without markup, and the answer in it.
 
 use super::{CLAIM, bounds};
-use crate::scenario::link::{self, Found};
-use crate::scenario::link_text::address_start;
+use consensus_simulation::scenario::link::{self, Found};
+use consensus_simulation::scenario::link_text::address_start;
 
 /// The tags that the editors of learning platforms write. Anything else in angle brackets is text.
 const INLINE_TAGS: &[&str] = &["a", "b", "code", "em", "font", "i", "span", "strong", "u", "wbr"];

@@ -7,7 +7,7 @@ use super::row::Row;
 use crate::learning::challenge::{Challenge, Solution};
 use crate::learning::grade::{Grade, belongs, grade};
 use crate::learning::stamp::Stamp;
-use crate::scenario::link::{self, Found};
+use consensus_simulation::scenario::link::{self, Found};
 use serde::Serialize;
 
 /// The challenge of a class is chosen from this many rows, spread over the table.

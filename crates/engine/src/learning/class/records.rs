@@ -1,7 +1,7 @@
 //! Splits the text of a table into records and cells, as RFC 4180 does, with the separator that the text uses.
 
 use super::{bounds, broken_lines};
-use crate::scenario::link;
+use consensus_simulation::scenario::link;
 use csv::{ReaderBuilder, StringRecord};
 
 /// The separators that tables use. Where two fit equally well the earlier one is taken: names often hold commas.

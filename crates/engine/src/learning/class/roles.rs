@@ -4,7 +4,7 @@ use super::column::{Column, Pick, Role};
 use super::id_column::{self, Fits};
 use super::table::Table;
 use super::{answer_column, name_column};
-use crate::input::InputError;
+use consensus_simulation::input::InputError;
 
 /// A sentence names at most this many columns.
 const LISTED: usize = 20;

@@ -2,7 +2,7 @@
 
 use super::cell::{Answer, Cell, is_email_address, is_time};
 use super::{CLAIM, bounds};
-use crate::scenario::link::Found;
+use consensus_simulation::scenario::link::Found;
 use std::sync::Arc;
 
 /// A name, or a line that a notice quotes, is cut off after this many characters.

@@ -5,7 +5,7 @@ use super::column::{Column, Pick};
 use super::meaning::Meaning;
 use super::row::{Row, SHOWN_CHARS, shorten};
 use super::{bounds, heading, records};
-use crate::input::{self, Encoding};
+use consensus_simulation::input::{self, Encoding};
 
 /// How the first cell of a row names a summary of the others.
 const SUMMARIES: &[&str] = &[

@@ -4,9 +4,9 @@ use super::narration::Narration;
 use super::plain::PlainSlide;
 use super::{FIELD, MOST_SLIDES, Run};
 use crate::learning::{elements, text, value, versioned};
-use crate::scenario::fields::{Object, unexpected};
-use crate::scenario::json::Path;
-use crate::scenario::{library, link, parse};
+use consensus_simulation::scenario::fields::{Object, unexpected};
+use consensus_simulation::scenario::json::Path;
+use consensus_simulation::scenario::{library, link, parse};
 use serde_json::Value;
 
 const A_SLIDE: &str = "the name of a scenario, the name of a file that ends in .json, a link or a scenario";

@@ -1,9 +1,9 @@
 //! A lecturer's own words for a slide, and the moments at which the clicker stops.
 
 use crate::learning::text;
-use crate::scenario::bounds;
-use crate::scenario::fields::{Object, array};
-use crate::scenario::json::{self, Path};
+use consensus_simulation::scenario::bounds;
+use consensus_simulation::scenario::fields::{Object, array};
+use consensus_simulation::scenario::json::{self, Path};
 
 /// What a slide says, and where it stops.
 #[derive(Clone, Debug, PartialEq, Eq)]

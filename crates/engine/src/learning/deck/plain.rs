@@ -2,8 +2,8 @@
 
 use super::Narration;
 use crate::learning::text;
-use crate::scenario::fields::{Object, array, unexpected};
-use crate::scenario::json::Path;
+use consensus_simulation::scenario::fields::{Object, array, unexpected};
+use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 use std::ops::RangeInclusive;
 

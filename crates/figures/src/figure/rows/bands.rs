@@ -6,10 +6,10 @@ use super::table::{GAP, Table};
 use crate::drawing::{Ink, Stroke};
 use crate::figure::pixels;
 use crate::figure::sheet::Sheet;
-use crate::protocols::logs::Logs;
-use crate::stage::layout::{Board, CommitLine, Note, NoteKind};
-use crate::stage::words as stage;
-use crate::text::{BODY, SMALL};
+use consensus_stage::protocols::logs::Logs;
+use consensus_stage::stage::layout::{Board, CommitLine, Note, NoteKind};
+use consensus_stage::stage::words as stage;
+use consensus_stage::text::{BODY, SMALL};
 
 /// The height of a line of words.
 const LINE: i32 = 20;

@@ -1,22 +1,22 @@
 //! The messages in flight: to the left of the nodes as the stage's layout places them, and a list below the rows.
 
 use crate::drawing::{Drawing, Form, Ink, Path, Stroke, Style};
-use crate::english::{nodes, upper};
 use crate::figure::pixels::{self, nearest};
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Symbol, draw_glyph};
 use crate::figure::words;
-use crate::geometry::{Point, Rect};
-use crate::protocols::payload::{in_parentheses, parts};
-use crate::protocols::work::OpenWork;
-use crate::stage::layout::{Arc, Board, Card, End, Flow, Way, WayKind};
-use crate::stage::signs::{Glyph, Sign};
-use crate::stage::traffic::{DETAILED, Traffic};
-use crate::stage::words as stage;
-use crate::state::flights::flights;
-use crate::text::{Font, LINE};
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::simulation::World;
+use consensus_stage::english::{nodes, upper};
+use consensus_stage::geometry::{Point, Rect};
+use consensus_stage::protocols::payload::{in_parentheses, parts};
+use consensus_stage::protocols::work::OpenWork;
+use consensus_stage::stage::layout::{Arc, Board, Card, End, Flow, Way, WayKind};
+use consensus_stage::stage::signs::{Glyph, Sign};
+use consensus_stage::stage::traffic::{DETAILED, Traffic};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::flights::flights;
+use consensus_stage::text::{Font, LINE};
 
 /// The most groups of messages that are listed.
 const LISTED: usize = 6;

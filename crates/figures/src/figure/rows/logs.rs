@@ -2,15 +2,15 @@
 
 use super::table::Table;
 use crate::drawing::Ink;
-use crate::english::upper;
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use crate::protocols::logs::{self, List, Logs, Look};
-use crate::stage::entry_key::EntryKey;
-use crate::stage::words as stage;
-use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
+use consensus_stage::english::upper;
+use consensus_stage::protocols::logs::{self, List, Logs, Look};
+use consensus_stage::stage::entry_key::EntryKey;
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::cluster::Cluster;
 
 /// The corner of a command that was sent twice.
 const AGAIN: &str = "*";

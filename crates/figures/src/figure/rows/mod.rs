@@ -16,24 +16,24 @@ use super::sheet::Sheet;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
-use crate::perspective::{KnownWorlds, Perspective};
-use crate::protocols::faces::Faces;
-use crate::protocols::logs::{Cell, Logs, Look};
-use crate::protocols::past::Past;
-use crate::protocols::picture::Picture;
-use crate::protocols::work::OpenWork;
-use crate::protocols::{ben_or, paxos};
-use crate::stage::evidence::Evidence;
-use crate::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
-use crate::stage::scene::Scene;
-use crate::stage::traffic::{Telling, Traffic};
-use crate::stage::words as stage;
-use crate::state::cluster::{Cluster, Node, Status};
-use crate::state::sides::SideNote;
-use crate::state::violation::BrokenGuarantee;
-use crate::text::BOLD;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::Session;
+use consensus_stage::perspective::{KnownWorlds, Perspective};
+use consensus_stage::protocols::faces::Faces;
+use consensus_stage::protocols::logs::{Cell, Logs, Look};
+use consensus_stage::protocols::past::Past;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::protocols::work::OpenWork;
+use consensus_stage::protocols::{ben_or, paxos};
+use consensus_stage::stage::evidence::Evidence;
+use consensus_stage::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
+use consensus_stage::stage::scene::Scene;
+use consensus_stage::stage::traffic::{Telling, Traffic};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::cluster::{Cluster, Node, Status};
+use consensus_stage::state::sides::SideNote;
+use consensus_stage::state::violation::BrokenGuarantee;
+use consensus_stage::text::BOLD;
 use fit::{Fit, Gutter, LEGIBLE_WIDTH};
 use role::Role;
 use table::{GAP, Link, Table};
@@ -227,7 +227,8 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     bands::draw(&mut sheet, &board, table, logs, rise, cut);
     for side in &cluster.sides {
         if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(|note| note.label(cluster)) {
-            let (nodes, colon) = (crate::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
+            let (nodes, colon) =
+                (consensus_stage::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
             sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
         }
     }

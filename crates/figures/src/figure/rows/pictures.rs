@@ -1,25 +1,25 @@
 //! The pictures of Paxos, FloodSet, Ben-Or and the broadcasts as tables.
 
 use super::table::{Link, Table};
-use crate::colour::Label;
 use crate::drawing::Ink;
-use crate::english::{joined, thousands};
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use crate::protocols::ben_or::votes::{Reason, Votes};
-use crate::protocols::broadcast::orders::Orders;
-use crate::protocols::floodset::known_values::Knowledge;
-use crate::protocols::logs::Look;
-use crate::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
-use crate::protocols::paxos::attempts::{Attempt, Attempts, Column};
-use crate::protocols::words::DECIDES;
-use crate::protocols::work::{Chip, OpenWork};
-use crate::protocols::{ben_or, broadcast, floodset, paxos};
-use crate::stage::words as stage;
-use crate::state::cluster::Cluster;
-use crate::text::shortened;
 use consensus_engine::protocol::NodeId;
+use consensus_stage::colour::Label;
+use consensus_stage::english::{joined, thousands};
+use consensus_stage::protocols::ben_or::votes::{Reason, Votes};
+use consensus_stage::protocols::broadcast::orders::Orders;
+use consensus_stage::protocols::floodset::known_values::Knowledge;
+use consensus_stage::protocols::logs::Look;
+use consensus_stage::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
+use consensus_stage::protocols::paxos::attempts::{Attempt, Attempts, Column};
+use consensus_stage::protocols::words::DECIDES;
+use consensus_stage::protocols::work::{Chip, OpenWork};
+use consensus_stage::protocols::{ben_or, broadcast, floodset, paxos};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::cluster::Cluster;
+use consensus_stage::text::shortened;
 use indexmap::IndexMap;
 
 fn value(label: Option<&Label>) -> Symbol {

@@ -2,12 +2,12 @@
 
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels::{self, At};
-use crate::stage::evidence::{Evidence, Fact};
-use crate::stage::layout::Row;
-use crate::stage::words as stage;
-use crate::state::cluster::{Cluster, Node, Status};
-use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::Problem;
+use consensus_stage::stage::evidence::{Evidence, Fact};
+use consensus_stage::stage::layout::Row;
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::cluster::{Cluster, Node, Status};
+use consensus_stage::text::{BOLD, SMALL};
 
 /// The distance of two lines.
 const LINE: i32 = 14;

@@ -3,8 +3,8 @@
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels;
 use crate::figure::symbol::Symbol;
-use crate::text::{BODY, BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
+use consensus_stage::text::{BODY, BOLD, SMALL};
 
 /// The distance of two columns, and the additional one of two groups.
 pub const GAP: i32 = 10;

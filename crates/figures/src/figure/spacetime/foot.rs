@@ -1,14 +1,14 @@
 //! What stands below the strips of a space–time diagram: the legend, and the numbered sentences.
 
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
-use crate::english::upper;
 use crate::figure::excerpt::Excerpt;
 use crate::figure::sheet::{Numbered, Sheet};
-use crate::geometry::point;
 use crate::spacetime::content::MarkKind;
 use crate::spacetime::markers::{self, Marker};
-use crate::text::SMALL;
 use consensus_engine::simulation::World;
+use consensus_stage::english::upper;
+use consensus_stage::geometry::point;
+use consensus_stage::text::SMALL;
 use std::collections::BTreeSet;
 
 /// The least width of a column of names.

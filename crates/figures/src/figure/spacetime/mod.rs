@@ -8,13 +8,13 @@ use super::excerpt::Excerpt;
 use super::sheet::{self, Sheet};
 use super::words;
 use crate::drawing::{Align, Drawing, Ink, Text};
-use crate::geometry::{Rect, point};
 use crate::spacetime::content::Heading;
 use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
-use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
+use consensus_stage::geometry::{Rect, point};
+use consensus_stage::text::{BOLD, SMALL};
 use spacing::{Spacing, Strips};
 
 /// The space for the names of the nodes.

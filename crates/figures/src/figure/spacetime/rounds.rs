@@ -1,23 +1,23 @@
 //! A space–time diagram on the axis of rounds. Its columns wrap into strips, like the words of a text.
 
 use super::{PAGE_MM, blank, foot, lane};
-use crate::beats::{Beat, BeatClaim};
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
-use crate::english::upper;
 use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
 use crate::figure::sheet::{self, Sheet};
 use crate::figure::{WIDTH_MM, words};
-use crate::geometry::{Rect, point};
-use crate::protocols;
 use crate::spacetime::columns::{Exchange, Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
 use crate::spacetime::words::CLIENT;
-use crate::text::{BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
+use consensus_stage::beats::{Beat, BeatClaim};
+use consensus_stage::english::upper;
+use consensus_stage::geometry::{Rect, point};
+use consensus_stage::protocols;
+use consensus_stage::text::{BOLD, SMALL};
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -4,10 +4,10 @@
 use super::change::{Change, NAMED};
 use super::snapshot::{DECISION, Entry, Snapshot};
 use super::{Storyboard, words};
-use crate::english::NO_OP;
-use crate::protocols::picture::Picture;
-use crate::state::run;
-use crate::text::{Font, SMALL, truncated};
+use consensus_stage::english::NO_OP;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::run;
+use consensus_stage::text::{Font, SMALL, truncated};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels::{self, At};
 use crate::figure::sheet::Sheet;
-use crate::text::{BOLD, Font};
+use consensus_stage::text::{BOLD, Font};
 
 /// The least width of a panel.
 pub const NARROWEST: i32 = 200;

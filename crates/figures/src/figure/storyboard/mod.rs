@@ -14,7 +14,8 @@
 
 mod change;
 mod columns;
-pub(crate) mod grid;
+#[doc(hidden)]
+pub mod grid;
 mod panel;
 mod selection;
 mod snapshot;
@@ -22,15 +23,17 @@ mod turns;
 mod words;
 
 pub use change::Change;
-pub(crate) use panel::{Mark, draw_mark};
+#[doc(hidden)]
+pub use panel::{Mark, draw_mark};
 pub use snapshot::{Entry, Row, Snapshot};
-pub(crate) use words::{LOST, NEW, letter};
+#[doc(hidden)]
+pub use words::{LOST, NEW, letter};
 
 use super::sheet::{self, Sheet};
-use crate::state::run;
 use columns::Columns;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_stage::state::run;
 use grid::{NARROWEST, Tile, share};
 use snapshot::Reader;
 

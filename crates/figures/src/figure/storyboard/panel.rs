@@ -4,15 +4,15 @@ use super::columns::{CELL, Column, Columns, GAP, NODE};
 use super::grid::{LINE, NARROWEST};
 use super::snapshot::{Entry, Snapshot};
 use super::{Storyboard, words};
-use crate::colour::COLOURS;
 use crate::drawing::{Drawing, Form, Ink, Stroke, Style};
 use crate::figure::pixels::{self, At};
 use crate::figure::rows::draw_node;
-use crate::protocols::picture::Picture;
-use crate::state::cluster::{Node, Status};
-use crate::state::entry_status::EntryStatus;
-use crate::text::SMALL;
 use consensus_engine::protocol::NodeId;
+use consensus_stage::colour::COLOURS;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::cluster::{Node, Status};
+use consensus_stage::state::entry_status::EntryStatus;
+use consensus_stage::text::SMALL;
 
 /// The height of a row, and of a cell.
 const ROW: i32 = 26;

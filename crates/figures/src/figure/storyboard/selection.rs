@@ -3,11 +3,11 @@
 
 use super::snapshot::{Row, Snapshot};
 use super::turns;
-use crate::protocols::broadcast::held_back;
-use crate::protocols::picture::Picture;
-use crate::state::cluster::Status;
-use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_stage::protocols::broadcast::held_back;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::cluster::Status;
+use consensus_stage::state::run;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

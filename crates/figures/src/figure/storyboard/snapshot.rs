@@ -1,20 +1,20 @@
 //! What each node holds at one moment, in the same form for every protocol.
 
 use super::MOST_ENTRIES;
-use crate::claims::log::Election;
-use crate::colour::{self, Label, Names};
-use crate::perspective::Perspective;
-use crate::protocols;
-use crate::protocols::past::Past;
-use crate::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
-use crate::protocols::picture::Picture;
-use crate::state::cluster::{Cluster, Node, Status};
-use crate::state::entry_status::{ClusterLogs, EntryStatus, Identity};
-use crate::state::run;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
+use consensus_stage::claims::log::Election;
+use consensus_stage::colour::{self, Label, Names};
+use consensus_stage::perspective::Perspective;
+use consensus_stage::protocols;
+use consensus_stage::protocols::past::Past;
+use consensus_stage::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::cluster::{Cluster, Node, Status};
+use consensus_stage::state::entry_status::{ClusterLogs, EntryStatus, Identity};
+use consensus_stage::state::run;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! The moments at which a panel could stand. Each is given as a number of events.
 
 use crate::figure::words;
-use crate::state::{requests, run};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_stage::state::{requests, run};
 use std::collections::BTreeSet;
 
 /// The most moments that are compared. Of more, every second or third is taken; their faults are still told.

@@ -1,7 +1,7 @@
 //! The words on slides, the advice about them, and the dialog's words for them.
 
-use crate::english::{joined, nodes, upper};
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_stage::english::{joined, nodes, upper};
 
 pub const EACH_BEAT: &str = "Every beat as a slide";
 pub const AS_SLIDE: &str = "Fit a slide (16:9)";
@@ -43,7 +43,7 @@ pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, up: usize, title:
         _ if up == members.len() => title.to_lowercase(),
         0 => "no node takes part".to_owned(),
         1 => "one of them takes part".to_owned(),
-        _ => format!("{} of them take part", crate::english::number(up)),
+        _ => format!("{} of them take part", consensus_stage::english::number(up)),
     };
     format!("{name}: {size}, {text}.")
 }

@@ -2,11 +2,11 @@
 
 use super::grouping::Grouping;
 use super::source::Source;
-use crate::protocols::narration::Part;
 use crate::spacetime::content::Message;
 use crate::spacetime::transcript::NodeActionKind;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::simulation::MessageStatus;
+use consensus_stage::protocols::narration::Part;
 use std::collections::BTreeSet;
 
 /// Returns the indices of the `chosen` messages, of their whole rounds with the replies, and of all their causes.

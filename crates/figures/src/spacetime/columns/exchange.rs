@@ -4,15 +4,15 @@ use super::closure::closed;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::drawing::Ink;
-use crate::protocols::payload;
 use crate::spacetime::barrier::{Barrier, Division};
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::words;
-use crate::state::{origin, run};
-use crate::{colour, stage};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::MessageStatus;
+use consensus_stage::protocols::payload;
+use consensus_stage::state::{origin, run};
+use consensus_stage::{colour, stage};
 use std::collections::BTreeSet;
 use std::ops::Range;
 

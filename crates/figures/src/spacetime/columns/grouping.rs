@@ -1,11 +1,11 @@
 //! Sorts messages into rounds: a broadcast, the replies to it, or what all nodes send in one phase.
 
 use super::source::Source;
-use crate::beats::faces::Face;
-use crate::protocols::narration::Part;
 use crate::spacetime::content::Message;
-use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId};
+use consensus_stage::beats::faces::Face;
+use consensus_stage::protocols::narration::Part;
+use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 
 /// What the messages of a round have in common.

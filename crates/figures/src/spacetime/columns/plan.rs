@@ -3,7 +3,7 @@
 use super::exchange::{Arrow, Exchange, Lane, NoteKind};
 use crate::drawing::Ink;
 use crate::spacetime::words;
-use crate::text::Font;
+use consensus_stage::text::Font;
 use indexmap::IndexSet;
 use std::ops::Range;
 

@@ -2,12 +2,12 @@
 //! visitor's, if there is one.
 
 use super::source::Source;
-use crate::command::input;
-use crate::protocols::narration::Part;
 use crate::spacetime::content::Message;
-use crate::state::run;
 use consensus_engine::protocol::{Command, Purpose};
 use consensus_engine::simulation::MessageStatus;
+use consensus_stage::command::input;
+use consensus_stage::protocols::narration::Part;
+use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 use std::ops::Range;
 

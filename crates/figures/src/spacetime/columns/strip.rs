@@ -3,10 +3,10 @@
 use super::exchange::{Arrow, End, Lane, NoteKind};
 use super::plan::{FLIGHT, MARKER, Plan, Step, StepKind};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Point, Rect, point};
 use crate::spacetime::content::{Span, State};
 use crate::spacetime::markers::{self, CUT, DOWN, FAULT, LEADS, Marker};
-use crate::text::Font;
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::Font;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

@@ -5,12 +5,12 @@ use super::plan::StepKind;
 use super::{Exchange, Plan, Source};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::Transcript;
-use crate::text::SMALL;
 use consensus_engine::protocol::{Problem, Purpose};
 use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Random};
 use consensus_engine::swarm;
+use consensus_stage::text::SMALL;
 
 /// Gives `check` the plan that grows from three random messages, for each of many runs.
 fn for_random_excerpts(mut check: impl FnMut(&Source<'_>, &Plan, &str)) {

@@ -1,9 +1,9 @@
 //! Chooses the episode that a teacher would show.
 
 use super::{Episode, Topic};
-use crate::command::input;
-use crate::state::run;
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, World};
+use consensus_stage::command::input;
+use consensus_stage::state::run;
 
 /// The number of episodes after a fault among which one is searched that it disturbs.
 const NEAR: usize = 8;

@@ -19,12 +19,12 @@ pub(crate) use threads::Topic;
 use super::columns::Source;
 use super::content::{MarkKind, Message};
 use super::transcript::NodeActionKind;
-use crate::state::entry_status::{EntryStatus, is_chosen};
-use crate::state::run;
-use crate::state::violation::BrokenGuarantee;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
+use consensus_stage::state::entry_status::{EntryStatus, is_chosen};
+use consensus_stage::state::run;
+use consensus_stage::state::violation::BrokenGuarantee;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -304,7 +304,7 @@ impl Finder<'_> {
             }
         }
         if let Some(fork) = &broken.disagreement {
-            let at_fork = |node: NodeId| crate::state::deliveries::delivery(self.present, node, fork.place);
+            let at_fork = |node: NodeId| consensus_stage::state::deliveries::delivery(self.present, node, fork.place);
             commands = fork.sides.iter().filter_map(|(node, _)| Some(at_fork(*node)?.command)).collect();
         }
         let has_trigger = |episode: &Episode| episode.messages().any(|id| Some(id) == trigger);

@@ -1,12 +1,12 @@
 //! Sorts the messages of a run into threads: a candidacy, a ballot, a round, or a command in one epoch.
 
-use crate::protocols::narration::{Narration, Part, Succession};
 use crate::spacetime::columns::Source;
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::NodeActionKind;
-use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::simulation::{MessageStatus, MilestoneKind};
+use consensus_stage::protocols::narration::{Narration, Part, Succession};
+use consensus_stage::state::run;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 
@@ -87,7 +87,7 @@ impl<'a> Threads<'a> {
             _ => None,
         });
         let (narration, victories) =
-            (&crate::protocols::view(source.world.scenario().protocol).narration, victories.collect());
+            (&consensus_stage::protocols::view(source.world.scenario().protocol).narration, victories.collect());
         let (all, of_message, elections) = Default::default();
         let mut threads = Threads { source, narration, all, of_message, deliveries, victories, elections };
         for (index, message) in source.messages.iter().enumerate() {

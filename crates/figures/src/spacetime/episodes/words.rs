@@ -1,14 +1,14 @@
 //! The names of episodes, and what a diagram says about the parts that it leaves out.
 
 use super::threads::Topic;
-use crate::english::{count, joined, quoted};
-use crate::protocols::payload;
-use crate::protocols::{self, narration::Succession};
 use crate::spacetime::words;
-use crate::stage::words as stage;
-use crate::state::entry_status::EntryStatus;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
+use consensus_stage::english::{count, joined, quoted};
+use consensus_stage::protocols::payload;
+use consensus_stage::protocols::{self, narration::Succession};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::entry_status::EntryStatus;
 use indexmap::IndexSet;
 
 pub const CATCH_UP: &str = "catching up after a repair";

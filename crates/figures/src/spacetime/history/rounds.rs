@@ -2,14 +2,14 @@
 
 use super::{BEFORE, FONT, History, KEPT, NEAR, Window, explain_hover};
 use crate::drawing::{Align, Drawing, Ink, Text, line_height};
-use crate::geometry::{Rect, point};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::{markers, words};
-use crate::text::{Font, SMALL};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use consensus_stage::geometry::{Rect, point};
+use consensus_stage::text::{Font, SMALL};
 
 /// The number of events before the present in which rounds are searched.
 const SEARCHED: u32 = 1500;

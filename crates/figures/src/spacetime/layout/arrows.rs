@@ -1,12 +1,12 @@
 //! The arrows of messages. One that does not arrive ends at the cut that stops it, or shortly before the line of its receiver.
 
 use super::{Draft, Frame, Label};
-use crate::beats::faces::Face;
 use crate::drawing::{Drawing, Form, Stroke, Style};
-use crate::geometry::{Point, Rect, point};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
 use consensus_engine::simulation::MessageStatus;
+use consensus_stage::beats::faces::Face;
+use consensus_stage::geometry::{Point, Rect, point};
 
 /// The horizontal length of an arrow that shows only the beginning or the end of a message's way.
 const SHORT: f64 = 16.0;

@@ -2,9 +2,9 @@
 
 use super::{Draft, Frame};
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
-use crate::english::seconds;
-use crate::geometry::point;
 use crate::spacetime::words;
+use consensus_stage::english::seconds;
+use consensus_stage::geometry::point;
 use std::collections::BTreeMap;
 
 /// The least distance between two ticks of a uniform axis, in sizes of the font.

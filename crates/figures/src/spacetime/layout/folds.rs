@@ -3,8 +3,8 @@
 use super::Draft;
 use super::labels::Rank;
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
-use crate::english::shortened_lists;
-use crate::geometry::{Point, Rect, point};
+use consensus_stage::english::shortened_lists;
+use consensus_stage::geometry::{Point, Rect, point};
 use indexmap::IndexSet;
 
 /// The widest gap between two messages of one bracket.

@@ -3,8 +3,8 @@
 
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
-use crate::text::Font;
 use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
+use consensus_stage::text::Font;
 use indexmap::IndexMap;
 
 /// The most labels of the messages that are sent in one event. If there are more, each kind has one.

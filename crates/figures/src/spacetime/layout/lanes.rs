@@ -2,10 +2,10 @@
 
 use super::{Draft, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Rect, point};
 use crate::spacetime::content::{Mark, MarkKind, Span, State, Title};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker, VIOLATION};
-use crate::text::Font;
+use consensus_stage::geometry::{Rect, point};
+use consensus_stage::text::Font;
 
 /// The radius of a heading's number.
 const NUMBER: f64 = 8.5;

@@ -9,7 +9,8 @@ mod axis;
 mod folds;
 mod labels;
 mod lanes;
-pub(crate) mod space;
+#[doc(hidden)]
+pub mod space;
 mod spots;
 mod stamps;
 
@@ -19,10 +20,10 @@ pub(crate) use labels::Label;
 use super::content::Content;
 use super::markers::Marker;
 use crate::drawing::Drawing;
-use crate::geometry::{Point, Rect, point};
-use crate::text::Font;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Trace;
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::Font;
 use space::Space;
 use std::collections::BTreeSet;
 

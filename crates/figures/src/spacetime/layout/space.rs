@@ -1,6 +1,6 @@
 //! What is taken in a diagram.
 
-use crate::geometry::{Point, Rect};
+use consensus_stage::geometry::{Point, Rect};
 
 /// The areas that nothing may cover, and the lines that labels avoid where they can.
 #[derive(Default)]

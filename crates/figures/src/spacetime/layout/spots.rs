@@ -4,8 +4,8 @@ use super::folds::Folded;
 use super::labels::{AT_ONCE, Label, Rank};
 use super::{Cramped, Draft, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
-use crate::geometry::{Point, Rect, point};
 use consensus_engine::protocol::NodeId;
+use consensus_stage::geometry::{Point, Rect, point};
 
 /// The distance between a node's line and the nearest label.
 const CLEAR: f64 = 6.0;

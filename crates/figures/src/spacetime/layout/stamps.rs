@@ -2,12 +2,12 @@
 
 use super::{Draft, space};
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
-use crate::geometry::{Point, Rect, point};
 use crate::spacetime::clocks::counts;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
-use crate::text::Font;
 use consensus_engine::protocol::NodeId;
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::Font;
 
 /// The least distance between two events of a node that get labels. Between closer ones, a label could belong to either.
 const DISTINCT: f64 = 8.0;

@@ -1,10 +1,10 @@
 //! Places the events of a diagram, each as far to the left as its causes and its label allow.
 
-use crate::drawing::{Align, Text, line_height};
-use crate::geometry::{Point, Rect, point};
-use crate::spacetime::layout::space::crossing;
-use crate::text::{BOLD, SMALL, shortened};
+use consensus_figures::drawing::{Align, Text, line_height};
+use consensus_figures::spacetime::layout::space::crossing;
 use consensus_position::internal::{Cell, Event, Execution};
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::{BOLD, SMALL, shortened};
 
 /// The empty space around the picture.
 pub const MARGIN: f64 = 8.0;

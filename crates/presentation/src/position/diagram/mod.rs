@@ -4,11 +4,11 @@ mod layout;
 mod signs;
 mod words;
 
-use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text};
-use crate::geometry::{Point, Rect, point};
-use crate::spacetime::markers::{self, DOWN};
-use crate::text::{BOLD, shortened};
+use consensus_figures::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text};
+use consensus_figures::spacetime::markers::{self, DOWN};
 use consensus_position::internal::{Answer, Cell, Diagram, Event, Execution};
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::{BOLD, shortened};
 use layout::{Layout, MARGIN};
 use signs::Sign;
 use std::collections::BTreeSet;

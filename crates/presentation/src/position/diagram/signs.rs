@@ -1,9 +1,9 @@
 //! The signs of a diagram of broadcasts, and its key. Each sign has a shape of its own, so none depends on colour.
 
-use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text};
-use crate::geometry::{Point, Rect, point};
-use crate::spacetime::markers::{self, Marker};
-use crate::text::SMALL;
+use consensus_figures::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text};
+use consensus_figures::spacetime::markers::{self, Marker};
+use consensus_stage::geometry::{Point, Rect, point};
+use consensus_stage::text::SMALL;
 use std::collections::BTreeSet;
 
 /// The radius of the ring around an event at fault.

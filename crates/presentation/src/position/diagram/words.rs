@@ -1,7 +1,7 @@
 //! The text alternative of a diagram of broadcasts.
 
-use crate::english::count;
 use consensus_position::internal::{Cell, Execution};
+use consensus_stage::english::count;
 use std::collections::BTreeSet;
 
 /// Returns what each process does, with the marks and the clocks that the picture shows.

@@ -3,9 +3,9 @@
 use super::symbols::{self, COMMAND, Look, NAME};
 use super::table::Table;
 use super::words;
-use crate::drawing::{Drawing, Ink};
-use crate::figure::pixels::{self, At};
-use crate::text::{Font, SMALL};
+use consensus_figures::drawing::{Drawing, Ink};
+use consensus_figures::figure::pixels::{self, At};
+use consensus_stage::text::{Font, SMALL};
 
 /// The height of the headings, and the space beside the nodes and their terms.
 const HEADINGS: i32 = 17;

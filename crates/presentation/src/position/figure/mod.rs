@@ -6,7 +6,7 @@
 //! broadcasts → diagram ───────────────────────────────┘
 //! ```
 //!
-//! The sheet, the slide, the grid of panels and the writer are those of [`crate::figure`]. A question is made from the position
+//! The sheet, the slide, the grid of panels and the writer are those of [`consensus_figures::figure`]. A question is made from the position
 //! alone, so it cannot reveal the answer.
 
 mod layout;
@@ -18,9 +18,9 @@ pub mod words;
 
 pub use table::{term_colour, value_colour};
 
-use crate::figure::internal::Document;
-use crate::figure::slide::{self, Slide};
-use crate::figure::{sheet as frame, svg};
+use consensus_figures::figure::internal::Document;
+use consensus_figures::figure::slide::{self, Slide};
+use consensus_figures::figure::{sheet as frame, svg};
 use consensus_position::internal::{Answer, Position};
 
 /// The width of a drawing for paper. With its margins, it is as wide as the other figures at 160 mm.

@@ -4,9 +4,9 @@ use super::layout::{Layout, MEDIUM, TIGHT};
 use super::symbols::{self, Look, SAMPLE};
 use super::table::{Row, Table};
 use super::words;
-use crate::figure::sheet::{self, Sheet};
-use crate::figure::storyboard::grid::{self, NARROWEST, Tile, share};
-use crate::figure::storyboard::{LOST, Mark, NEW, draw_mark};
+use consensus_figures::figure::sheet::{self, Sheet};
+use consensus_figures::figure::storyboard::grid::{self, NARROWEST, Tile, share};
+use consensus_figures::figure::storyboard::{LOST, Mark, NEW, draw_mark};
 use consensus_position::internal::{Panel, Position};
 
 /// Half the height of the cells for which the marks are made.

@@ -4,13 +4,13 @@ use super::layout::{LARGE, Layout, MEDIUM};
 use super::symbols::{self, Look, SAMPLE};
 use super::table::{Cell, Table};
 use super::words;
-use crate::drawing::Ink;
-use crate::figure::pixels;
-use crate::figure::sheet::{self, Page, Sheet};
-use crate::figure::storyboard::grid::LINE;
 use crate::position::diagram::{self, Picture};
-use crate::text::Font;
+use consensus_figures::drawing::Ink;
+use consensus_figures::figure::pixels;
+use consensus_figures::figure::sheet::{self, Page, Sheet};
+use consensus_figures::figure::storyboard::grid::LINE;
 use consensus_position::internal::{self as position, Answer, Detail, Finding, Position};
+use consensus_stage::text::Font;
 
 /// The fonts of the words beside a row: those that were given, and those of the answer.
 const STATUS: Font = Font(12, true);

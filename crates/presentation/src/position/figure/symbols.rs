@@ -2,10 +2,10 @@
 
 use super::table::{Cell, Row};
 use super::words;
-use crate::drawing::{Drawing, Ink, Stroke, Style};
-use crate::figure::pixels::{self, At};
-use crate::figure::symbol::Symbol;
-use crate::text::{Font, SMALL};
+use consensus_figures::drawing::{Drawing, Ink, Stroke, Style};
+use consensus_figures::figure::pixels::{self, At};
+use consensus_figures::figure::symbol::Symbol;
+use consensus_stage::text::{Font, SMALL};
 
 /// The font of the nodes' names.
 pub const NAME: Font = Font(SMALL.0, true);
@@ -37,13 +37,7 @@ pub fn node(drawing: &mut Drawing, row: &Row, (x, y): At, (width, height): At) {
     let (fill, ink) = if row.leads { (Ink::Text, Ink::Paper) } else { (Ink::Paper, Ink::Text) };
     let outline = if row.down { Stroke::solid(Ink::Alarm, 1.2) } else { Stroke::solid(Ink::Text, 1.6) };
     let (top, bottom, middle) = (y - height / 2, y + height / 2, x + width / 2);
-    pixels::rect(
-        drawing,
-        (x, top),
-        (width, height),
-        height / 2,
-        Style { stroke: Some(outline), ..Style::filled(fill) },
-    );
+    pixels::rect(drawing, (x, top), (width, height), height / 2, Style::filled(fill).with_stroke(outline));
     if row.down {
         pixels::line(drawing, (x, top), (x + width, bottom), Stroke::solid(Ink::Alarm, 2.0));
         pixels::line(drawing, (x, bottom), (x + width, top), Stroke::solid(Ink::Alarm, 2.0));

@@ -1,9 +1,9 @@
 //! Logs and acceptors in one form: rows of cells under headings.
 
 use super::words;
-use crate::colour::{self, COLOURS};
-use crate::figure::storyboard::Mark;
+use consensus_figures::figure::storyboard::Mark;
 use consensus_position::internal::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server, Term};
+use consensus_stage::colour::{self, COLOURS};
 
 /// Returns the colour of a term's entries, as in the style sheet's `own-0` to `own-5`. It depends on no other term, so an edit
 /// leaves the colours of the other cells alone.

@@ -1,9 +1,9 @@
 //! The words in the figures of a position, and the advice about them.
 
-use crate::english::{count, joined as listed};
-use crate::figure::sheet::said;
-use crate::figure::storyboard::letter;
+use consensus_figures::figure::sheet::said;
+use consensus_figures::figure::storyboard::letter;
 use consensus_position::internal::{Detail, Leader, Position, Proposal};
+use consensus_stage::english::{count, joined as listed};
 
 pub(super) const TERM: &str = "term";
 pub(super) const ACCEPTOR: [&str; 2] = ["promised", "accepted"];

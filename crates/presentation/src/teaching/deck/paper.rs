@@ -1,11 +1,11 @@
 //! A slide on paper. It ends with its first question, and the words of its later stops are the answer.
 
-use crate::figure::{Figure, Moment, Request};
 use crate::teaching::outline::words;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::Slide;
 use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
+use consensus_figures::figure::{Figure, Moment, Request};
 
 /// What a handout has of a slide.
 #[derive(Default)]

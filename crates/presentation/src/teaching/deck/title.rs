@@ -1,8 +1,8 @@
 //! A slide keeps its title. What the page says about a moment of its run stands below the title.
 
-use crate::beats::BeatClaim;
-use crate::headline::Headline;
-use crate::player::Player;
+use consensus_stage::beats::BeatClaim;
+use consensus_stage::headline::Headline;
+use consensus_stage::player::Player;
 
 /// Returns whether the text that the page shows consists of the words of the slide's author.
 pub fn shows_own_words(player: &Player) -> bool {

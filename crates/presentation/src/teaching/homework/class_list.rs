@@ -60,7 +60,7 @@ impl ClassList {
     /// Says which IDs were read, so that the lecturer can ask the students for these.
     pub fn notice(&self) -> String {
         if let Some(sentence) = self.spoilt_id() {
-            return format!("{}.", crate::english::upper(&sentence));
+            return format!("{}.", consensus_stage::english::upper(&sentence));
         }
         let (students, table) = (self.students(), &self.table);
         let column = (table.width() > 1).then(|| table.labels(table.taken(Role::Id), "and"));

@@ -6,7 +6,6 @@
 
 use super::course::Activity;
 use super::words;
-use crate::state::names::name_value;
 use consensus_engine::evaluation::{Evaluation, actual, holds};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::{Limits, Solution, verb};
@@ -15,6 +14,7 @@ use consensus_engine::protocol::{NodeId, NodeRole, Value};
 use consensus_engine::scenario::condition::{List, Quantity, Time, Which};
 use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::simulation::World;
+use consensus_stage::state::names::name_value;
 
 impl Activity {
     /// Returns why the attempt can no longer succeed from `world` on, if that is certain. `held`: for each task of a lesson,

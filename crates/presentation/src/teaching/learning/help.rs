@@ -1,13 +1,13 @@
 //! Hints in steps, and the solution after them.
 
 use super::course::Activity;
-use crate::{english, interventions};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::help::Help;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Count, FOLLOWER, LEADER, Pattern, Scenario, Verb};
 use consensus_engine::session::Session;
+use consensus_stage::{english, interventions};
 
 pub use super::course::Helped;
 

@@ -1,10 +1,10 @@
 //! How far an attempt has come with the parts of its goal that take time.
 
 use super::words;
-use crate::player::Player;
 use consensus_engine::evaluation::Stretches;
 use consensus_engine::scenario::Condition;
 use consensus_engine::scenario::condition::Time;
+use consensus_stage::player::Player;
 
 /// A line on one part of a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Why a node refused a message that a learner has just delivered.
 
-use crate::state::names::name_value;
 use consensus_engine::session::Session;
+use consensus_stage::state::names::name_value;
 
 /// The largest number of events after an intervention that are searched for refusals.
 const EVENTS: u32 = 300;

@@ -3,9 +3,9 @@
 use super::course::{Activity, Attempt, LessonProgress, Why};
 use super::right_answer::RightAnswer;
 use super::words;
-use crate::player::internal::Announcement;
 use crate::teaching::homework::words::{CLAIM_UNJUDGED, CLAIMED};
 use consensus_engine::learning::lesson::Exercise;
+use consensus_stage::player::internal::Announcement;
 
 impl Activity {
     /// Returns the verdicts and hints that the page shows. `held`: for each task, whether it is done. `right`: the right answer,

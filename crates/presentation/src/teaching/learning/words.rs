@@ -1,10 +1,10 @@
 //! Lessons and challenges.
 
-use crate::english::{joined, number, seconds, short_seconds, upper};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::condition_words::duration;
+use consensus_stage::english::{joined, number, seconds, short_seconds, upper};
 
-pub use crate::stage::words::your_bet;
+pub use consensus_stage::stage::words::your_bet;
 
 pub const NOTE: &str = "In each lesson you predict what happens, watch it, and try it yourself.";
 pub const LOADING: &str = "One moment …";
@@ -233,7 +233,7 @@ pub fn practice(title: &str) -> String {
 /// The words about the core path, and about what is left to do.
 #[doc(hidden)]
 pub mod internal {
-    use crate::english::{count, joined, upper};
+    use consensus_stage::english::{count, joined, upper};
 
     pub const CORE_PATH: &str = "The core path";
     pub const REVISE: &str = "Read the one-page summary";

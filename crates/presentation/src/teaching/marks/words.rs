@@ -1,9 +1,9 @@
 //! The sentences about a class's marks and a learner's saved progress.
 
 use super::roster::standings;
-use crate::english::{joined, upper};
 use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
 use consensus_engine::scenario::Scenario;
+use consensus_stage::english::{joined, upper};
 use std::fmt::Display;
 
 pub const TITLE: &str = "Mark a class";

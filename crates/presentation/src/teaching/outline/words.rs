@@ -1,10 +1,10 @@
 //! The words of a course: its front page and its editor.
 
-use crate::english::count;
-use crate::scenarios::moment::first_sentence;
 use crate::teaching::collection::Part;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::link;
+use consensus_stage::english::count;
+use consensus_stage::moment::first_sentence;
 
 pub const COURSE: &str = "Course";
 pub const FRONT_PAGE: &str = "The front page of this course.";

@@ -4,12 +4,12 @@ use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, choices};
 use super::run::{self, NODES, Run};
 use super::{Kind, search};
-use crate::english::{number, upper};
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, Protocol, Value};
 use consensus_engine::protocols::ben_or::BenOr;
 use consensus_engine::protocols::ben_or::message::BenOrMessage::{self, Proposal, Report};
 use consensus_engine::simulation::Random;
+use consensus_stage::english::{number, upper};
 use serde_json::json;
 
 pub const STEP: Kind = Kind {

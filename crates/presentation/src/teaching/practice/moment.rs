@@ -1,12 +1,12 @@
 //! The moment at which a message is about to arrive, and what the real handlers make of it.
 
 use super::question::Cell;
-use crate::english::NO_OP;
 use consensus_engine::erased::cluster::{Member, Nodes};
 use consensus_engine::protocol::{
     Chooser, Command, Context, Effect, Inspect, LogEntry, Messages, NodeId, NodeSet, Setup, Wait, Writes,
 };
 use consensus_engine::simulation::World;
+use consensus_stage::english::NO_OP;
 
 /// The most entries of a log that a question shows. A phone has room for them.
 pub const MOST_ENTRIES: usize = 6;

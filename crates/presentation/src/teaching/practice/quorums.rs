@@ -2,10 +2,10 @@
 
 use super::question::{Cell, Question, Row, Table, choices, those};
 use super::{Kind, run, search};
-use crate::english::number;
 use crate::teaching::topics;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Random;
+use consensus_stage::english::number;
 use serde_json::{Value, json};
 
 pub const GROUP: Kind = Kind {

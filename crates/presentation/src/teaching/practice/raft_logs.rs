@@ -4,7 +4,6 @@
 
 use super::question::{Cell, Mistake, Posed, Question, Row, Table, choices};
 use super::{Kind, drawn, search};
-use crate::scenarios::moment;
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::raft::Raft;
@@ -12,6 +11,7 @@ use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_position::internal::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
+use consensus_stage::moment;
 
 pub const POSSIBLE: Kind = Kind {
     id: "raft-possible",

@@ -2,9 +2,9 @@
 
 use super::test::MISTAKES;
 use super::{Added, Score, Test, Weakness};
-use crate::english::{count, joined, number, upper};
 use crate::teaching::learning::course::pages;
 use consensus_engine::learning::Lesson;
+use consensus_stage::english::{count, joined, number, upper};
 
 pub const NOT_PRACTISED: &str = "not practised yet";
 /// Marks a topic whose score [is weak](Score::is_weak).

@@ -57,7 +57,7 @@ pub fn of_challenge(challenge: &Challenge) -> Vec<&'static Topic> {
 
 /// Returns whether every run with this protocol, variant, scheduler and number of liars is about `topic`.
 fn follows_from(scenario: &Scenario, topic: &Topic) -> bool {
-    let of_protocol = match crate::protocols::view(scenario.protocol).topic {
+    let of_protocol = match consensus_stage::protocols::view(scenario.protocol).topic {
         Some(id) => topic.id == id,
         None => *topic == ORDER && scenario.protocol.problem == Problem::Broadcast,
     };

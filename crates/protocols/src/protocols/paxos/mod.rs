@@ -67,7 +67,8 @@ mod acceptor;
 pub mod config;
 mod learner;
 pub mod message;
-pub(crate) mod owners;
+#[doc(hidden)]
+pub mod owners;
 mod proposer;
 pub mod pseudocode;
 mod reduce;

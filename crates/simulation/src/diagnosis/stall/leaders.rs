@@ -1,9 +1,9 @@
 //! Stalls of a log in which a quorum is connected, but gets no leader.
 
 use super::root_cause::{RootCause, UnavailablePrimaries};
-use crate::protocol::known_settings::PRE_VOTE;
-use crate::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use crate::simulation::World;
+use consensus_protocols::protocol::known_settings::PRE_VOTE;
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use std::cmp::Reverse;
 
 /// Returns the members that run and have recovered.

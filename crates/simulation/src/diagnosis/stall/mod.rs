@@ -11,9 +11,9 @@ pub use root_cause::{RootCause, UnavailablePrimaries};
 pub use words::Explanation;
 
 use super::{Cause, Diagnosis, all_nodes, long_wait, needed_node, timeouts};
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 use crate::scenario::{Model, Verb};
 use crate::simulation::World;
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 
 /// A wait is longer than an ordinary change of leader if it exceeds this many timeouts, plus this many messages and writes.
 const FAILOVER_TIMEOUTS: u64 = 2;
@@ -47,7 +47,8 @@ impl Stall {
 
 /// Returns the stall that a report names: its root cause if that is known, and otherwise what the nodes wait for.
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
-pub(crate) fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
+#[doc(hidden)]
+pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
     let patience = REPORTED_STEPS * world.network().late_after();
     let has_waited = world.clients().waiting_since().is_some_and(|since| world.now() - since > patience);
     // The causes rest on the rules of the built-in protocols.

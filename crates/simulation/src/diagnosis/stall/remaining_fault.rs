@@ -2,9 +2,9 @@
 
 use super::{has_partial_cuts, leaders, slowed_nodes};
 use crate::diagnosis::lost_disks;
-use crate::protocol::{NodeSet, Problem};
 use crate::scenario::Verb;
 use crate::simulation::{TimingAssumption, TooManyLiars, World};
+use consensus_protocols::protocol::{NodeSet, Problem};
 
 /// A fault that can keep a run stalled after a remedy.
 #[derive(Clone, Copy)]

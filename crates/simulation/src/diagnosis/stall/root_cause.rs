@@ -1,7 +1,7 @@
 //! The root causes of a stall. A node is *available* while it runs, has recovered, and reaches a quorum of such nodes.
 
 use crate::diagnosis::Diagnosis;
-use crate::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Why a run stalls. The causes from [`RootCause::OutdatedCandidates`] on are named only after a client has waited for
 /// longer than a change of leader takes, except for timeouts that are too short.

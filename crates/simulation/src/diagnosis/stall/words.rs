@@ -5,11 +5,11 @@ use super::leaders;
 use super::remaining_fault::RemainingFault;
 use super::root_cause::{RootCause, UnavailablePrimaries};
 use crate::diagnosis::{Cause, Diagnosis, be, capitalized, have, liars, names, timeouts};
-use crate::erased::AnyProtocol;
-use crate::protocol::known_settings::CHECK_QUORUM;
-use crate::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 use crate::scenario::{Verb, bounds};
 use crate::simulation::World;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::known_settings::CHECK_QUORUM;
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 
 const HEALING_ENDS_IT: &str = "Healing the network would end the stall.";
 

@@ -8,11 +8,11 @@ use super::DEFAULT_STEPS;
 use super::history::{Action as Step, NULL, ValueId};
 use super::search::{Call, Found, RegisterSearch};
 use super::stale;
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::observation::{Action, Operation, Reply};
 use crate::properties::reference_machine::{Register, agrees};
-use crate::protocol::Value;
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::Value;
 use std::sync::Arc;
 
 /// The highest number of steps of the search over all operations of an object, for one response.

@@ -1,7 +1,7 @@
 //! The local rules of Raft's Figure 2, which speak of terms, votes and acknowledgements. A node is a number here, because
 //! it can be one of another program.
 
-use crate::protocol::majority;
+use consensus_protocols::protocol::majority;
 
 /// A local rule of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use crate::properties::rules::{one_value_per_ballot, p2c, promises_never_decreas
 use crate::properties::run_history::ballots::{Ballots, Proposal};
 use crate::properties::run_history::snapshot::HistorySnapshot;
 use crate::properties::sentence::{Part, Sentence, say};
-use crate::protocol::{Fact, NodeId, Problem, ProtocolInfo};
+use consensus_protocols::protocol::{Fact, NodeId, Problem, ProtocolInfo};
 
 /// The properties that this monitor judges.
 const BALLOTS: NameSet =

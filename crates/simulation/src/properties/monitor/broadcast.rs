@@ -8,7 +8,7 @@ use crate::properties::observation::{Conditions, Moment};
 use crate::properties::rules::{causal_order, fifo_order, no_creation, no_duplication, total_order};
 use crate::properties::run_history::broadcasts::Broadcasts;
 use crate::properties::sentence::say;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// The monitor of a broadcast protocol.
 #[derive(Clone, Debug)]

@@ -8,7 +8,7 @@ use crate::properties::observation::{Conditions, Moment};
 use crate::properties::rules::{agreement, integrity, validity};
 use crate::properties::run_history::decisions::Decisions;
 use crate::properties::sentence::say;
-use crate::protocol::{Command, NodeId, NodeSet};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 /// The monitor of a protocol that decides one value.
 #[derive(Clone, Debug)]

@@ -10,13 +10,13 @@
 
 use super::findings::Findings;
 use super::liveness::{self, Pending};
-use crate::persistent_map::PersistentMap;
 use crate::properties::history::BroadcastMessage;
 use crate::properties::name::Name;
 use crate::properties::observation::{Conditions, Moment};
 use crate::properties::run_history::broadcasts::{BroadcastRecord, Broadcasts};
 use crate::properties::sentence::{Sentence, say};
-use crate::protocol::{NodeId, NodeSet};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// What every node still has to deliver.
 #[derive(Clone, Debug)]

@@ -4,7 +4,7 @@ use crate::properties::name::{Name, NameSet};
 use crate::properties::observation::Moment;
 use crate::properties::sentence::{Sentence, Words};
 use crate::properties::status::{Property, Status, Violation};
-use crate::protocol::{Problem, ProtocolInfo};
+use consensus_protocols::protocol::{Problem, ProtocolInfo};
 
 /// How a liveness property stands that waits for something.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,14 +11,14 @@
 //! exact. If that search gives up, the property is inconclusive.
 
 use super::findings::Findings;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::linearizable::online::{Answer, OnlineSearch};
 use crate::properties::name::Name;
 use crate::properties::observation::{Action, Operation, Reply};
 use crate::properties::reference_machine::{ReferenceMachine, agrees};
 use crate::properties::run_history::operations::OperationRecord;
 use crate::properties::sentence::{Part, Sentence, say};
-use crate::protocol::ClientId;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::ClientId;
 use std::sync::Arc;
 
 /// One line of the clients' history.

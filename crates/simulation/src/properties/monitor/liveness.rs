@@ -8,7 +8,7 @@ use super::findings::{Findings, Waiting};
 use crate::properties::name::Name;
 use crate::properties::observation::Conditions;
 use crate::properties::sentence::{Part, Sentence, say};
-use crate::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Something that must happen and has not happened yet.
 #[derive(Clone, Debug)]

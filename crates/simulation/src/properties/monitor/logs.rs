@@ -12,7 +12,7 @@ use crate::properties::run_history::log_tree::TreeLog;
 use crate::properties::run_history::logs::Logs;
 use crate::properties::run_history::snapshot::HistorySnapshot;
 use crate::properties::sentence::{Part, say};
-use crate::protocol::{Command, Fact, NodeId, ProtocolInfo};
+use consensus_protocols::protocol::{Command, Fact, NodeId, ProtocolInfo};
 
 /// The properties of primaries.
 const PRIMARY_ORDER: NameSet =

@@ -12,7 +12,7 @@ use crate::properties::rules::{no_creation, no_duplication, state_machine_safety
 use crate::properties::run_history::deliveries::{Deliveries, FirstDelivery};
 use crate::properties::run_history::operations::Operations;
 use crate::properties::sentence::{Part, say};
-use crate::protocol::{ClientId, Command, NodeId, NodeSet};
+use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet};
 
 /// The monitor of a replicated state machine.
 #[derive(Clone, Debug)]

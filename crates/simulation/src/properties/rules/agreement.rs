@@ -2,7 +2,7 @@
 //! crashes later counts.
 
 use crate::properties::history::DecisionHistory;
-use crate::protocol::Command;
+use consensus_protocols::protocol::Command;
 
 /// Returns the earlier decision from which `command` differs.
 pub fn violation(history: &impl DecisionHistory, command: Command) -> Option<Command> {

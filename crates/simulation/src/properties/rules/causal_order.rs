@@ -7,7 +7,7 @@
 //! (1991).
 
 use crate::properties::history::{BroadcastHistory, BroadcastMessage};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// Returns a message that `node` must deliver before `message`: its sender and the sender's number for it.
 pub fn violation(history: &impl BroadcastHistory, node: NodeId, message: &BroadcastMessage) -> Option<(NodeId, u32)> {

@@ -4,7 +4,7 @@
 
 use crate::properties::history::LogHistory;
 use crate::properties::name::Name;
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// The names of the property.
 pub const NAMES: &[Name] = &[Name::ElectionSafety, Name::OnePrimaryPerView, Name::Leadership];

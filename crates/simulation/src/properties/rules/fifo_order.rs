@@ -4,7 +4,7 @@
 //! Up to the first violation, a node has delivered a prefix of each sender's messages. So one count per sender decides.
 
 use crate::properties::history::{BroadcastHistory, BroadcastMessage};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// Returns the sender's number of the message that `node` must deliver before `message`.
 pub fn violation(history: &impl BroadcastHistory, node: NodeId, message: &BroadcastMessage) -> Option<u32> {

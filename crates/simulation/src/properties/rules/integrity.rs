@@ -3,7 +3,7 @@
 //! A node that restarts may decide again, but only what it decided before.
 
 use crate::properties::history::DecisionHistory;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// Returns the earlier decision that keeps `node` from deciding `command`.
 pub fn violation(history: &impl DecisionHistory, node: NodeId, command: Command) -> Option<Command> {

@@ -8,7 +8,7 @@
 
 use crate::properties::history::{Log, LogHistory};
 use crate::properties::name::Name;
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// The names of the property.
 pub const NAMES: &[Name] = &[Name::LeaderCompleteness, Name::AcknowledgedWriteNotLost];

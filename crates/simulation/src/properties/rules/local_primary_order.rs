@@ -2,7 +2,7 @@
 //! that order (Zab, §III).
 
 use crate::properties::history::{Entry, PrimaryHistory};
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// Returns what the primary had broadcast in the place of the transaction that `node` delivers next.
 pub fn violation(history: &impl PrimaryHistory, node: NodeId, (epoch, command): Entry) -> Option<Command> {

@@ -1,7 +1,7 @@
 //! No creation: "if a process delivers a message m with sender s, then m was previously broadcast by process s" (Cachin
 //! et al., BEB3). In replication: only commands that a client asked for are delivered (TOB3), and no-ops of leaders.
 
-use crate::protocol::Command;
+use consensus_protocols::protocol::Command;
 
 /// Returns whether delivering `command` breaks the property. `origin` is the broadcast or the request that it comes
 /// from.

@@ -4,7 +4,7 @@
 //! must leave it out the second time (Raft's thesis, §6.3), also after a snapshot.
 
 use crate::properties::history::{BroadcastMessage, DeliveryHistory};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// Returns whether `node` has delivered `message` before.
 pub fn is_violated(message: &BroadcastMessage, node: NodeId) -> bool {

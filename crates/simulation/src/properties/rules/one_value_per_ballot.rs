@@ -3,7 +3,7 @@
 //! the same rule for rounds: At most one proposed value per round.
 
 use crate::properties::name::Name;
-use crate::protocol::Command;
+use consensus_protocols::protocol::Command;
 
 /// The names of the property.
 pub const NAMES: &[Name] = &[Name::OneValuePerBallot, Name::OneProposalPerRound];

@@ -12,7 +12,7 @@
 //! it.
 
 use crate::properties::history::BallotHistory;
-use crate::protocol::{Command, NodeId, majority};
+use consensus_protocols::protocol::{Command, NodeId, majority};
 
 /// Returns the acceptance that no majority can do without, if none allows `command` under `ballot`: the acceptor, the
 /// ballot and the other command.

@@ -7,7 +7,7 @@
 
 use crate::properties::history::DeliveryHistory;
 use crate::properties::name::Name;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// The names of the property.
 pub const NAMES: &[Name] = &[Name::StateMachineSafety, Name::CommittedLogsAgree, Name::TotalOrder];

@@ -7,7 +7,7 @@
 //! [`state_machine_safety`](super::state_machine_safety).
 
 use crate::properties::history::{BroadcastHistory, BroadcastMessage};
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// Returns a node that delivered `message` before a common message that `node` has delivered already, and that message.
 pub fn violation(history: &impl BroadcastHistory, node: NodeId, message: &BroadcastMessage) -> Option<(NodeId, u32)> {

@@ -1,8 +1,8 @@
 //! Ballots: proposals, acceptances and promises.
 
-use crate::persistent_map::PersistentMap;
 use crate::properties::history::BallotHistory;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// A proposal at a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

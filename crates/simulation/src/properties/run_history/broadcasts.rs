@@ -5,10 +5,10 @@
 
 use super::causal_pasts::CausalPasts;
 use super::delivery_ranks::DeliveryRanks;
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::{BroadcastHistory, BroadcastMessage, OtherDelivery};
-use crate::protocol::{Command, NodeId, NodeSet};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 /// A message that was broadcast.
 #[derive(Clone, Copy, Debug)]

@@ -1,8 +1,8 @@
 //! Vector clocks of broadcast messages, which no protocol can see.
 
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::BroadcastMessage;
-use crate::protocol::NodeId;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::NodeId;
 use smallvec::SmallVec;
 
 /// The causal past of every message, as one number per sender: how many of its messages are in it.

@@ -1,8 +1,8 @@
 //! Consensus on one value: what was proposed, and what each node decided.
 
-use crate::persistent_map::PersistentMap;
 use crate::properties::history::DecisionHistory;
-use crate::protocol::{Command, NodeId, NodeSet, Value};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Value};
 
 /// Proposals and decisions.
 #[derive(Clone, Debug)]

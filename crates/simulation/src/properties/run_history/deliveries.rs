@@ -1,8 +1,8 @@
 //! Replication: the command that was delivered first at each position.
 
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::DeliveryHistory;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// The first delivery at a position.
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,9 @@
 //! The order of deliveries at each node, as far as total order asks for it: for each pair of nodes, which of their
 //! common messages came last. So a delivery costs one comparison per node.
 
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::OtherDelivery;
-use crate::protocol::NodeId;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::NodeId;
 use smallvec::{SmallVec, smallvec};
 
 /// A message and its rank among the deliveries of some node.

@@ -6,10 +6,10 @@
 //! removed. Each has a second, longer edge (the skew-binary jump pointer of Myers 1983), by which the entry at any
 //! index is found in O(log n).
 
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::{Entry, Log};
-use crate::protocol::Command;
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::Command;
 
 /// The absence of an entry.
 const NONE: u32 = u32::MAX;

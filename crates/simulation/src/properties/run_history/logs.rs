@@ -6,10 +6,10 @@
 
 use super::log_tree::{EntryId, LogTree, ROOT, TreeLog};
 use super::primaries::Primaries;
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::history::{Entry, LogHistory, PrimaryHistory};
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// The log of one node.
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,9 @@
 //! The operations of clients on a replicated state machine.
 
-use crate::persistent_map::PersistentMap;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::observation::{Operation, Reply};
-use crate::protocol::{ClientId, Command, NodeId, Value};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::{ClientId, Command, NodeId, Value};
 
 /// One operation, named by client and serial number, however often the client retried it.
 #[derive(Clone, Copy, Debug)]

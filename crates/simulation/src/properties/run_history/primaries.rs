@@ -1,9 +1,9 @@
 //! Primaries: what each has broadcast, and how much of it each node has delivered.
 
 use super::log_tree::{EntryId, LogTree};
-use crate::persistent_map::PersistentMap;
 use crate::properties::history::Entry;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::persistent_map::PersistentMap;
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// How far a node has delivered since it last started.
 #[derive(Clone, Debug, Default)]

@@ -2,7 +2,7 @@
 
 use super::primaries::PrimaryVariables;
 use crate::properties::history::Entry;
-use crate::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 
 /// What a run has shown of leaders, logs and ballots so far. A field is empty if the protocol promises nothing about
 /// it.

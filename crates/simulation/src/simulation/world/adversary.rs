@@ -2,7 +2,7 @@
 //! checker, which can look ahead.
 
 use super::World;
-use crate::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

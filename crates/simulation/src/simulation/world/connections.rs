@@ -1,9 +1,9 @@
 //! What the [connections](crate::simulation::connections) between nodes do with the messages in flight.
 
 use super::World;
-use crate::protocol::NodeId;
 use crate::simulation::network::{Stopped, Transmission};
 use crate::simulation::script::FollowUp;
+use consensus_protocols::protocol::NodeId;
 
 impl World {
     /// Stops and resumes connections after a change of the partitions and cuts.

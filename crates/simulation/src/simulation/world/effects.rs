@@ -2,15 +2,15 @@
 
 use super::World;
 use super::membership::Configuration;
-use crate::erased::cluster::Input;
 use crate::properties::{Assumption, Observation};
-use crate::protocol::*;
 use crate::scenario::Model;
 use crate::simulation::network::{InFlight, Transmission};
 use crate::simulation::nodes::Armed;
 use crate::simulation::queue::Due;
 use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
 use crate::simulation::types::LapseCause;
+use consensus_protocols::erased::cluster::Input;
+use consensus_protocols::protocol::*;
 
 impl World {
     pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {

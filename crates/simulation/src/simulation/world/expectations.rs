@@ -1,10 +1,10 @@
 //! `expect` steps, and what conditions over time ask of a run.
 
 use super::{Judge, World};
-use crate::protocol::NodeId;
 use crate::scenario::{Condition, Verb};
 use crate::simulation::step_failure::{StepError, StepFailure};
 use crate::simulation::types::EndReason;
+use consensus_protocols::protocol::NodeId;
 
 impl World {
     /// Sets the function that judges `expect` steps. Without one they are skipped.
@@ -22,12 +22,14 @@ impl World {
     }
 
     /// Returns whether the run has ended because nothing is left to happen. Its state then stays as it is.
-    pub(crate) fn is_at_rest(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_at_rest(&self) -> bool {
         matches!(self.ended, Some(EndReason::Quiescent | EndReason::Idle))
     }
 
     /// Returns whether the present state is that at the time `at`, µs, or a later one. A state lasts until the next event.
-    pub(crate) fn has_reached(&self, at: u64) -> bool {
+    #[doc(hidden)]
+    pub fn has_reached(&self, at: u64) -> bool {
         let is_there = |world: &World| world.now >= at || world.is_at_rest();
         if is_there(self) || self.ended.is_some() || self.network.manual() || self.network.adversarial() {
             return is_there(self);
@@ -43,7 +45,8 @@ impl World {
     }
 
     /// Returns the step of the script that has ended the run, if there is one.
-    pub(crate) fn failed_step(&self) -> Option<&StepFailure> {
+    #[doc(hidden)]
+    pub fn failed_step(&self) -> Option<&StepFailure> {
         self.script.failure.as_ref()
     }
 

@@ -2,13 +2,13 @@
 
 use super::World;
 use crate::properties::{Assumption, Observation};
-use crate::protocol::*;
 use crate::scenario::{Model, Network as NetworkConfig};
 use crate::simulation::application::Application;
 use crate::simulation::queue::Due;
 use crate::simulation::script::FollowUp;
 use crate::simulation::trace::{EventKind, MilestoneKind};
 use crate::simulation::types::LapseCause;
+use consensus_protocols::protocol::*;
 
 impl World {
     /// Crashes `node`. Everything that is not on its disk is lost, messages that waited for a write included.

@@ -4,7 +4,6 @@ use super::World;
 use super::lying::Lying;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Monitor};
-use crate::protocol::*;
 use crate::scenario::{Intervention, Model, Scenario};
 use crate::simulation::application::Applications;
 use crate::simulation::clients::Clients;
@@ -15,6 +14,7 @@ use crate::simulation::random::Random;
 use crate::simulation::script::Interventions;
 use crate::simulation::traffic::Traffic;
 use crate::simulation::types::{Options, Stream};
+use consensus_protocols::protocol::*;
 use std::sync::Arc;
 
 impl World {

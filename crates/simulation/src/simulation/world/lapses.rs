@@ -15,11 +15,11 @@
 //! | change of a clock | at once | at once after a jump; after a change of rate, when the drift is within its bound again |
 
 use super::World;
-use crate::persistent_vec::PersistentVec;
-use crate::protocol::NodeId;
 use crate::scenario::Model;
 use crate::simulation::network::InFlight;
 use crate::simulation::types::{Lapse, LapseCause};
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::NodeId;
 
 /// The lapses of a run, the oldest first. Only the last one can be open.
 #[derive(Clone, Default)]

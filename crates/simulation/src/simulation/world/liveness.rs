@@ -14,8 +14,8 @@
 //! message may pass between the quorum and the other nodes.
 
 use super::World;
-use crate::protocol::*;
 use crate::simulation::network::Network;
+use consensus_protocols::protocol::*;
 use std::cmp::Reverse;
 
 impl World {

@@ -1,9 +1,9 @@
-//! The [liars](crate::protocol::liars) of a run: when they begin, and what the run then promises.
+//! The [liars](consensus_protocols::protocol::liars) of a run: when they begin, and what the run then promises.
 
 use super::World;
-use crate::protocol::liars::Liars;
-use crate::protocol::{NodeId, NodeSet};
 use crate::scenario::Scenario;
+use consensus_protocols::protocol::liars::Liars;
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// The assumption about liars that a run has broken.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +23,8 @@ pub struct TooManyLiars {
 
 impl TooManyLiars {
     /// Returns the assumption that the liars of `scenario` break once they lie, if there are more than its protocol tolerates.
-    pub(crate) fn of(scenario: &Scenario) -> Option<TooManyLiars> {
+    #[doc(hidden)]
+    pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
         let liars = Liars::read(&scenario.setup()).ok()?;
         TooManyLiars::among(scenario, liars.nodes.len(), liars.from_us)
     }

@@ -1,11 +1,11 @@
 //! Manual control of a run: taking it over, and what its clients do after the last step.
 
 use super::World;
-use crate::protocol::NodeId;
 use crate::scenario::Intervention;
 use crate::simulation::application::FIRST_ONE_SHOT;
 use crate::simulation::script::Retries;
 use crate::simulation::trace::EventKind;
+use consensus_protocols::protocol::NodeId;
 
 /// The number of retries that is reported. A single one can be a redirection to the leader.
 const RETRIES: u32 = 2;

@@ -9,7 +9,7 @@
 
 use super::World;
 use crate::properties::Newcomers;
-use crate::protocol::{Membership, NodeId, NodeSet};
+use consensus_protocols::protocol::{Membership, NodeId, NodeSet};
 
 /// The members by the last committed change of the membership.
 #[derive(Clone, Copy)]

@@ -2,9 +2,9 @@
 
 use super::World;
 use crate::properties::{Assumption, Conditions};
-use crate::protocol::*;
 use crate::scenario::Model;
 use crate::simulation::network::InFlight;
+use consensus_protocols::protocol::*;
 
 /// The longest timeout of a client for which the bounds of the protocols allow, µs.
 const CLIENT_TIMEOUT_US: u64 = 2_000_000;
@@ -65,7 +65,8 @@ impl World {
     }
 
     /// Returns whether the protocol promises progress in this run at present.
-    pub(crate) fn promises_progress(&self) -> bool {
+    #[doc(hidden)]
+    pub fn promises_progress(&self) -> bool {
         self.conditions(None).promised
     }
 
@@ -116,7 +117,8 @@ impl World {
 
     /// Returns the start of the newest round, µs, if the protocol tosses coins and can have been unlucky in all rounds so
     /// far. Consensus without a bound on delays needs coins (Fischer, Lynch and Paterson 1985), and has no deadline.
-    pub(crate) fn last_toss(&self) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn last_toss(&self) -> Option<u64> {
         let info = self.scenario.protocol;
         let tosses = info.problem == Problem::Consensus && info.model().randomised;
         (tosses
@@ -127,7 +129,8 @@ impl World {
 
     /// Returns a node that leads or can lead, and that `client` does not reach. No node passes a request on, so the protocol
     /// then owes that client nothing. A node that believes that it leads comes first.
-    pub(crate) fn out_of_reach(&self, client: ClientId) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn out_of_reach(&self, client: ClientId) -> Option<NodeId> {
         if !self.clients.tries_other_nodes() {
             return None;
         }

@@ -1,11 +1,7 @@
 //! What a world tells about itself, and the judgement of its properties.
 
 use super::World;
-use crate::erased::cluster::Cluster;
-use crate::erased::program::ProgramFailure;
-use crate::persistent_vec::PersistentVec;
 use crate::properties::{AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
-use crate::protocol::*;
 use crate::scenario::Scenario;
 use crate::simulation::application::{Application, FIRST_ONE_SHOT};
 use crate::simulation::clients::Clients;
@@ -13,13 +9,18 @@ use crate::simulation::network::{InFlight, Network};
 use crate::simulation::trace::Trace;
 use crate::simulation::types::{EndReason, LeadershipInterval, MessageCounts};
 use crate::simulation::values::{Values, letters};
+use consensus_protocols::erased::cluster::Cluster;
+use consensus_protocols::erased::program::ProgramFailure;
+use consensus_protocols::persistent_vec::PersistentVec;
+use consensus_protocols::protocol::*;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl World {
     /// Returns the name of a client in sentences. The clients of the workload have letters, as in their values, and the
     /// clients of single proposals have the letters after those.
-    pub(crate) fn client_name(&self, client: ClientId) -> String {
+    #[doc(hidden)]
+    pub fn client_name(&self, client: ClientId) -> String {
         let workload = self.scenario.clients.map_or(0, |clients| u32::from(clients.count));
         format!("client {}", letters(client.0.checked_sub(FIRST_ONE_SHOT).map_or(client.0, |index| workload + index)))
     }
@@ -283,7 +284,8 @@ impl World {
     }
 
     /// Returns the time of the last new command, µs: the first delivery of a command in a log, and any delivery elsewhere.
-    pub(crate) fn advanced_at(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn advanced_at(&self) -> u64 {
         self.progress.advanced_at
     }
 
@@ -308,12 +310,14 @@ impl World {
     }
 
     /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
-    pub(crate) fn chosen_entry(&self, index: u64) -> Option<LogEntry> {
+    #[doc(hidden)]
+    pub fn chosen_entry(&self, index: u64) -> Option<LogEntry> {
         self.chosen.get(index)
     }
 
     /// Returns the highest index at which an entry is chosen, or 0.
-    pub(crate) fn last_chosen(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn last_chosen(&self) -> u64 {
         self.chosen.last()
     }
 }

@@ -1,15 +1,15 @@
 //! The events of simulated clients: they send commands, wait for answers, and try other nodes.
 
 use super::World;
-use crate::erased::cluster::Input;
 use crate::properties::{Observation, Reply};
-use crate::protocol::*;
 use crate::scenario::StateMachine;
 use crate::simulation::application::FIRST_ONE_SHOT;
 use crate::simulation::clients::*;
 use crate::simulation::queue::Due;
 use crate::simulation::trace::{Event, EventKind};
 use crate::simulation::values::Op;
+use consensus_protocols::erased::cluster::Input;
+use consensus_protocols::protocol::*;
 
 /// The delay after which a redirected client asks the other node, µs.
 const REDIRECT_US: u64 = 1_000;

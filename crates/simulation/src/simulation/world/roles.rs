@@ -1,9 +1,9 @@
 //! Steps and conditions that name a node by its role: `"leader"` or `"follower"`.
 
 use super::World;
-use crate::protocol::{NodeId, NodeSet};
 use crate::scenario::condition::NodeState;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 impl World {
     /// Returns the node in `state` that has the role `name`, or `name` itself if it is a number. A crashed node keeps the

@@ -5,11 +5,11 @@
 //! that depends on GST follows: losses, the ledger of assumptions, the bound on liveness, and quiescence.
 
 use super::World;
-use crate::protocol::NodeId;
 use crate::scenario::{Lateness, Model, Step, Verb};
 use crate::simulation::network::InFlight;
 use crate::simulation::trace::{EventKind, MessageStatus};
 use crate::simulation::types::Period;
+use consensus_protocols::protocol::NodeId;
 
 /// Stands for a time that is not known yet. Delays can be added to it without an overflow.
 pub(super) const UNKNOWN: u64 = u64::MAX / 2;

@@ -3,9 +3,9 @@
 
 use super::World;
 use crate::properties::{Name, Property, Status};
-use crate::protocol::known_settings::BACKOFF_MAX_MS;
-use crate::protocol::{Deadline, SettingKind, SettingValue};
 use crate::scenario::Model;
+use consensus_protocols::protocol::known_settings::BACKOFF_MAX_MS;
+use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue};
 
 /// The longest write that a program in JavaScript must cope with if Δ is shorter, µs. It declares no timeouts.
 const PROGRAM_WRITE_US: u64 = 50_000;

@@ -1,15 +1,15 @@
 //! Executes the verbs of scripts and interventions.
 
 use super::World;
-use crate::fingerprint::Digest;
 use crate::properties::Assumption;
-use crate::protocol::*;
 use crate::scenario::{Action, Count, Model, Pattern, Verb};
 use crate::simulation::network::InFlight;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
 use crate::simulation::step_failure::StepError;
 use crate::simulation::trace::{EventKind, MilestoneKind};
+use consensus_protocols::fingerprint::Digest;
+use consensus_protocols::protocol::*;
 
 impl World {
     /// The time of the script's next action, µs. `next_due` is the time of the next entry in the queue.
@@ -36,7 +36,8 @@ impl World {
     }
 
     /// Returns whether the disk of a node that is not paused is writing.
-    pub(crate) fn is_writing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_writing(&self) -> bool {
         self.nodes.is_writing()
     }
 

@@ -10,10 +10,10 @@
 //! of a run with clients. A node that never gives up its epoch gets the message in the end, and the run goes on.
 
 use super::World;
-use crate::protocol::{NodeId, Purpose, TimingModel};
 use crate::simulation::network::InFlight;
 use crate::simulation::trace::EventKind;
 use crate::simulation::types::Period;
+use consensus_protocols::protocol::{NodeId, Purpose, TimingModel};
 
 /// The longest time for which a message waits for a later epoch, µs. It exceeds every default timeout and backoff.
 const UNTIL_OUTDATED_US: u64 = 10_000_000;

@@ -1,7 +1,7 @@
 //! Histories as other tools write them, and what a conflict says about them.
 
 use super::generate::{self, Problem};
-use consensus_engine::properties::linearizable::{
+use consensus_simulation::properties::linearizable::{
     Conflict, DEFAULT_STEPS, Judge, Verdict, Witness, check, check_within, parse,
 };
 

@@ -2,7 +2,9 @@
 
 use super::files::sample;
 use super::generate::{self, Problem};
-use consensus_engine::properties::linearizable::{Options, Order, Verdict, Witness, check, notes, parse, parse_with};
+use consensus_simulation::properties::linearizable::{
+    Options, Order, Verdict, Witness, check, notes, parse, parse_with,
+};
 use serde_json::{Value, json};
 
 #[track_caller]

@@ -2,8 +2,8 @@
 
 use super::files::sample;
 use super::generate::{self, Problem};
-use consensus_engine::properties::linearizable::{History, Record, check_within, parse};
-use consensus_engine::simulation::Random;
+use consensus_simulation::properties::linearizable::{History, Record, check_within, parse};
+use consensus_simulation::simulation::Random;
 use serde_json::Value;
 
 fn pick<'a>(random: &mut Random, all: &[&'a str]) -> &'a str {

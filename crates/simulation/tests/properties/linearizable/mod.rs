@@ -6,7 +6,7 @@ mod fuzz;
 mod generate;
 mod reference;
 
-use consensus_engine::properties::linearizable::{
+use consensus_simulation::properties::linearizable::{
     Conflict, Judge, Verdict, Witness, check, check_within, notes, parse,
 };
 use proptest::prelude::*;

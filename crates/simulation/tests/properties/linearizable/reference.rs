@@ -1,6 +1,6 @@
 //! The definition, tried order by order: slow, short and independent of the checker.
 
-use consensus_engine::properties::linearizable::{Verdict, Witness};
+use consensus_simulation::properties::linearizable::{Verdict, Witness};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -26,7 +26,8 @@ impl Reader {
 
 impl Support {
     /// Returns the quorum that the received message completes, or `None` if it completes none.
-    pub(crate) fn completed(handler: &TraceEvent) -> Option<Support> {
+    #[doc(hidden)]
+    pub fn completed(handler: &TraceEvent) -> Option<Support> {
         let (node, message) = (handler.event.node, handler.received()?);
         let completed = |wait: &Wait| {
             let Wait::Quorum { have, need, .. } = *wait else { return None };

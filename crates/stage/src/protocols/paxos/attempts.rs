@@ -19,11 +19,14 @@ pub(super) const RECORDED: [&str; 8] =
     ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided", "promises"];
 const PROPOSAL: usize = 0;
 const PROMISED: usize = 1;
-pub(crate) const ACCEPTED_IN: usize = 2;
-pub(crate) const ACCEPTED: usize = 3;
+#[doc(hidden)]
+pub const ACCEPTED_IN: usize = 2;
+#[doc(hidden)]
+pub const ACCEPTED: usize = 3;
 const BALLOT: usize = 4;
 const PHASE: usize = 5;
-pub(crate) const DECIDED: usize = 6;
+#[doc(hidden)]
+pub const DECIDED: usize = 6;
 const PROMISES: usize = 7;
 
 /// What an acceptor has done in a ballot.

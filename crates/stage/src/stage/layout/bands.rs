@@ -58,9 +58,11 @@ pub struct CommitLine {
     /// Whether the side can commit nothing.
     pub stands_still: bool,
     /// The number of columns before it.
-    pub(crate) after: usize,
+    #[doc(hidden)]
+    pub after: usize,
     /// The side whose label stands at its upper end. A side has further lines below if the faces of a liar commit by themselves.
-    pub(crate) labelled: Option<usize>,
+    #[doc(hidden)]
+    pub labelled: Option<usize>,
 }
 
 /// The bands of one board.

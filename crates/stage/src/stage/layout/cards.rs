@@ -50,7 +50,8 @@ pub struct Card {
     pub area: Rect,
     pub face: Face,
     /// The places of its sign, its title, its kinds and its sender.
-    pub(crate) parts: [Rect; 4],
+    #[doc(hidden)]
+    pub parts: [Rect; 4],
     /// The messages for which it stands. A card with a sign stands for one.
     pub messages: Vec<u32>,
     pub late: bool,

@@ -14,7 +14,8 @@ use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
 /// The most nodes for which rows are high enough for words.
-pub(crate) const NAMED: usize = 9;
+#[doc(hidden)]
+pub const NAMED: usize = 9;
 
 /// The greatest width of a name, as a multiple of its font's size. Longer ones are cut off.
 const LONGEST_NAME: f64 = 12.0;

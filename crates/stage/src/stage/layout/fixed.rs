@@ -17,7 +17,8 @@ const ROLE: f64 = 118.0;
 const LEGIBLE_NODE: f64 = 33.0;
 
 /// The places of rows that are all equally high, without bands between them.
-pub(crate) struct Places<'a> {
+#[doc(hidden)]
+pub struct Places<'a> {
     /// The node and the face of each row, from top to bottom. The place of a face stays empty while its node does not lie.
     pub order: &'a [(NodeId, usize)],
     /// The width of the room for messages, and the height of a row.
@@ -28,7 +29,8 @@ pub(crate) struct Places<'a> {
 impl Board {
     /// Puts the rows in their `places`. Each row has its own part of a commit line. The board has no notes, and has walls
     /// only if the rows of each side are adjacent: a wall between two nodes of one side would be false.
-    pub(crate) fn fixed(content: &Content<'_>, room: Room, places: &Places<'_>) -> Board {
+    #[doc(hidden)]
+    pub fn fixed(content: &Content<'_>, room: Room, places: &Places<'_>) -> Board {
         let Places { order, gutter, row } = *places;
         let (board, node, height) = (Board::of(content, room), NODE.min(row - 2.0), row * order.len() as f64);
         let sizes = Sizes { gutter, row, node, slot: node, role: ROLE, below: 0.0, card: room.font, ..board.sizes };

@@ -37,10 +37,12 @@ pub use board::Board;
 pub use cards::{Card, Face, Inbox};
 pub use commands::{ClientBox, StateBox};
 pub use content::Content;
-pub(crate) use content::NAMED;
+#[doc(hidden)]
+pub use content::NAMED;
 pub use countdown::Countdown;
 pub use entry::{Entry, Sample};
-pub(crate) use fixed::Places;
+#[doc(hidden)]
+pub use fixed::Places;
 pub use flow::{End, Flow, Label, Mark, Way, WayKind};
 pub use gutter::Gutter;
 pub use legend::Legend;

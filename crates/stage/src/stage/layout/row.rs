@@ -24,7 +24,8 @@ pub struct Row {
     pub role: Vec<RoleLine>,
     pub role_area: Rect,
     pub inbox: Inbox,
-    pub(crate) countdown: Option<Countdown>,
+    #[doc(hidden)]
+    pub countdown: Option<Countdown>,
     /// The facts about the node that have no room in the row.
     pub(crate) unplaced: Vec<Fact>,
 }

@@ -3,8 +3,8 @@
 
 use crate::figure::rows::table::{Column, Link, Table};
 use crate::figure::symbol::Symbol;
-use crate::text::{BODY, BOLD, SMALL};
 use consensus_engine::protocol::NodeId;
+use consensus_stage::text::{BODY, BOLD, SMALL};
 
 /// The space to the right of the last column, for the frame of a cell.
 const END: i32 = 8;

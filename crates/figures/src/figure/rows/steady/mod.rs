@@ -9,21 +9,21 @@ use super::logs::table_column;
 use super::role::Role;
 use super::table::{GAP, Table};
 use super::{Rows, draw_link, draw_nodes, flights, read, with_run};
-use crate::beats::{Beat, BeatMessage, Fate};
 use crate::drawing::{Ink, Style};
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{HALF_CELL, Symbol};
 use crate::figure::{COLUMNS, pixels, slide, words};
-use crate::stage::inboxes::Inboxes;
-use crate::stage::layout::{Board, Content, Flow, NAMED, Places, Room};
-use crate::stage::scene::Scene;
-use crate::stage::traffic::{Telling, Traffic};
-use crate::stage::words as stage;
-use crate::state::sides::SideNote;
-use crate::text::BODY;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_stage::beats::{Beat, BeatMessage, Fate};
+use consensus_stage::stage::inboxes::Inboxes;
+use consensus_stage::stage::layout::{Board, Content, Flow, NAMED, Places, Room};
+use consensus_stage::stage::scene::Scene;
+use consensus_stage::stage::traffic::{Telling, Traffic};
+use consensus_stage::stage::words as stage;
+use consensus_stage::state::sides::SideNote;
+use consensus_stage::text::BODY;
 
 /// The least and the greatest width of the room for messages.
 const GUTTER: (i32, i32) = (120, 200);
@@ -75,7 +75,8 @@ impl Still {
             flights::list(&mut sheet, groups);
         }
         // The cards of an inbox cannot be read on a slide, so the notes have their messages.
-        traffic.inboxes = Inboxes { told: beat.is_some(), ..Inboxes::default() };
+        traffic.inboxes = Inboxes::default();
+        traffic.inboxes.told = beat.is_some();
         Still { world: world.clone(), remark, sheet, rows, traffic, places: Vec::new() }
     }
 

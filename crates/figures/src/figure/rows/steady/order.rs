@@ -1,8 +1,8 @@
 //! One order of the rows for several moments. It keeps the nodes of each side of the network together, where it can.
 
 use crate::figure::rows::Rows;
-use crate::state::cluster::Side;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_stage::state::cluster::Side;
 
 /// Returns the node and the face of each row. A node that lies at any of the moments has two rows.
 pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {

@@ -1,14 +1,14 @@
 //! What is still open at the moment of a panel.
 
 use super::{Change, GROUPS, Placed, grouped, values};
-use crate::colour;
 use crate::figure::storyboard::snapshot::{Entry, Snapshot};
-use crate::protocols::broadcast::held_back;
-use crate::protocols::picture::Picture;
-use crate::state::entry_status::EntryStatus;
-use crate::state::run;
-use crate::state::waiting::is_committed;
 use consensus_engine::protocol::NodeId;
+use consensus_stage::colour;
+use consensus_stage::protocols::broadcast::held_back;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::entry_status::EntryStatus;
+use consensus_stage::state::run;
+use consensus_stage::state::waiting::is_committed;
 use std::rc::Rc;
 
 /// Returns what is open in `last`, and worth telling after `first`. `is_end`: no panel follows.

@@ -1,17 +1,17 @@
 //! A change in words.
 
 use super::names::{doing, entries, name, nodes, quoted, span, values};
-use crate::claims::log::Election;
-use crate::english::{self, are, count, have, joined, number};
 use crate::figure::storyboard::change::{Change, NAMED, Placed};
 use crate::figure::storyboard::snapshot::Snapshot;
-use crate::protocols::picture::Picture;
-use crate::state::origin::{has_chosen_step, keeps_chosen_entries};
-use crate::state::run;
-use crate::state::violation::{BrokenGuarantee, Disagreement};
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_stage::claims::log::Election;
+use consensus_stage::english::{self, are, count, have, joined, number};
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::origin::{has_chosen_step, keeps_chosen_entries};
+use consensus_stage::state::run;
+use consensus_stage::state::violation::{BrokenGuarantee, Disagreement};
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

@@ -1,11 +1,11 @@
 //! Nodes, entries and values as they stand in a sentence.
 
-use crate::english::{self, NO_OP, joined, number};
 use crate::figure::storyboard::change::{NAMED, Placed};
-use crate::state::run;
-use crate::text::shortened;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::simulation::World;
+use consensus_stage::english::{self, NO_OP, joined, number};
+use consensus_stage::state::run;
+use consensus_stage::text::shortened;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

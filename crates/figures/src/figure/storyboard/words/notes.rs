@@ -2,14 +2,14 @@
 
 use super::letter;
 use super::names::quoted;
-use crate::claims::verdict::breach;
-use crate::english::{self, joined, lower};
 use crate::figure::storyboard::{Snapshot, Storyboard};
-use crate::protocols::broadcast;
-use crate::protocols::picture::Picture;
-use crate::state::names::name_commands;
-use crate::state::violation::BrokenGuarantee;
 use consensus_engine::properties::{Name, Property, Status};
+use consensus_stage::claims::verdict::breach;
+use consensus_stage::english::{self, joined, lower};
+use consensus_stage::protocols::broadcast;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::names::name_commands;
+use consensus_stage::state::violation::BrokenGuarantee;
 
 /// Returns the paragraphs below the key.
 pub fn notes(board: &Storyboard) -> Vec<String> {

@@ -1,9 +1,9 @@
 //! The sentence under a panel.
 
 use super::clause::{among, clause};
-use crate::english::{count, upper};
 use crate::figure::storyboard::{Change, Panel};
-use crate::protocols::picture::Picture;
+use consensus_stage::english::{count, upper};
+use consensus_stage::protocols::picture::Picture;
 
 /// The most clauses of a sentence with routine in it, and of any sentence.
 const CLAUSES: (usize, usize) = (4, 7);

@@ -3,12 +3,12 @@
 use super::clause::clause;
 use super::letter;
 use super::names::{doing, name};
-use crate::english::{self, count, joined, number, upper};
 use crate::figure::storyboard::snapshot::{DECISION, Snapshot};
 use crate::figure::storyboard::{Change, Storyboard};
-use crate::protocols::picture::Picture;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::EventKind;
+use consensus_stage::english::{self, count, joined, number, upper};
+use consensus_stage::protocols::picture::Picture;
 use indexmap::{IndexMap, IndexSet};
 
 /// The most letters of a fault that serves as a title.

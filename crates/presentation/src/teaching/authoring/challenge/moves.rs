@@ -2,11 +2,11 @@
 
 use super::allowed::is_move;
 use super::words;
-use crate::interventions;
 use consensus_engine::learning::solution;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_stage::interventions;
 
 /// The time for which the run is followed after the last move, even if the lecturer has not watched it, µs.
 const FOLLOWED_US: u64 = 10_000_000;

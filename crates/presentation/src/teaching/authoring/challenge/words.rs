@@ -4,9 +4,9 @@ use super::allowed::GROUPS;
 use super::goal::Goal;
 use crate::teaching::authoring::files::ChallengeFile;
 use crate::teaching::learning::help::instruction;
-use crate::{english, interventions};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Scenario, Step, Verb};
+use consensus_stage::{english, interventions};
 
 pub const MARK: &str = "Students take over here";
 pub const MAKE: &str = "Turn this run into a challenge";

@@ -1,15 +1,15 @@
 //! A slide with a caption, as the file of a deck has it: where it begins, and the beats at which it stops.
 
 use super::words;
-use crate::beats::{self, Beat, Story};
-use crate::english;
-use crate::player::Player;
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
-use crate::view::ViewOptions;
 use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::internal::{DeckEntry, DeckFile};
 use consensus_engine::scenario::{Recording, Scheduler, link};
 use consensus_engine::session::Session;
+use consensus_stage::beats::{self, Beat, Story};
+use consensus_stage::english;
+use consensus_stage::player::Player;
+use consensus_stage::view::ViewOptions;
 use serde_json::{Value, json};
 
 pub use crate::teaching::authoring::files::slides;
@@ -280,7 +280,7 @@ pub fn title(entry: &Value) -> String {
 /// Returns any other entry of a deck as a slide with a caption, which begins at the same moment. An error is one sentence.
 pub fn with_caption(entry: &Value) -> Result<Value, String> {
     let options = ViewOptions { columns: 1, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(crate::setup::opening())?, options, || 0.0);
+    let mut player = Player::new(Session::new(consensus_stage::setup::opening())?, options, || 0.0);
     match run(entry).ok_or(words::IN_ANOTHER_FILE)? {
         Run::Scenario(scenario) => player.start(&scenario)?,
         Run::Link(text) => player.open(link::decode(&text)?.0)?,
@@ -289,7 +289,7 @@ pub fn with_caption(entry: &Value) -> Result<Value, String> {
     let mut slide = at_cursor(player.session(), player.shown(), LATER_BEATS)?;
     let watch =
         if player.session().interventions().is_empty() { player.session().scenario().watch.as_str() } else { "" };
-    let fitting = [watch, crate::scenarios::moment::first_sentence(watch).0];
+    let fitting = [watch, consensus_stage::moment::first_sentence(watch).0];
     let text = fitting.into_iter().find(|text| (1..=Narration::TEXT_CHARS).contains(&text.chars().count()));
     SlideFile::edit(&mut slide, |slide| slide.text = text.map(str::to_owned));
     Ok(slide)

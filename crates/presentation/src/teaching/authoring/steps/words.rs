@@ -1,9 +1,9 @@
 //! The words of the editors of lessons and slides.
 
 use crate::teaching::authoring::files::{Fields, SlideFile, StepFile};
-use crate::{english, setup};
 use consensus_engine::learning::internal::PlainSlide;
 use consensus_engine::scenario::Scenario;
+use consensus_stage::{english, setup};
 use serde_json::Value;
 
 pub const ASK_HERE: &str = "Ask a question here";

@@ -56,7 +56,8 @@ pub struct Way {
 
 impl Way {
     /// Returns the part of its length that is drawn.
-    pub(crate) fn reach(&self) -> f64 {
+    #[doc(hidden)]
+    pub fn reach(&self) -> f64 {
         if let End::Stop(part) = self.end { part } else { 1.0 }
     }
 }

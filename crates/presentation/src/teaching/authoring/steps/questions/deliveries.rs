@@ -2,14 +2,14 @@
 
 use super::future::{Future, until_event};
 use super::{Answers, Candidate, how_many};
-use crate::english;
-use crate::player::status::PlaybackStatus;
-use crate::protocols::picture::Picture;
-use crate::state::names::name_value;
-use crate::view::{View, ViewCache, ViewOptions};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
+use consensus_stage::english;
+use consensus_stage::player::status::PlaybackStatus;
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::names::name_value;
+use consensus_stage::view::{View, ViewCache, ViewOptions};
 use indexmap::IndexSet;
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! What happens after the opening of a step.
 
 use super::super::opening::Opening;
-use crate::english;
 use consensus_engine::evaluation;
 use consensus_engine::scenario::{Condition, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, Random, World};
+use consensus_stage::english;
 use serde_json::{Value, json};
 
 /// The periods that a question about a lasting outcome asks for, ms, and the time that they leave after the last fault, µs.

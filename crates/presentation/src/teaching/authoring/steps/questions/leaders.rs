@@ -2,9 +2,9 @@
 
 use super::future::Future;
 use super::{Answers, Candidate, how_many};
-use crate::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{LeadershipInterval, World};
+use consensus_stage::english;
 use serde_json::json;
 
 /// The periods after which the leaders are counted, ms. The first one that shows a change is taken.

@@ -8,13 +8,13 @@ mod properties;
 mod situation;
 
 use super::opening::{self, Opening};
-use crate::english;
 use consensus_engine::evaluation;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
+use consensus_stage::english;
 use future::Future;
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use super::future::{Future, until_event};
 use super::{Answers, Candidate};
-use crate::state::names::name_commands;
 use consensus_engine::properties::Status;
+use consensus_stage::state::names::name_commands;
 use serde_json::json;
 
 /// The most choices that name a property.

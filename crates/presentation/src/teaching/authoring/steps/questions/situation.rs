@@ -2,10 +2,10 @@
 
 use super::super::texts::MOST_WORDS;
 use super::super::words::cluster;
-use crate::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_stage::english;
 use indexmap::IndexSet;
 
 /// Stands for faults that are too many to name.

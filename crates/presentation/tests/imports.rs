@@ -1,14 +1,8 @@
-//! The layers of the presentation and of the command line: a module imports only from lower ones, and in no crate do files
-//! import each other in a circle.
+//! The rules for imports that the boundaries between the crates do not enforce.
 
+use consensus_engine::registry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-
-/// The modules of each crate, from the lowest to the highest. `docs/architecture.md` says what they do.
-const PRESENTATION: &str = "english geometry text drawing message_log assignment colour labels glossary perspective state claims clients protocols \
-    network blame setup map algorithm details check events interventions compare timeline headline controls command workbench scenarios beats stage \
-    spacetime figure position view player teaching search released";
-const COMMAND_LINE: &str = "exit output input pdf png progress numbers commands arguments bin";
 
 /// The path of a module, such as `["stage", "layout"]`.
 type Module = Vec<String>;
@@ -50,13 +44,13 @@ fn paths(code: &str) -> Vec<Module> {
 }
 
 /// Returns the modules that each module imports. Those that contain it do not count: it is a part of them.
-fn imports(folder: &str) -> BTreeMap<Module, BTreeSet<Module>> {
+fn imports(folder: impl AsRef<Path>) -> BTreeMap<Module, BTreeSet<Module>> {
     let mut sources = BTreeMap::new();
     read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &Vec::new(), &mut sources);
     let of = |(module, code): (&Module, &String)| {
         let is_inside_path = |letter: char| letter.is_alphanumeric() || "_:$".contains(letter);
         let starts = code.match_indices("::").map(|(at, _)| code[..at].trim_end_matches(is_inside_path).len());
-        // A path into another crate has no module. An item of the crate's root stands for itself, and is in no layer.
+        // A path into another crate has no module. An item of the crate's root stands for itself.
         let resolve = |path: Module| {
             let up = path.iter().take_while(|name| *name == "super").count();
             let (base, rest) = match path[0].as_str() {
@@ -75,23 +69,19 @@ fn imports(folder: &str) -> BTreeMap<Module, BTreeSet<Module>> {
 }
 
 #[test]
-fn modules_import_only_from_lower_layers() {
-    for (folder, layers) in [("src", PRESENTATION), ("../cli/src", COMMAND_LINE)] {
-        let layer = |module: &Module| {
-            layers.split(' ').position(|name| name == module[0]).unwrap_or_else(|| panic!("{module:?} has no layer"))
-        };
-        let imports = imports(folder);
-        assert!(imports.values().flatten().count() > 30, "{folder}");
-        for (module, imported) in &imports {
-            for other in imported {
-                // A module re-exports the released types whose paths lead through it.
-                assert!(
-                    other[0] == "released" || layer(other) <= layer(module),
-                    "{module:?} must not import {other:?}"
-                );
-            }
-        }
+fn no_protocol_imports_another() {
+    // Folders with shared parts have no entry in the registry.
+    let protocol_of = |module: &Module| match &module[..] {
+        [parent, name, ..] if parent == "protocols" => Some(registry::find(&name.replace('_', "-"))?.id),
+        _ => None,
+    };
+    let mut checked = BTreeSet::new();
+    for (module, imported) in imports("../protocols/src") {
+        let Some(protocol) = protocol_of(&module) else { continue };
+        assert!(imported.iter().filter_map(protocol_of).all(|other| other == protocol), "{module:?}: {imported:?}");
+        checked.insert(protocol);
     }
+    assert_eq!(checked.len(), registry::ALL.len());
 }
 
 /// Returns whether a chain of imports leads from a module back to it.
@@ -106,11 +96,11 @@ fn is_in_circle(module: &Module, imports: &BTreeMap<Module, BTreeSet<Module>>) -
 #[test]
 fn no_files_import_each_other_in_a_circle() {
     let mut in_circles = Vec::new();
-    for folder in ["../engine/src", "../position/src", "../workbench/src", "src", "../cli/src", "../../src"] {
-        let imports = imports(folder);
-        assert!(imports.values().flatten().count() > 30, "{folder}");
+    for folder in crate::source_folders() {
+        let imports = imports(&folder);
+        assert!(imports.values().flatten().count() > 20, "{folder:?}");
         let modules = imports.keys().filter(|module| is_in_circle(module, &imports));
-        in_circles.extend(modules.map(|module| format!("{folder}/{}", module.join("/"))));
+        in_circles.extend(modules.map(|module| folder.join(module.join("/"))));
     }
     assert!(in_circles.is_empty(), "{in_circles:#?}");
 }

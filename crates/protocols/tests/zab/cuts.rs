@@ -2,24 +2,7 @@
 
 use super::rig::*;
 use crate::support::n;
-use consensus_engine::protocols::zab::ZabTimer;
-use serde_json::json;
-
-/// n0, n1 and n3 reach each other. n2 and n4 reach n3 only, and n4 has the best vote.
-#[test]
-fn a_quorum_elects_a_leader_although_the_best_vote_is_that_of_a_node_outside() {
-    let apart = [(0, 2), (0, 4), (1, 2), (1, 4), (2, 4)];
-    let cuts = apart.iter().flat_map(|(a, b)| [(a, b), (b, a)]);
-    let mut script: Vec<_> = cuts.map(|(a, b)| json!({ "at_ms": 0, "do": "cut", "from": a, "to": b })).collect();
-    script.push(json!({ "at_ms": 100, "do": "propose", "node": 0, "value": "x" }));
-    let scenario = json!({
-        "version": 1, "protocol": "zab", "nodes": 5, "network": { "model": "partially-synchronous" },
-        "script": script, "stop": { "at_ms": 3_000 }
-    });
-    let session = crate::support::run(&scenario);
-    let report = session.report();
-    assert!(report.nodes.iter().all(|node| node.delivered == ["x"]), "{}", report.json());
-}
+use consensus_protocols::protocols::zab::ZabTimer;
 
 /// A node that has repeated the vote for itself eight times has lost an election.
 #[test]

@@ -1,10 +1,9 @@
 //! Random walks: crash and restart between any two writes, loss, copies, disorder on links, timers at any moment.
 
-use super::rig::{Under, Zabs, started};
-use crate::support::{Cluster, Move, Random, Walk, command, n};
+use crate::support::{Cluster, Envelope, Move, Random, Walk, command, n};
 use consensus_engine::properties::{Moment, Monitor, Observation};
-use consensus_engine::protocol::{Protocol, SettingValue};
-use consensus_engine::protocols::zab::{Zab, ZabTimer};
+use consensus_protocols::protocol::{Protocol, SettingValue};
+use consensus_protocols::protocols::zab::{Zab, ZabMessage, ZabTimer};
 
 const MOVES: &[(usize, Move<ZabTimer>)] = &[
     (560, Move::Deliver),
@@ -20,8 +19,8 @@ const MOVES: &[(usize, Move<ZabTimer>)] = &[
 ];
 
 /// Draws a message: nearly always the oldest of its link, so that channels last for a while.
-fn oldest_of_a_link(zabs: &Zabs, random: &mut Random) -> u64 {
-    let Under { id, from, to, .. } = zabs.network[random.below(zabs.network.len().min(12))];
+fn oldest_of_a_link(zabs: &Cluster<Zab>, random: &mut Random) -> u64 {
+    let Envelope { id, from, to, .. } = zabs.network[random.below(zabs.network.len().min(12))];
     if random.per_mille(10) {
         id
     } else {
@@ -144,7 +143,7 @@ fn random_walks_find_variants() {
 /// Whatever comes, from whomever, in whatever state: no panic, and nothing is delivered that nobody asked for.
 #[test]
 fn any_message_at_any_time_is_no_panic() {
-    let mut seen: Vec<Under> = Vec::new();
+    let mut seen: Vec<Envelope<ZabMessage>> = Vec::new();
     for seed in 0..60 {
         let mut monitored = Monitored::new("correct", seed);
         for _ in 0..600 {
@@ -159,9 +158,9 @@ fn any_message_at_any_time_is_no_panic() {
     }
     let mut random = Random(1);
     for _ in 0..200 {
-        let mut zabs = started(3);
+        let mut zabs = Cluster::<Zab>::new(3, "correct", &[]);
         for _ in 0..200 {
-            let Under { from, to, message, .. } = seen[random.below(seen.len())].clone();
+            let Envelope { from, to, message, .. } = seen[random.below(seen.len())].clone();
             if from.0 < 3 && to.0 < 3 && from != to {
                 zabs.receive(to, from, message);
             }
@@ -170,7 +169,7 @@ fn any_message_at_any_time_is_no_panic() {
                 ids.first().into_iter().for_each(|id| zabs.deliver(*id));
             }
         }
-        let fine = |c: &consensus_engine::protocol::Command| c.client.0 <= 2;
+        let fine = |c: &consensus_protocols::protocol::Command| c.client.0 <= 2;
         assert!((0..3).all(|node| zabs.delivered(n(node)).iter().all(fine)));
     }
 }

@@ -1,0 +1,20 @@
+//! Draws runs: the page's space–time diagram, and figures for paper and slides.
+//!
+//! # Where to start
+//!
+//! 1. [`drawing`] is the display list that the canvas paints, and from which SVG and PDF are written.
+//! 2. [`spacetime`] lays out the space–time diagram, which the page labels **Diagram**.
+//! 3. [`figure::Figure`] makes a figure of a run: its nodes at one moment, a diagram or a storyboard.
+//!
+//! This crate is internal and can change in any release. Programs use `consensus-presentation`, which re-exports its stable items.
+
+// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
+pub mod drawing;
+pub mod figure;
+pub mod message_log;
+pub mod spacetime;
+pub mod thumbnail;
+
+mod released;

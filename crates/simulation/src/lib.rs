@@ -1,0 +1,25 @@
+//! Runs a cluster deterministically: nodes, disks, clocks, network and clients, one event at a time.
+//!
+//! # Where to start
+//!
+//! 1. [`scenario`] reads a file or a link that names a protocol, a network and a script of faults.
+//! 2. [`simulation::World::step`] executes one event.
+//! 3. [`properties`] checks safety and liveness while the run goes on.
+//! 4. [`diagnosis`] explains a stall, and [`report`] summarises a run.
+//!
+//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
+
+// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+// One recording must give one trace on every machine.
+#![deny(clippy::float_arithmetic)]
+
+pub mod catalogue;
+pub mod diagnosis;
+pub mod input;
+pub mod properties;
+pub mod report;
+#[allow(clippy::float_arithmetic, reason = "JSON has fractions; they become integers when they are read")]
+pub mod scenario;
+pub mod simulation;
+pub mod trace;

@@ -1,0 +1,20 @@
+//! Checks what the page shows and says against the engine, on shipped and on random runs.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[macro_use]
+#[path = "../../../tests/support/ensure.rs"]
+mod ensure;
+
+#[path = "../../engine/examples/primary_backup.rs"]
+#[expect(dead_code, reason = "the engine's tests run the rest of the program")]
+mod primary_backup;
+
+mod beats;
+mod claims;
+mod command;
+mod controls;
+mod entries;
+mod layout;
+mod networks;
+mod reasons;
+mod waves;
