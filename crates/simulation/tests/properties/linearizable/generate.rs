@@ -1,6 +1,5 @@
-//! Histories made by clients of a register that is linearizable, and small ones made of anything.
+//! Histories made by clients of a register that is linearizable.
 
-use proptest::prelude::*;
 use std::collections::BTreeMap;
 
 /// What kind of history.
@@ -175,58 +174,4 @@ fn effect(flight: &InFlight, states: &mut BTreeMap<u64, String>) -> String {
         _ => *state = flight.value.clone(),
     }
     String::new()
-}
-
-/// A line's ingredients: process, what happens to its open operation, function, two values, key.
-type Draw = (u8, u8, u8, u8, u8, bool);
-
-/// Up to eight operations of up to four processes on up to two registers, with values so few that many histories are
-/// linearizable by luck.
-pub fn small() -> impl Strategy<Value = String> {
-    (prop::collection::vec(any::<Draw>(), 1..=16), any::<bool>(), any::<bool>())
-        .prop_map(|(draws, two_keys, strings)| small_history(&draws, two_keys, strings))
-}
-
-fn small_history(draws: &[Draw], two_keys: bool, strings: bool) -> String {
-    let mut open: BTreeMap<u8, (&str, bool)> = BTreeMap::new();
-    let mut out = String::new();
-    let mut operations = 0;
-    for &(process, kind, function, one, other, second_key) in draws {
-        let process = process % 4;
-        let scalar = |pick: u8| match (strings, pick % 3) {
-            (_, 0) => "null".to_owned(),
-            (true, pick) => ["\"\"", "\"a\"", "\"aa\""][usize::from(pick)].to_owned(),
-            (false, pick) => pick.to_string(),
-        };
-        let Some((f, key)) = open.remove(&process) else {
-            if operations == 8 {
-                continue;
-            }
-            operations += 1;
-            let f = ["read", "write", "cas", if strings { "append" } else { "write" }][usize::from(function % 4)];
-            let value = match f {
-                "read" => "null".to_owned(),
-                "write" => scalar(one),
-                "cas" => format!("[{},{}]", scalar(one), scalar(other)),
-                _ => if one % 2 == 0 { "\"a\"" } else { "\"aa\"" }.to_owned(),
-            };
-            let key = two_keys && second_key;
-            let name = if key { ",\"key\":\"k\"" } else { "" };
-            out += &format!("{{\"process\":{process},\"type\":\"invoke\",\"f\":\"{f}\"{name},\"value\":{value}}}\n");
-            open.insert(process, (f, key));
-            continue;
-        };
-        let kind = ["ok", "ok", "ok", "ok", "info", "fail"][usize::from(kind % 6)];
-        let returned = match (f, kind) {
-            ("read", "ok") => {
-                let read = if strings && one % 4 == 3 { "\"aaa\"".to_owned() } else { scalar(one) };
-                format!(",\"value\":{read}")
-            }
-            ("cas", "ok") => format!(",\"result\":{}", one % 2 == 0),
-            _ => String::new(),
-        };
-        let name = if key { ",\"key\":\"k\"" } else { "" };
-        out += &format!("{{\"process\":{process},\"type\":\"{kind}\",\"f\":\"{f}\"{name}{returned}}}\n");
-    }
-    out
 }

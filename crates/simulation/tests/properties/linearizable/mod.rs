@@ -1,5 +1,6 @@
 //! Histories that are linearizable, histories that are not, and files that are no histories.
 
+mod arbitrary;
 mod files;
 mod forms;
 mod fuzz;
@@ -509,7 +510,7 @@ proptest! {
     /// Small histories, right and wrong ones: the verdict, the witness and the shortest prefix are those that trying
     /// every order gives.
     #[test]
-    fn small_histories_are_judged_as_by_trying_every_order(jsonl in generate::small()) {
+    fn small_histories_are_judged_as_by_trying_every_order(jsonl in arbitrary::small()) {
         let verdict = check(&parse(&jsonl).unwrap());
         prop_assert_eq!(verdict.linearizable, Some(reference::is_linearizable(&jsonl)));
         reference::audit(&jsonl, &verdict);
@@ -518,7 +519,7 @@ proptest! {
     /// Whatever the bytes, there is a history or a sentence with a line.
     #[test]
     fn damaged_files_are_refused_with_a_sentence(
-        jsonl in generate::small(), at in 0_usize..2_000, byte in any::<char>(), cut in any::<bool>(),
+        jsonl in arbitrary::small(), at in 0_usize..2_000, byte in any::<char>(), cut in any::<bool>(),
     ) {
         let mut damaged: Vec<char> = jsonl.chars().collect();
         let at = at % (damaged.len() + 1);
