@@ -147,7 +147,7 @@ impl Actions {
             state.layout.clocks = None;
             state.layout.fault.take_if(|_| !matches!(pane, Pane::Compare(_)));
             // What lies beside the stage speaks of the nodes.
-            if !matches!(pane, Pane::Stage | Pane::History) {
+            if !matches!(pane, Pane::Stage | Pane::Diagram) {
                 state.layout.details = None;
             }
         });
@@ -269,14 +269,14 @@ impl Actions {
         }
     }
 
-    /// Opens the history at an event and explains it.
+    /// Opens the space–time diagram at an event and explains it.
     pub fn explain(&self, event: u32) {
         self.playback.pause();
-        self.show(Pane::History);
+        self.show(Pane::Diagram);
         self.update(|state| (state.layout.explained, state.layout.details) = (Some(event), None));
     }
 
-    /// Explains in the history how the command at a position was confirmed.
+    /// Explains in the space–time diagram how the command at a position was confirmed.
     pub fn explain_command(&self, position: u64) {
         let event = self.playback.read(|session, _| spacetime::confirmed_at(session, position));
         if let Some(event) = event {

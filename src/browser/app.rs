@@ -187,8 +187,8 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
         _ if activity.is_some_and(Activity::sums_up) => html! {},
         Pane::Compare(kind) => return compare::screen(actions, kind, state.layout.fault),
         Pane::Costs => return compare::costs(actions),
-        Pane::History => html! {
-            <spacetime::History explained={state.layout.explained} clocks={state.layout.clocks} cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
+        Pane::Diagram => html! {
+            <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks} cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
                 notice={state.notice.clone()} broken={view.broken.clone()}
                 branch={actions.playback.read(|session, _| session.branch())} />
         },

@@ -242,7 +242,7 @@ impl Remote {
             (Some(progress), Pane::Stage) => {
                 in_lesson(progress).map(|step| self.actions.open_step(progress.lesson.clone(), step)).is_some()
             }
-            (_, Pane::Stage | Pane::History) if state.has_run() && state.activity().is_none() => {
+            (_, Pane::Stage | Pane::Diagram) if state.has_run() && state.activity().is_none() => {
                 self.actions.playback.change(in_run)
             }
             _ => false,

@@ -188,7 +188,7 @@ pub fn features() -> Vec<Feature> {
     let example = |text: &str| Page::position(text.to_owned()).into();
     vec![
         other(Play, "Algorithm", beside(Details::Algorithm(None)), "The pseudocode beside the run, with the line that is executed.", "code"),
-        other(Play, "Diagram", pane(Pane::History), "The run as a space–time diagram, with Lamport clocks and vector clocks.", "history sequence chart logical time happened before concurrent causal past future"),
+        other(Play, "Diagram", pane(Pane::Diagram), "The run as a space–time diagram, with Lamport clocks and vector clocks.", "history sequence chart logical time happened before concurrent causal past future"),
         other(Play, "Guarantees", beside(Details::Properties), "What the protocol guarantees, and whether that holds in this run.", "properties"),
         other(Play, "Events", beside(Details::Events), "All events of the run, with a search.", "trace"),
         other(Play, "What the clients see", pane(Pane::Clients), "The operations of the clients, and whether they are linearizable.", "reads writes"),

@@ -13,9 +13,9 @@ pub struct Layout {
     pub pane: Pane,
     /// The fault that a comparison shows in place of its first one.
     pub fault: Option<FaultChoice>,
-    /// The event that the history explains.
+    /// The event that the space–time diagram explains.
     pub explained: Option<u32>,
-    /// The logical clocks that the history shows.
+    /// The logical clocks that the space–time diagram shows.
     pub clocks: Option<ClockKind>,
     /// What is open beside the stage.
     pub details: Option<Details>,
@@ -30,7 +30,7 @@ pub enum Pane {
     #[default]
     Stage,
     /// The space–time diagram.
-    History,
+    Diagram,
     /// What the clients see.
     Clients,
     /// Several runs with the same faults.
@@ -79,7 +79,7 @@ impl Layout {
     pub(super) fn read(&mut self, part: &str) -> bool {
         match part.split_once('=') {
             Some(("as", value)) => self.perspective = node(value),
-            Some(("screen", "history")) => self.pane = Pane::History,
+            Some(("screen", "history")) => self.pane = Pane::Diagram,
             Some(("screen", "clients")) => self.pane = Pane::Clients,
             Some(("screen", _)) => {}
             Some(("compare", "costs")) => self.pane = Pane::Costs,
@@ -100,7 +100,7 @@ impl Layout {
     pub(super) fn parts(self) -> impl Iterator<Item = String> {
         let pane = match self.pane {
             Pane::Stage => None,
-            Pane::History => Some("screen=history".to_owned()),
+            Pane::Diagram => Some("screen=history".to_owned()),
             Pane::Clients => Some("screen=clients".to_owned()),
             Pane::Compare(kind) => Some(format!("compare={}", kind.id())),
             Pane::Costs => Some("compare=costs".to_owned()),

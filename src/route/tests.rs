@@ -74,7 +74,7 @@ fn every_route_is_read_as_it_was_printed() {
     });
     layouts.extend(details.map(|details| Layout {
         details: Some(details),
-        pane: Pane::History,
+        pane: Pane::Diagram,
         explained: Some(9),
         ..plain
     }));

@@ -71,24 +71,12 @@ mod released;
 #[doc(hidden)]
 pub mod internal {
     pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
+    pub use consensus_simulation::english;
     pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
 
     /// Returns the step of the script that has ended a run, if there is one.
     pub fn failed_step(world: &consensus_simulation::simulation::World) -> Option<&StepFailure> {
         world.failed_step()
-    }
-
-    /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
-    pub fn chosen_entry(
-        world: &consensus_simulation::simulation::World,
-        index: u64,
-    ) -> Option<consensus_protocols::protocol::LogEntry> {
-        world.chosen_entry(index)
-    }
-
-    /// Returns the highest index at which an entry is chosen, or 0.
-    pub fn last_chosen(world: &consensus_simulation::simulation::World) -> u64 {
-        world.last_chosen()
     }
 
     /// Returns whether an action can still change a run.

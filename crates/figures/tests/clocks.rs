@@ -1,6 +1,6 @@
-//! The logical clocks agree with reachability in the graph of events and messages, and the history shows them.
+//! The logical clocks agree with reachability in the graph of events and messages, and the diagram shows them.
 
-use super::history::{window, words};
+use super::diagram::{window, words};
 use super::shipped;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
@@ -10,7 +10,7 @@ use consensus_engine::simulation::{EventKind, MessageStatus, Trace};
 use consensus_engine::swarm;
 use consensus_presentation::spacetime::clock_words::reading;
 use consensus_presentation::spacetime::clocks::{Causality, ClockKind, Clocks, Relation, counts};
-use consensus_presentation::spacetime::history::{History, STEP, Window};
+use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
 use consensus_presentation::spacetime::shapes::{Drawing, Form, Ink};
 use std::collections::BTreeSet;
 
@@ -62,7 +62,7 @@ fn reachable(trace: &Trace) -> Vec<BTreeSet<u32>> {
     edges.iter().map(search).collect()
 }
 
-/// Returns the clocks of a run, read in pieces as the history does.
+/// Returns the clocks of a run, read in pieces as the diagram does.
 fn clocks(session: &Session) -> Clocks {
     let mut clocks = Clocks::new(session.scenario().nodes.into());
     for end in [7, 100, 50, u32::MAX] {
@@ -126,7 +126,7 @@ fn the_bands_cover_the_past_and_the_future_and_each_label_is_at_its_event() {
     let mut seen = Vec::new();
     for chosen in &shown {
         let window = with_clocks(&session, ClockKind::Lamport, Some(*chosen));
-        let drawing = History::default().lay_out(&session, &window).0;
+        let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
         let causality = Causality::of(trace, 5, *chosen).unwrap();
         for event in shown.iter().filter(|event| *event != chosen) {
             let node = trace.events[*event as usize].node;
@@ -152,12 +152,12 @@ fn the_bands_cover_the_past_and_the_future_and_each_label_is_at_its_event() {
 
 #[test]
 fn the_clocks_follow_a_growing_run_a_branch_and_another_run() {
-    let mut history = History::default();
+    let mut diagram = SpacetimeDiagram::default();
     let mut check = |session: &Session| {
         let window = with_clocks(session, ClockKind::Vector, Some(4));
-        let fresh = History::default().lay_out(session, &window).0;
+        let fresh = SpacetimeDiagram::default().lay_out(session, &window).0;
         assert!(words(&fresh).iter().any(|word| word.starts_with('[')));
-        assert!(history.lay_out(session, &window).0 == fresh, "{}", session.scenario().title);
+        assert!(diagram.lay_out(session, &window).0 == fresh, "{}", session.scenario().title);
     };
     let mut session = shipped("raft-split-brain", 0);
     check(&session);
@@ -182,7 +182,7 @@ fn of_25_nodes_only_the_chosen_event_has_a_vector() {
     let vectors = |drawing: Drawing| words(&drawing).iter().filter(|word| word.starts_with('[')).count();
     for (selected, expected) in [(None, 0), (Some(10), 1)] {
         let window = with_clocks(&session, ClockKind::Vector, selected);
-        assert_eq!(vectors(History::default().lay_out(&session, &window).0), expected);
+        assert_eq!(vectors(SpacetimeDiagram::default().lay_out(&session, &window).0), expected);
     }
     let text = reading(&session, 10).unwrap().replace('\u{a0}', " ");
     assert!(text.contains("Lamport clock 1, vector clock [n0: 0, ") && text.contains(" n10: 1, "), "{text}");
@@ -201,7 +201,7 @@ fn the_vector_clocks_of_a_broadcast_count_its_broadcasts() {
     let events = session.world().events();
     let mut window = window(&session, u64::from(events + 2) * STEP, true, 4000.0);
     (window.from, window.clocks) = (0, Some(ClockKind::Vector));
-    let drawing = History::default().lay_out(&session, &window).0;
+    let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
     let vectors: BTreeSet<&str> = words(&drawing).into_iter().filter(|word| word.starts_with('[')).collect();
     assert_eq!(Vec::from_iter(vectors), ["[0,0,0]", "[1,0,0]", "[1,1,0]"]);
     let last = *counted(session.world().trace()).last().unwrap();

@@ -9,8 +9,8 @@ mod claims {
 }
 
 mod clocks;
+mod diagram;
 mod episodes;
-mod history;
 mod leaders;
 mod positions;
 mod print;

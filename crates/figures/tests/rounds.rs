@@ -1,6 +1,6 @@
 //! The axis of rounds: the textbook pictures have their papers' columns, and say what was decided and why.
 
-use super::history::{window, words as written};
+use super::diagram::{window, words as written};
 use super::print::{draw, finished, options};
 use super::{from, shipped, spacetime, texts, words};
 use consensus_engine::protocol::NodeId;
@@ -9,7 +9,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 use consensus_presentation::figure::{Figure, Moment, Options, Request};
-use consensus_presentation::spacetime::history::History;
+use consensus_presentation::spacetime::diagram::SpacetimeDiagram;
 use consensus_presentation::spacetime::shapes::Area;
 
 #[test]
@@ -67,12 +67,12 @@ fn rounds_can_be_asked_for_and_say_when_they_cannot_be_drawn() {
 }
 
 #[test]
-fn the_history_ends_with_the_present_and_goes_back_round_by_round() {
+fn the_diagram_ends_with_the_present_and_goes_back_round_by_round() {
     let mut session = finished("pbft-view-change");
     let shown = |session: &Session, back: usize| {
         let mut window = window(session, 1, false, 400.0);
         (window.rounds, window.back) = (true, back);
-        written(&History::default().lay_out(session, &window).0).join("|")
+        written(&SpacetimeDiagram::default().lay_out(session, &window).0).join("|")
     };
     assert!(shown(&session, 0).contains("commits x = 5") && !shown(&session, 0).contains("PRE-PREPARE"));
     assert!(shown(&session, 99).starts_with("request|") && !shown(&session, 99).contains("commits"));
@@ -81,19 +81,19 @@ fn the_history_ends_with_the_present_and_goes_back_round_by_round() {
 }
 
 #[test]
-fn no_text_in_the_history_covers_another_one() {
+fn no_text_in_the_diagram_covers_another_one() {
     let mut texts = 0;
     for seed in 0..64 {
         let mut random = Random::stream(seed, 51);
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
-        let (mut session, mut history) =
-            (Session::new(swarm::generate(protocol, "correct", seed)).unwrap(), History::default());
+        let (mut session, mut diagram) =
+            (Session::new(swarm::generate(protocol, "correct", seed)).unwrap(), SpacetimeDiagram::default());
         for turn in 0..6 {
             session.seek(random.within(1, 1200) as u32);
             let mut window = window(&session, 1, false, random.within(300, 1500) as f64);
             (window.rounds, window.back, window.perspective) = (true, turn % 3, (turn == 5).then_some(NodeId(0)));
             let mut taken: Vec<(&str, Area)> = Vec::new();
-            let drawing = history.lay_out(&session, &window).0;
+            let drawing = diagram.lay_out(&session, &window).0;
             for text in drawing.texts() {
                 let inner = Area { top: text.area.top + 0.01, bottom: text.area.bottom - 0.01, ..text.area };
                 let covered = taken.iter().find(|(_, other)| other.overlaps(&inner));

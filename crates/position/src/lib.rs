@@ -10,7 +10,6 @@
 
 mod answer;
 mod broadcast;
-mod english;
 mod moment;
 mod paxos;
 mod player;
@@ -29,7 +28,7 @@ pub mod internal {
     /// The histories of Raft, and their runs.
     pub mod raft {
         pub use crate::raft::can_occur;
-        pub use crate::raft::history::Leadership;
+        pub use crate::raft::history::{Leadership, Log, end, shared};
         pub use crate::raft::script::Script;
     }
 

@@ -3,6 +3,7 @@
 //! Each step is played until the disks are written, and no further. The finished script therefore plays the same run.
 
 use consensus_engine::internal::append_step;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Count, Pattern, Scenario, Step, Verb, bounds};
 use consensus_engine::simulation::{EndReason, InFlight, Options, World};
@@ -235,5 +236,5 @@ fn is_busy(world: &World) -> bool {
 pub fn renaming(names: &[&str]) -> Option<String> {
     let differs = |(row, name): (usize, &&str)| *name != id(row).to_string();
     let pairs = names.iter().enumerate().map(|(row, name)| format!("row {name} is {}", id(row)));
-    names.iter().enumerate().any(differs).then(|| format!("In this run, {}.", crate::english::and(pairs)))
+    names.iter().enumerate().any(differs).then(|| format!("In this run, {}.", english::and(pairs)))
 }

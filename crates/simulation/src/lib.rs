@@ -16,6 +16,7 @@
 
 pub mod catalogue;
 pub mod diagnosis;
+pub mod english;
 pub mod input;
 pub mod properties;
 pub mod report;

@@ -1,5 +1,6 @@
 //! Numbers, durations and names as they stand in a sentence.
 
+use consensus_engine::internal::english;
 use consensus_engine::protocol::NodeSet;
 
 /// Stands where the name of a command would, for an entry without one.
@@ -16,10 +17,9 @@ pub fn short_seconds(us: u64) -> String {
     if us < 1_000_000 { format!("{} ms", us / 1000) } else { format!("{}.{:02} s", us / 1_000_000, us / 10_000 % 100) }
 }
 
-/// A number up to ten in words.
+/// Spells out a number up to ten. Zero is "none", as in "none of five".
 pub fn number(n: usize) -> String {
-    const WORDS: [&str; 11] = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-    WORDS.get(n).map_or_else(|| n.to_string(), |word| (*word).to_owned())
+    if n == 0 { "none".to_owned() } else { english::number(n) }
 }
 
 /// A large number, for instance "8,391".
@@ -29,7 +29,7 @@ pub fn thousands(n: usize) -> String {
 
 /// A number with its noun, for instance "one command" or "three commands".
 pub fn count(n: usize, one: &str, many: &str) -> String {
-    format!("{} {}", number(n), if n == 1 { one } else { many })
+    format!("{} {}", number(n), english::form(n, one, many))
 }
 
 /// The names of nodes, for instance "n0, n1 and n3".
@@ -71,11 +71,7 @@ pub fn have(nodes: NodeSet) -> &'static str {
 
 /// Returns words as in "red, green and blue".
 pub fn joined(words: &[String]) -> String {
-    match words {
-        [] => String::new(),
-        [one] => one.clone(),
-        [most @ .., last] => format!("{} and {last}", most.join(", ")),
-    }
+    english::and(words)
 }
 
 /// Returns a list with commas, and then the same with fewer and fewer of its items: "a, b, c", "a, b, …", "a, …".

@@ -395,10 +395,10 @@ impl Actions {
             pane => pane,
         };
         layout.fault = asked.fault.filter(|_| matches!(layout.pane, Pane::Compare(_)));
-        layout.explained = asked.explained.filter(|event| *event < events && layout.pane == Pane::History);
-        layout.clocks = if layout.pane == Pane::History { asked.clocks } else { None };
+        layout.explained = asked.explained.filter(|event| *event < events && layout.pane == Pane::Diagram);
+        layout.clocks = if layout.pane == Pane::Diagram { asked.clocks } else { None };
         layout.details = asked.details.filter(|details| match details {
-            _ if !matches!(layout.pane, Pane::Stage | Pane::History) => false,
+            _ if !matches!(layout.pane, Pane::Stage | Pane::Diagram) => false,
             Details::Node(node) => exists(node),
             Details::Message(id) => (*id as usize) < messages,
             Details::Algorithm(node) => node.iter().all(exists) && !workbench::is_script(state.scenario.protocol),

@@ -1,15 +1,15 @@
-//! Paints the history to the left of the nodes, in their rows. [`History`] lays it out.
+//! Paints the diagram to the left of the nodes, in their rows. [`SpacetimeDiagram`] lays it out.
 
 use super::{Paint, Scene, Surface, drawing};
 use consensus_presentation::geometry::Point;
 use consensus_presentation::internal::axis::Axis;
 use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::history::{self, FAR_US, History, Window, following};
+use consensus_presentation::spacetime::diagram::{FAR_US, SpacetimeDiagram, Window, following};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;
 
-pub use consensus_presentation::spacetime::history::STEP;
+pub use consensus_presentation::spacetime::diagram::STEP;
 
 /// The width at first, µs: the last few rounds.
 pub const OPENING_US: u64 = 600_000;
@@ -92,7 +92,7 @@ pub struct SpaceTime {
     surface: Surface,
     stage: Element,
     viewport: Rc<Viewport>,
-    history: History,
+    diagram: SpacetimeDiagram,
     /// The width that [`SpaceTime::fit`] has chosen last, with the time and the width of the canvas at that moment.
     fitted: (u64, Option<(u64, f64)>),
 }
@@ -100,7 +100,7 @@ pub struct SpaceTime {
 impl SpaceTime {
     /// Creates a painter for a canvas on a stage whose rows it continues.
     pub fn new(surface: Surface, stage: Element, viewport: Rc<Viewport>) -> SpaceTime {
-        SpaceTime { surface, stage, viewport, history: History::default(), fitted: (OPENING_US, None) }
+        SpaceTime { surface, stage, viewport, diagram: SpacetimeDiagram::default(), fitted: (OPENING_US, None) }
     }
 
     /// Returns the height of each node on the stage; `None` until all are there.
@@ -125,7 +125,7 @@ impl SpaceTime {
         }
         window.width = OPENING_US;
         if !scene.telling.playing {
-            window.width = self.history.fitting_width(scene.session, window);
+            window.width = self.diagram.fitting_width(scene.session, window);
         }
         self.fitted = (window.width, moment);
         self.viewport.width.set(window.width);
@@ -148,9 +148,9 @@ impl Paint for SpaceTime {
         let viewport = &self.viewport;
         let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
         window.from = viewport.fixed.get().unwrap_or(following(present, window.width));
-        let (diagram, hover) = history::internal::draw(&mut self.history, session, &window);
+        let (diagram, hover) = self.diagram.draw(session, &window);
         viewport.from.set(window.from);
-        viewport.back.set(window.back.min(self.history.most_back()));
+        viewport.back.set(window.back.min(self.diagram.most_back()));
         viewport.hover.set(hover);
         drawing::paint(&self.surface, scene.palette, &diagram.shapes);
     }

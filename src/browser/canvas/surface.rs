@@ -1,7 +1,6 @@
 //! A canvas that follows the size of its element and the resolution of the device.
 
-use consensus_presentation::geometry::Point;
-use consensus_presentation::internal::drawing::{Path, Segment};
+use consensus_presentation::internal::drawing::{Path, PathCommand};
 use gloo::utils::window;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
@@ -56,24 +55,11 @@ impl Surface {
 
     /// Adds an outline to the current path.
     pub fn trace(&self, path: &Path) {
-        let (mut start, mut at) = (path.start, path.start);
-        self.ctx.move_to(at.x, at.y);
-        for segment in &path.segments {
-            at = match *segment {
-                Segment::LineTo(to) => to,
-                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: at.x + x, y: at.y + y },
-                Segment::HorizontalTo(x) => Point { x, ..at },
-                Segment::VerticalTo(y) => Point { y, ..at },
-                Segment::VerticalBy(y) => Point { y: at.y + y, ..at },
-                Segment::Close => start,
-            };
-            match segment {
-                Segment::MoveBy(..) => {
-                    start = at;
-                    self.ctx.move_to(at.x, at.y);
-                }
-                Segment::Close => self.ctx.close_path(),
-                _ => self.ctx.line_to(at.x, at.y),
+        for command in path.commands() {
+            match command {
+                PathCommand::MoveTo(to) => self.ctx.move_to(to.x, to.y),
+                PathCommand::LineTo(to) => self.ctx.line_to(to.x, to.y),
+                PathCommand::Close => self.ctx.close_path(),
             }
         }
     }

@@ -53,6 +53,8 @@ struct Results {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Report {
+    /// The size of the counterexample's cluster. Random walks try other sizes than the scenario's.
+    nodes: u8,
     verdict: String,
     violated: Option<String>,
     inconclusive: bool,
@@ -63,10 +65,21 @@ struct Report {
     walks: Option<IgnoredAny>,
 }
 
+impl Report {
+    /// Returns the verdict as a sentence. The dialog asks for no local rules, so only a property can be violated.
+    fn sentence(&self, scenario: &Scenario) -> String {
+        match &self.violated {
+            Some(property) => words::internal::violation(property, &Scenario { nodes: self.nodes, ..scenario.clone() }),
+            None => words::internal::sentence(&self.verdict),
+        }
+    }
+}
+
 /// What happens to a search.
 enum Change {
     Started,
-    Updated(Update),
+    /// The search of this scenario has sent an update.
+    Updated(Rc<Scenario>, Update),
     Stopped,
 }
 
@@ -78,11 +91,11 @@ impl Reducible for Results {
         match change {
             Change::Started => results = Results::default(),
             Change::Stopped => (results.verdict, results.inconclusive) = (Some(words::STOPPED.to_owned()), true),
-            Change::Updated(Update { finding, complete }) => match finding {
+            Change::Updated(scenario, Update { finding, complete }) => match finding {
                 Ok(Finding::Progress(progress)) => results.progress = Some(progress),
                 Ok(Finding::Check(json)) => {
                     let report = Report::read(&json.parse().expect("the checker writes JSON"));
-                    results.verdict = Some(words::verdict_on(&report.verdict, report.violated.as_deref()));
+                    results.verdict = Some(report.sentence(&scenario));
                     results.limits = report.violated.is_none().then(|| match report.walks {
                         None => words::limits(report.inconclusive, &report.heuristics),
                         Some(_) => words::WALKS_LIMITS.to_owned(),
@@ -134,11 +147,14 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
 
     let launch = {
         let (results, checker, paused) = (results.dispatcher(), checker.setter(), paused.setter());
+        let scenario = scenario.clone();
         Callback::from(move |job: Job| {
             results.dispatch(Change::Started);
             paused.set(false);
             let results = results.clone();
-            let search = Checker::new(Callback::from(move |update| results.dispatch(Change::Updated(update))));
+            let scenario = scenario.clone();
+            let on_update = move |update| results.dispatch(Change::Updated(scenario.clone(), update));
+            let search = Checker::new(Callback::from(on_update));
             search.start(job);
             checker.set(Some(Rc::new(search)));
         })

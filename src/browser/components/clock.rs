@@ -33,8 +33,8 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                 onclick={actions.on_with((!open).then_some(own), Actions::details)}>{ name }</button>
         }
     };
-    let shows_history = state.layout.pane == Pane::History;
-    let history = actions.on_with(if shows_history { Pane::Stage } else { Pane::History }, Actions::show);
+    let shows_diagram = state.layout.pane == Pane::Diagram;
+    let diagram = actions.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, Actions::show);
     html! {
         <footer class="clock" aria-label={words::LABEL}>
             <div class={classes!("transport", state.lesson().map(|_| "bare"))}>
@@ -57,7 +57,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                     if !consensus_presentation::workbench::is_script(state.scenario.protocol) {
                         { open("algorithm", consensus_presentation::algorithm::words::OPEN, Details::Algorithm(None)) }
                     }
-                    <button type="button" class="link" id="history" aria-pressed={shows_history.to_string()} onclick={history}>{ words::HISTORY }</button>
+                    <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()} onclick={diagram}>{ words::DIAGRAM }</button>
                     { open("properties", words::PROPERTIES, Details::Properties) }
                     { open("events", words::EVENTS, Details::Events) }
                     <button type="button" class="link" id="more" onclick={actions.on_with(Overlay::More, Actions::open)}>{ words::MORE }</button>

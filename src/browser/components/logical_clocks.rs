@@ -1,4 +1,4 @@
-//! The logical clocks of the history: the choice of their kind, and the line about the chosen event.
+//! The logical clocks of the space–time diagram: the choice of their kind, and the line about the chosen event.
 
 use crate::actions::use_actions;
 use crate::dom;

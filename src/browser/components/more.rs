@@ -40,7 +40,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
     let clients = actions.on(|actions| actions.show(Pane::Clients));
     let network_step = actions.playback.read(|session, _| setup::network_step(session.world()));
     let making = actions.on(|actions| actions.set_making(Some(Making::default())));
-    let history = actions.on(|actions| actions.show(Pane::History));
+    let diagram = actions.on(|actions| actions.show(Pane::Diagram));
     let beside = |name: &'static str, own: Details| {
         html! { <li class="phone"><button type="button" onclick={actions.on_with(Some(own), Actions::details)}>{ name }</button></li> }
     };
@@ -72,7 +72,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 if let Some(undo) = super::changes::undo_without_run_line(actions, state, "") {
                     <li class="phone">{ undo }</li>
                 }
-                <li class="phone"><button type="button" onclick={history}>{ timeline::words::HISTORY }</button></li>
+                <li class="phone"><button type="button" onclick={diagram}>{ timeline::words::DIAGRAM }</button></li>
                 { beside(timeline::words::PROPERTIES, Details::Properties) }
                 { beside(timeline::words::EVENTS, Details::Events) }
                 <li><button type="button" id="clients" onclick={clients}>{ timeline::words::CLIENTS }</button></li>

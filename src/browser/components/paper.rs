@@ -79,7 +79,7 @@ pub fn page(course: &Course) -> Html {
 fn view(run: &Run) -> Request {
     let Run::Link(link) = run else { return Request::default() };
     let layout = Route::of_link(link).layout;
-    let kind = (layout.pane == Pane::History).then_some(figure::Kind::Spacetime);
+    let kind = (layout.pane == Pane::Diagram).then_some(figure::Kind::Spacetime);
     Request { kind, perspective: layout.perspective, ..Request::default() }
 }
 

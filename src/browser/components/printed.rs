@@ -1,4 +1,4 @@
-//! The figure that takes the place of the stage or the history on paper. A canvas is painted for the screen's size and
+//! The figure that takes the place of the stage or the diagram on paper. A canvas is painted for the screen's size and
 //! colours, and never in a frame that has not been in view.
 
 use crate::actions::use_actions;

@@ -1,4 +1,4 @@
-//! The history: the run before the present moment, in the same rows as on the stage. A canvas shows it. Buttons zoom, and
+//! The diagram: the run before the present moment, in the same rows as on the stage. A canvas shows it. Buttons zoom, and
 //! explain how a command was committed or what led to an event.
 
 mod selection;
@@ -31,7 +31,7 @@ use viewport::{Change, use_clocks, use_viewport, visible_stretch};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct HistoryProps {
+pub struct SpacetimeDiagramProps {
     /// The event that is explained at first.
     pub explained: Option<u32>,
     pub clocks: Option<ClockKind>,
@@ -46,8 +46,8 @@ pub struct HistoryProps {
 
 /// The screen.
 #[component]
-pub fn History(props: &HistoryProps) -> Html {
-    let HistoryProps { clocks, cluster, logs, problem, notice, .. } = props;
+pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
+    let SpacetimeDiagramProps { clocks, cluster, logs, problem, notice, .. } = props;
     let (playback, canvas) = (use_actions().playback, use_node_ref());
     let viewport = use_viewport(&canvas);
     let (selection, explained) = use_selection(&viewport, props.explained);
@@ -100,7 +100,7 @@ pub fn History(props: &HistoryProps) -> Html {
 
 /// Returns the title above the diagram, and the sentences below it.
 fn headline(
-    HistoryProps { clocks, cluster, problem, broken, .. }: &HistoryProps,
+    SpacetimeDiagramProps { clocks, cluster, problem, broken, .. }: &SpacetimeDiagramProps,
     explained: Option<&Explained>,
     viewport: &Viewport,
     playback: &Playback,

@@ -51,7 +51,7 @@ pub struct StageProps {
     pub details: Option<Details>,
     /// The broken guarantee that is shown with the lists.
     pub broken: Option<Rc<BrokenGuarantee>>,
-    /// The facts about the nodes. The rows beside the history have none.
+    /// The facts about the nodes. The rows beside the space–time diagram have none.
     #[prop_or_default]
     pub evidence: Option<Rc<Evidence>>,
     /// What the nodes have not delivered yet, if the protocol shows that.

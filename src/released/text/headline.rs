@@ -4,6 +4,7 @@
 pub use consensus_presentation::headline::words::*;
 
 use consensus_engine::diagnosis::Diagnosis;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingValue};
 use consensus_engine::scenario::Scenario;
 use consensus_presentation::colour::Label;
@@ -89,14 +90,12 @@ pub const NOTHING_LOST: &str = "No confirmed command was lost.";
 
 /// Commands that were not confirmed before the network was healed, and whether their clients repeat them.
 pub fn replaced(names: &[String], repeated: bool) -> String {
-    let (last, most) = names.split_last().map_or(("", names), |(last, most)| (last.as_str(), most));
-    let sentence = match (most, repeated) {
-        ([], true) => format!("{last} is in no list: its client sends it again."),
-        ([], false) => format!("{last} was never confirmed, so the new leader could replace it."),
-        (_, true) => format!("{} and {last} are in no list: their clients send them again.", most.join(", ")),
-        (_, false) => {
-            format!("{} and {last} were never confirmed, so the new leader could replace them.", most.join(", "))
-        }
+    let list = english::and(names);
+    let sentence = match (names.len(), repeated) {
+        (0 | 1, true) => format!("{list} is in no list: its client sends it again."),
+        (0 | 1, false) => format!("{list} was never confirmed, so the new leader could replace it."),
+        (_, true) => format!("{list} are in no list: their clients send them again."),
+        (_, false) => format!("{list} were never confirmed, so the new leader could replace them."),
     };
     upper(&sentence)
 }

@@ -172,7 +172,7 @@ pub(super) fn counterexample_text(counterexample: &Counterexample, steps: &[Stri
 }
 
 /// Says that `property` is violated in a run of `scenario`, and whether that run has more liars than its protocol tolerates.
-pub(super) fn violation(property: &str, scenario: &Scenario) -> String {
+pub fn violation(property: &str, scenario: &Scenario) -> String {
     match TooManyLiars::of(scenario) {
         _ if property == NO_FAILURE => "the program fails".to_owned(),
         Some(TooManyLiars { breach, by, .. }) => format!("{property} is violated in a run in which {breach} ({by})"),

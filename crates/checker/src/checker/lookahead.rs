@@ -9,7 +9,7 @@ use super::cluster::trace_step::{TraceAction, TraceStep};
 use super::cluster::{ClusterModel, Origin, Question, State};
 use super::valence::{self, ReachableDecisions, Valence, ValenceSearch};
 use consensus_protocols::protocol::*;
-use consensus_simulation::properties::sentence;
+use consensus_simulation::english;
 use consensus_simulation::scenario::{Model, Scenario, Scheduler};
 use consensus_simulation::simulation::{self, InFlight, Values, World};
 use serde::{Deserialize, Serialize};
@@ -338,7 +338,7 @@ impl Lookahead {
     }
 
     fn list(&self, reached: &[Value]) -> String {
-        sentence::list(reached.iter().map(|value| self.name(*value)).collect())
+        english::and(reached.iter().map(|value| self.name(*value)))
     }
 
     /// Returns the decision at the open index in `state`, if there is one.

@@ -1,7 +1,7 @@
 //! What lasts until the end of a run: a quorum whose members all reach each other, and any links between all other pairs
 //! of nodes, or a leader that has crashed. That must be enough for progress.
 
-use super::faults::{self, MS, one_of};
+use super::faults::{self, MS};
 use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use consensus_simulation::scenario::{LEADER, Links, Scenario, Step, Verb};
@@ -48,7 +48,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
         let node = among.iter().nth(random.below(among.len() as u64) as usize).expect("a node");
         let value = match protocol.values {
             [] => format!("after {request}"),
-            values => one_of(&mut random, values).to_owned(),
+            values => random.one_of(values).to_owned(),
         };
         scenario.script.push(timed(healed_at + random.below(5_000) * MS, Verb::Propose { node, value }));
     }

@@ -7,11 +7,6 @@ use consensus_simulation::simulation::Random;
 /// A millisecond in µs.
 pub(super) const MS: u64 = 1000;
 
-/// Draws one of `items`.
-pub(super) fn one_of<T: Copy>(random: &mut Random, items: &[T]) -> T {
-    items[random.below(items.len() as u64) as usize]
-}
-
 /// Draws one of `nodes` nodes.
 pub fn node(random: &mut Random, nodes: u8) -> NodeId {
     NodeId(random.below(nodes.into()) as u8)

@@ -1,6 +1,6 @@
 //! Generates scenarios: first a storm of faults, then a healed cluster that must make progress.
 
-use super::faults::{self, MS, one_of};
+use super::faults::{self, MS};
 use super::{cuts, membership};
 use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::erased::AnyProtocol;
@@ -115,7 +115,7 @@ fn network(info: &ProtocolInfo, random: &mut Random) -> Network {
         1 => Model::Asynchronous,
         _ => Model::PartiallySynchronous,
     };
-    let delta_us = one_of(random, &[5, 20, 50]) * MS;
+    let delta_us = random.one_of(&[5, 20, 50]) * MS;
     let lossy = model != Model::Synchronous && random.below(2) == 0;
     Network {
         model,
@@ -137,7 +137,7 @@ fn clients(nodes: usize, random: &mut Random) -> Clients {
     Clients {
         count: random.within(1, nodes.min(4) as u64) as u16,
         operations: random.within(1, 12) as u32,
-        state_machine: one_of(random, &[StateMachine::Log, StateMachine::Register, StateMachine::Kv]),
+        state_machine: random.one_of(&[StateMachine::Log, StateMachine::Register, StateMachine::Kv]),
         think_us: random.within(1, 300) * MS,
         timeout_us: random.within(200, 1_500) * MS,
         partitioned: false,
@@ -209,7 +209,7 @@ impl Storm {
             let value = match self.protocol.values {
                 [] if self.random.below(4) == 0 => "same".to_owned(),
                 [] => format!("v{i}"),
-                values => one_of(&mut self.random, values).to_owned(),
+                values => self.random.one_of(values).to_owned(),
             };
             self.at(at, Verb::Propose { node, value });
         }

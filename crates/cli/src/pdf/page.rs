@@ -3,7 +3,7 @@
 use super::font::Font;
 use consensus_presentation::figure::internal::{self as figure, Document, FAINT, SHADE, printable};
 use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::internal::drawing::{Align, Form, Ink, Path, Segment, Shape, Style, Text};
+use consensus_presentation::internal::drawing::{Align, Form, Ink, Path, PathCommand, Shape, Style, Text};
 use pdf_writer::{Content, Name, Str};
 
 /// The names of the regular and the bold font among the resources of a page.
@@ -79,24 +79,11 @@ impl Painter<'_> {
     }
 
     fn path(&mut self, path: &Path) {
-        let (mut start, mut at) = (path.start, path.start);
-        self.content.move_to(at.x as f32, at.y as f32);
-        for segment in &path.segments {
-            at = match *segment {
-                Segment::LineTo(point) => point,
-                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: at.x + x, y: at.y + y },
-                Segment::HorizontalTo(x) => Point { x, ..at },
-                Segment::VerticalTo(y) => Point { y, ..at },
-                Segment::VerticalBy(y) => Point { y: at.y + y, ..at },
-                Segment::Close => start,
-            };
-            match segment {
-                Segment::MoveBy(..) => {
-                    start = at;
-                    self.content.move_to(at.x as f32, at.y as f32)
-                }
-                Segment::Close => self.content.close_path(),
-                _ => self.content.line_to(at.x as f32, at.y as f32),
+        for command in path.commands() {
+            match command {
+                PathCommand::MoveTo(to) => self.content.move_to(to.x as f32, to.y as f32),
+                PathCommand::LineTo(to) => self.content.line_to(to.x as f32, to.y as f32),
+                PathCommand::Close => self.content.close_path(),
             };
         }
     }

@@ -1,8 +1,8 @@
 //! The display list: shapes, texts and groups as plain data, in the order of painting.
 //!
 //! ```text
-//! the history ──────────┐           ┌─ the page's canvas
-//! a space–time diagram ─┼─ Drawing ─┤
+//! the page's diagram ───┐           ┌─ the page's canvas
+//! a space–time figure ──┼─ Drawing ─┤
 //! a figure of the rows ─┘           └─ figure::svg
 //! ```
 //!
@@ -12,7 +12,7 @@ mod path;
 mod style;
 mod text;
 
-pub use path::{Path, Segment};
+pub use path::{Path, PathCommand, Segment};
 pub use style::{Ink, Stroke, Style};
 pub use text::line_height;
 pub use text::{Align, Text};

@@ -27,6 +27,14 @@ pub enum Segment {
     Close,
 }
 
+/// One step of a path in absolute coordinates, as a canvas or a PDF page takes it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum PathCommand {
+    MoveTo(Point),
+    LineTo(Point),
+    Close,
+}
+
 impl Path {
     /// Returns the line from `start` through all of `points`.
     pub fn through(start: Point, points: impl IntoIterator<Item = Point>) -> Path {
@@ -47,6 +55,31 @@ impl Path {
         let (Point { x, y }, half) = (back, width / 2.0);
         let side = Segment::LineBy(length * x - half * y, length * y + half * x);
         Path { start: tip, segments: vec![side, Segment::LineBy(width * y, -width * x)] }
+    }
+
+    /// Returns the commands that draw the path, beginning with the move to its start.
+    pub fn commands(&self) -> impl Iterator<Item = PathCommand> {
+        let mut subpath_start = self.start;
+        let mut at = self.start;
+        let segments = self.segments.iter().map(move |segment| {
+            at = match *segment {
+                Segment::LineTo(point) => point,
+                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: at.x + x, y: at.y + y },
+                Segment::HorizontalTo(x) => Point { x, ..at },
+                Segment::VerticalTo(y) => Point { y, ..at },
+                Segment::VerticalBy(y) => Point { y: at.y + y, ..at },
+                Segment::Close => subpath_start,
+            };
+            match segment {
+                Segment::MoveBy(..) => {
+                    subpath_start = at;
+                    PathCommand::MoveTo(at)
+                }
+                Segment::Close => PathCommand::Close,
+                _ => PathCommand::LineTo(at),
+            }
+        });
+        std::iter::once(PathCommand::MoveTo(self.start)).chain(segments)
     }
 
     /// Returns the path with a line back to its start.

@@ -2,8 +2,7 @@
 
 use super::storyboard::{self, Storyboard};
 use super::{Figure, Moment, Options, Request, words};
-use crate::figure::endings;
-use consensus_engine::scenario::Recording;
+use consensus_engine::scenario::{Recording, library};
 use consensus_engine::session::Session;
 
 /// How long a scenario plays on after its script, µs, and the most events in all.
@@ -63,7 +62,7 @@ impl Figure<'_> {
             None => 0,
         };
         if other.is_none() && from == 0 && session.interventions().is_empty() && !session.world().scripted() {
-            other = endings::other(session.scenario()).map(Session::open).transpose()?;
+            other = library::second_ending(session.scenario()).map(Recording::new).map(Session::open).transpose()?;
         }
         self.storyboard = Some(Storyboard::of(session, from, other.as_ref())?);
         Ok(self)

@@ -198,7 +198,7 @@ impl Excerpt {
             let listed = if all.len() < SENTENCES { together.len().min(FAULTS) } else { 0 };
             unlisted += together.len() - listed;
             if let [first, ..] = together[..listed] {
-                let texts: Vec<&str> = together[..listed].iter().map(|mark| &*mark.text).collect();
+                let texts: Vec<&str> = together[..listed].iter().map(|mark| mark.text.as_str()).collect();
                 let heading = Heading { event: first.event, node: first.node, title: Title::Number(0) };
                 all.push((heading, format!("{}.", upper(&texts.join("; ")))));
             }

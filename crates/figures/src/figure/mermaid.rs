@@ -57,7 +57,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
             }
             while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
                 match mark.kind {
-                    MarkKind::Network | MarkKind::Violation => add(&over_all, &mark.text),
+                    MarkKind::Network | MarkKind::Violation => add(&over_all, mark.text.as_str()),
                     MarkKind::Folded => add(&over_all, words::FOLDED),
                     _ => add(&format!("Note over {}:", mark.node), &mark.sentence()),
                 }

@@ -4,7 +4,7 @@
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → document → SVG
 //!                   ├─ storyboard: snapshots → panels → sheet → document → SVG
-//!                   └─ episode or extent → excerpt ─┬─ rounds, or the history's layout → sheet → document → SVG
+//!                   └─ episode or extent → excerpt ─┬─ rounds, or the diagram's layout → sheet → document → SVG
 //!                                                   └─ mermaid
 //! ```
 //!
@@ -38,7 +38,6 @@ mod best;
 mod closing;
 mod document;
 mod each_beat;
-mod endings;
 mod episode;
 mod excerpt;
 mod extent;
@@ -102,7 +101,7 @@ pub fn png_scale(width: f64, height: f64) -> f64 {
 pub enum Kind {
     /// The nodes at one moment, as on the stage.
     Rows,
-    /// The messages and faults of a range, as in the history.
+    /// The messages and faults of a range, as in the page's diagram.
     Spacetime,
 }
 

@@ -1,8 +1,8 @@
-//! The shapes of the history, as [`History::lay_out`] returns them. The core's display list also has paths and groups, and
+//! The shapes of the diagram, as [`lay_out`](SpacetimeDiagram::lay_out) returns them. The core's display list also has paths and groups, and
 //! uses another rectangle.
 
 use crate::drawing;
-use crate::spacetime::history::{History, Window};
+use crate::spacetime::diagram::{SpacetimeDiagram, Window};
 use consensus_engine::session::Session;
 use consensus_stage::geometry::{Point, Rect};
 
@@ -76,7 +76,7 @@ impl Drawing {
     }
 }
 
-impl History {
+impl SpacetimeDiagram {
     /// Returns the diagram, and the event under the pointer.
     pub fn lay_out(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         let (drawing::Drawing { shapes, marks }, hover) = self.draw(session, window);

@@ -1,4 +1,4 @@
-//! The three axes of the history, among which the visitor chooses.
+//! The three axes of the diagram, among which the visitor chooses.
 
 use super::columns::MOST_NODES;
 use consensus_engine::scenario::Scenario;
@@ -26,7 +26,7 @@ pub const OF_FIGURES: [&str; 4] = ["automatic", "time", "steps", "rounds"];
 impl Axis {
     pub const ALL: [Axis; 3] = [Axis::Rounds, Axis::Time, Axis::Events];
 
-    /// Returns the axis on which the history of a run opens.
+    /// Returns the axis on which the diagram of a run opens.
     pub fn clearest(scenario: &Scenario) -> Axis {
         if scenario.nodes <= MOST_NODES { Axis::Rounds } else { Axis::Time }
     }

@@ -1,4 +1,4 @@
-//! What the history shows of the logical clocks.
+//! What the diagram shows of the logical clocks.
 
 use super::clock_words;
 use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, Relation, counts, departure};

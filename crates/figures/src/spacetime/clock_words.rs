@@ -1,4 +1,4 @@
-//! The words about logical clocks in the history.
+//! The words about logical clocks in the diagram.
 
 use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, MOST_NODES};
 use consensus_engine::protocol::NodeId;
@@ -14,7 +14,7 @@ pub const CHOOSE: &str = "Choose an event to see both of its clocks, and its cau
 pub const WHAT_COUNTS: &str = "An observer keeps these clocks, and counts each start, arrival, timeout, client request, \
                                disk write and crash at a node, hidden heartbeats too. A protocol's own stamps can differ.";
 
-/// Returns the title of the history with these clocks. It gives the order of a vector, as a partition reorders the rows.
+/// Returns the title of the diagram with these clocks. It gives the order of a vector, as a partition reorders the rows.
 pub fn title(kind: ClockKind, nodes: usize) -> String {
     match kind {
         ClockKind::Lamport => "Lamport clocks".to_owned(),

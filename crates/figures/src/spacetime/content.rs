@@ -2,6 +2,7 @@
 
 use super::barrier::Barrier;
 use super::clocks::Causality;
+use super::mark_text::MarkText;
 use crate::drawing::Ink;
 use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{FieldValue, MessageKind, NodeId, Purpose};
@@ -144,7 +145,7 @@ pub(crate) struct Mark {
     pub node: NodeId,
     pub kind: MarkKind,
     /// The words that stand at the event. Those of a [result](MarkKind::is_result) leave out the node.
-    pub text: Rc<str>,
+    pub text: MarkText,
 }
 
 impl MarkKind {
@@ -160,13 +161,14 @@ impl MarkKind {
 }
 
 impl Mark {
-    pub fn new(event: u32, node: NodeId, kind: MarkKind, text: impl Into<Rc<str>>) -> Mark {
+    pub fn new(event: u32, node: NodeId, kind: MarkKind, text: impl Into<MarkText>) -> Mark {
         Mark { event, node, kind, text: text.into() }
     }
 
     /// Returns it as a sentence without a full stop.
     pub fn sentence(&self) -> String {
-        if self.kind.is_result() { format!("{} {}", self.node, self.text) } else { self.text.to_string() }
+        let text = self.text.as_str();
+        if self.kind.is_result() { format!("{} {text}", self.node) } else { text.to_owned() }
     }
 }
 

@@ -47,7 +47,7 @@ impl Milestones {
             let (node, text) = match milestone.kind {
                 MilestoneKind::Elected { epoch } => (milestone.node, words::elected(world.scenario().protocol, epoch)),
                 MilestoneKind::Violated { property } => (event.node, words::violated(property)),
-                _ => (event.node, describe(world, event) + &run::detail(world, milestone.event)),
+                _ => (event.node, (describe(world, event) + &run::detail(world, milestone.event)).into()),
             };
             let open = self.outages.iter_mut().rfind(|outage| outage.node == node).filter(|last| last.to.is_none());
             match (kind, open) {
@@ -68,7 +68,7 @@ impl Milestones {
         &self.marks[first..end.max(first)]
     }
 
-    /// Returns the states that last at some time during `events`, with the words for the history. `now` is in µs.
+    /// Returns the states that last at some time during `events`, with the words for the page. `now` is in µs.
     pub fn spans(&self, world: &World, events: Range<u32>, now: u64) -> Vec<Span> {
         let trace = world.trace();
         let time = |event: u32| trace.events.get(event as usize).map_or(now, |event| event.at);

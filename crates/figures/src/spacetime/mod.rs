@@ -1,7 +1,7 @@
-//! Space–time diagrams, and what the history says: how a command was committed, or what has happened so far.
+//! Space–time diagrams, and their headlines: how a command was committed, or what has happened so far.
 //!
 //! ```text
-//! milestones ─┬─ columns ──────────┬─ drawing    `history` chooses the contents for the page, and `figure` for paper.
+//! milestones ─┬─ columns ──────────┬─ drawing    `diagram` chooses the contents for the page, and `figure` for paper.
 //! transcript ─┴─ content → layout ─┘
 //! ```
 //!
@@ -16,11 +16,13 @@ pub mod clocks;
 pub(crate) mod columns;
 pub mod commits;
 pub(crate) mod content;
+#[doc(hidden)]
+pub mod diagram;
 pub(crate) mod episodes;
-pub mod history;
 #[doc(hidden)]
 pub mod layout;
 pub mod leaderless;
+mod mark_text;
 #[doc(hidden)]
 pub mod markers;
 pub(crate) mod milestones;
@@ -29,7 +31,7 @@ pub(crate) mod story;
 pub(crate) mod transcript;
 pub mod words;
 
-pub use crate::released::shapes;
+pub use crate::released::{history, shapes};
 
 use crate::spacetime::rounds::{Round, Rounds};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};

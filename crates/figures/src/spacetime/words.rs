@@ -1,5 +1,6 @@
-//! The history: titles, and the words in the diagram.
+//! The titles and labels of the space–time diagram.
 
+use crate::spacetime::mark_text::MarkText;
 use crate::spacetime::{Confirmation, Summary};
 use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo};
 use consensus_engine::simulation::{Event, EventKind};
@@ -133,18 +134,21 @@ pub(crate) fn entries_committed(entries: usize) -> String {
 }
 
 /// Says what a node becomes, as in "becomes leader of term 2".
-pub(crate) fn elected(protocol: &ProtocolInfo, epoch: u64) -> String {
-    let of = protocol.epoch_word.map_or(String::new(), |word| format!(" of {word} {epoch}"));
-    format!("becomes {}{of}", protocol.leader_word())
+pub(crate) fn elected(protocol: &ProtocolInfo, epoch: u64) -> MarkText {
+    let role = format!("becomes {}", protocol.leader_word());
+    match protocol.epoch_word {
+        Some(word) => MarkText::with_break(&role, &format!("of {word} {epoch}")),
+        None => role.into(),
+    }
 }
 
 pub(crate) fn leaderless_for(time: &str) -> String {
     format!("{NO_LEADER} for {time}")
 }
 
-pub(crate) fn violated(property: &str) -> String {
+pub(crate) fn violated(property: &str) -> MarkText {
     let name = consensus_stage::details::words::guarantee(property);
-    if name == property { format!("{name} is violated") } else { format!("Violated: {name}") }
+    if name == property { MarkText::with_break(name, "is violated") } else { format!("Violated: {name}").into() }
 }
 
 pub(crate) fn event_number(event: u32) -> String {

@@ -6,8 +6,8 @@
 //! - A message without a send has an unknown sender. It gets an entry of its own in the clocks, so it follows no other message.
 
 use crate::answer::Cell;
-use crate::english::{and, form};
 use crate::position::{Diagram, Event};
+use consensus_engine::internal::english::{and, form};
 
 /// A message of a diagram.
 #[derive(Clone, Debug)]

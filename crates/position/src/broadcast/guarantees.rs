@@ -5,7 +5,7 @@
 use super::execution::Execution;
 use super::verdict::abridged;
 use crate::answer::{Cell, Finding};
-use crate::english::{self, form};
+use consensus_engine::internal::english::{self, form};
 
 const AGREEMENT: &str = "Agreement holds: all correct processes deliver the same messages.";
 

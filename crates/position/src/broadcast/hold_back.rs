@@ -4,7 +4,7 @@ use super::execution::{Execution, Message, vector};
 use super::rules::Order;
 use super::verdict::abridged;
 use crate::answer::{Cell, Detail, Finding};
-use crate::english;
+use consensus_engine::internal::english;
 
 /// A message that a process cannot deliver when it arrives.
 struct Wait {

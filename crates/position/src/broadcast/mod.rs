@@ -17,8 +17,8 @@ mod witness;
 pub use execution::Execution;
 
 use crate::answer::{Answer, Cell, Facts, Finding};
-use crate::english;
 use crate::position::Diagram;
+use consensus_engine::internal::english;
 use rules::Order;
 use std::collections::BTreeSet;
 use verdict::Verdict;

@@ -4,7 +4,7 @@ use super::execution::{Delivery, Execution};
 use super::rules::{Order, disagreements};
 use super::verdict::{Verdict, Violation, abridged, clauses};
 use crate::answer::{Cell, Finding};
-use crate::english::{self, form};
+use consensus_engine::internal::english::{self, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 

@@ -1,7 +1,7 @@
 //! What is said about one order.
 
 use crate::answer::{Cell, Detail, Finding};
-use crate::english::{self, count};
+use consensus_engine::internal::english::{self, count};
 
 /// The most violations that a finding spells out, and the most that follow in the details.
 const SPELLED_OUT: usize = 2;

@@ -7,7 +7,7 @@ use super::refutation::{accepted, need};
 use super::script;
 use super::search::{Budget, GaveUp, Goal, search};
 use crate::answer::{Finding, Proof};
-use crate::english::{and, form};
+use consensus_engine::internal::english::{and, form};
 use consensus_engine::protocol::NodeSet;
 
 /// What all runs that lead to a position have in common.

@@ -2,8 +2,8 @@
 
 use super::numbering::{Numbering, Rank};
 use crate::answer::Cell;
-use crate::english::{and, number, or};
 use crate::position::{Acceptor, Acceptors, Ballot, Promised, Proposal, Request};
+use consensus_engine::internal::english::{and, number, or};
 use consensus_engine::protocol::{NodeId, NodeSet, majority};
 use std::collections::BTreeSet;
 

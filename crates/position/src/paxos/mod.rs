@@ -19,10 +19,10 @@ mod script;
 mod search;
 
 use crate::answer::{Answer, Effort, Facts, Finding};
-use crate::english::{and, form, number};
 use crate::position::{Acceptors, MAX_NODES, Request};
 use chosen::Chosen;
 use cluster::{Cluster, PLENTY, PROMISE, cells};
+use consensus_engine::internal::english::{and, form, number};
 use future::Future;
 use history::History;
 use refutation::Refutation;

@@ -3,7 +3,7 @@
 use super::cluster::{Cluster, PROMISE, PROPOSAL, Value, cells};
 use super::numbering::Rank;
 use crate::answer::{Cell, Finding};
-use crate::english::{and, form, number};
+use consensus_engine::internal::english::{and, form, number};
 use consensus_engine::protocol::NodeSet;
 use std::collections::BTreeSet;
 

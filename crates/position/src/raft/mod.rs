@@ -17,9 +17,9 @@ pub mod script;
 mod words;
 
 use crate::answer::{Answer, Effort, Facts, Finding};
-use crate::english::{count, number};
 use crate::position::{Leader, Logs, MAX_NODES};
 use cluster::{ANY_TERM, Cluster};
+use consensus_engine::internal::english::{count, number};
 use future::Future;
 use history::{Leadership, Log};
 use past::Past;

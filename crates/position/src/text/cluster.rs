@@ -10,8 +10,8 @@ use super::outliers::STRAY;
 use super::rows::{Item, Row};
 use super::tokens::{Token, bounded};
 use super::words::{self, ALL, Meaning};
-use crate::english;
 use crate::position::{Kind, MAX_NODES};
+use consensus_engine::internal::english;
 
 pub struct Cluster {
     /// The kind that the title names.

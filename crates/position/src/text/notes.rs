@@ -9,7 +9,7 @@ use super::mistake::{Location, Result};
 use super::names::{self, Name};
 use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, skip};
 use super::words::{ALL, Meaning};
-use crate::english;
+use consensus_engine::internal::english;
 
 #[derive(Clone, Debug, Default)]
 pub struct Notes {

@@ -1,6 +1,7 @@
 //! A gap in the log of a leader: no later entry is executed.
 
-use super::{Cause, Diagnosis, capitalized, newest_leader};
+use super::{Cause, Diagnosis, newest_leader};
+use crate::english::capitalized;
 use crate::simulation::World;
 use consensus_protocols::protocol::{NodeSet, Wait};
 

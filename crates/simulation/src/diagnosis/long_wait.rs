@@ -1,7 +1,8 @@
 //! A run that has owed progress for long and made none. Every such run gets a reason here, if no other module has one.
 
 use super::missing_answers::MissingAnswer;
-use super::{Cause, Diagnosis, be, capitalized, idle, leader, lost_disks, names, patience};
+use super::{Cause, Diagnosis, be, idle, leader, lost_disks, names, patience};
+use crate::english::capitalized;
 use crate::scenario::{Model, Verb};
 use crate::simulation::{Obligation, TimingAssumption, World};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};

@@ -23,6 +23,7 @@ mod timeouts;
 
 pub use cause::Cause;
 
+use crate::english;
 use crate::scenario::Verb;
 use crate::simulation::{InFlight, MilestoneKind, World};
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
@@ -364,11 +365,7 @@ pub fn names(nodes: NodeSet) -> String {
         left = left.difference(NodeSet::all(last.index() + 1));
         names.push(if row > 1 { format!("{first} to {last}") } else { first.to_string() });
     }
-    match &names[..] {
-        [] => "no node".to_owned(),
-        [one] => one.clone(),
-        [most @ .., last] => format!("{} and {last}", most.join(", ")),
-    }
+    if names.is_empty() { "no node".to_owned() } else { english::and(names) }
 }
 
 fn have(nodes: NodeSet) -> &'static str {
@@ -377,8 +374,4 @@ fn have(nodes: NodeSet) -> &'static str {
 
 fn be(nodes: NodeSet) -> &'static str {
     if nodes.len() == 1 { "is" } else { "are" }
-}
-
-fn capitalized(text: &str) -> String {
-    text[..1].to_ascii_uppercase() + &text[1..]
 }

@@ -1,6 +1,7 @@
 //! An entry of an older epoch that its leader may not commit by counting (Ongaro and Ousterhout 2014, §5.4.2).
 
-use super::{Cause, Diagnosis, be, capitalized, have, missing_answers, names, newest_leader};
+use super::{Cause, Diagnosis, be, have, missing_answers, names, newest_leader};
+use crate::english::capitalized;
 use crate::simulation::World;
 use consensus_protocols::protocol::NodeSet;
 

@@ -1,5 +1,6 @@
 //! Sentences kept as data: they name nodes, commands and epochs by number, and become text when they are read.
 
+use crate::english;
 use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet, Value};
 use std::sync::Arc;
 
@@ -115,14 +116,7 @@ fn time(out: &mut String, us: u64) {
 /// Names nodes: "n0, n1 and n3".
 #[doc(hidden)]
 pub fn names(nodes: NodeSet) -> String {
-    list(nodes.iter().map(|node| node.to_string()).collect())
-}
-
-/// Joins items: "a, b and c".
-#[doc(hidden)]
-pub fn list(mut items: Vec<String>) -> String {
-    let last = items.pop().unwrap_or_default();
-    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
+    english::and(nodes.iter())
 }
 
 impl From<&'static str> for Part {

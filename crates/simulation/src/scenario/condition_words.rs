@@ -1,11 +1,16 @@
 //! Conditions in words, for people whose expectation is not met.
 
+use super::clause::{Clause, Negation};
 use super::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
+use crate::english;
+
+/// The properties, statuses and causes whose names are negations. A clause that mentions one counts as negated.
+const NEGATIVE_TERMS: [&str; 3] = ["Acknowledged write not lost", "not promised", "synchronisation not acknowledged"];
 
 impl Condition {
     /// Says what has to hold, as a clause without a full stop: "n1 leads in epoch 4 or n2 leads in epoch 4".
     pub fn in_words(&self) -> String {
-        self.clause(true)
+        self.clause(true).text
     }
 
     /// Names the state in which the condition holds, or else the one in which it does not. The words fit after "the longest
@@ -35,7 +40,7 @@ impl Condition {
     }
 
     /// Says that the condition holds, or that it does not.
-    fn clause(&self, holds: bool) -> String {
+    fn clause(&self, holds: bool) -> Clause {
         let either = |yes: &str, no: &str| if holds { yes.to_owned() } else { no.to_owned() };
         match self {
             Condition::All(parts) | Condition::Any(parts) => {
@@ -43,33 +48,33 @@ impl Condition {
                     return only.clause(holds);
                 }
                 let is_all = matches!(self, Condition::All(_)) == holds;
-                let parts: Vec<String> = parts.iter().map(|part| part.operand(holds)).collect();
-                parts.join(if is_all { " and " } else { " or " })
+                let parts: Vec<String> = parts.iter().map(|part| part.operand(holds).text).collect();
+                Clause::plain(parts.join(if is_all { " and " } else { " or " }))
             }
             Condition::Not(part) => part.clause(!holds),
             Condition::Over { from_us, .. } if self.moment().is_some() => {
-                format!("the run has {} {}", either("reached", "not reached"), duration(*from_us))
+                let text = format!("the run has {} {}", either("reached", "not reached"), duration(*from_us));
+                Clause::new(text, Negation::Inner.unless(holds))
             }
             Condition::Over { time, condition, from_us, to_us } if holds => over(*time, condition, *from_us, *to_us),
             Condition::Over { time: Time::Once, condition, from_us, to_us } => {
                 over(Time::Never, condition, *from_us, *to_us)
             }
             Condition::Lasting { condition, held, for_us, from_us, to_us } if holds => {
-                let (clause, length) = (condition.operand(*held), duration(*for_us));
                 let window = match (from_us, to_us) {
                     (0, None) => String::new(),
                     _ => format!(" at some point{}", window(*from_us, *to_us)),
                 };
-                match clause.starts_with("no ") {
-                    _ if condition.means_no_leader(*held) => {
-                        format!("there is no leader for at least {length}{window}")
-                    }
-                    _ if condition.is_compound() => {
-                        format!("for at least {length}{window}, {}", condition.clause(*held))
-                    }
-                    // After such a clause, the duration would be a part of what it denies.
-                    true => format!("for at least {length}{window}, {clause}"),
-                    false => format!("{clause} for at least {length}{window}"),
+                let period = format!("for at least {}{window}", duration(*for_us));
+                if condition.means_no_leader(*held) {
+                    return Clause::plain(format!("there is no leader {period}"));
+                }
+                let clause = condition.clause(*held);
+                // At the end, the period would seem to belong to the last part, or to what the clause denies.
+                if condition.is_compound() || clause.negation == Negation::Subject {
+                    clause.preceded_by(&format!("{period},"))
+                } else {
+                    clause.followed_by(&period)
                 }
             }
             Condition::Leader { node, epoch } => {
@@ -83,7 +88,10 @@ impl Condition {
                     NodeState::Paused => "paused",
                 };
                 match node {
-                    Which::Every => format!("{} node is {state}", either("every", "not every")),
+                    Which::Every => {
+                        let text = format!("{} node is {state}", either("every", "not every"));
+                        Clause::new(text, Negation::Quantifier.unless(holds))
+                    }
                     _ => node.says(holds, &format!("is {state}"), &format!("is not {state}")),
                 }
             }
@@ -97,41 +105,58 @@ impl Condition {
                 node.says(holds, &format!("has {what}"), &format!("{denial} {what}"))
             }
             Condition::Lists(Lists::Equal) => {
-                format!("{} nodes have delivered the same commands", either("all", "not all"))
+                let text = format!("{} nodes have delivered the same commands", either("all", "not all"));
+                Clause::new(text, Negation::Quantifier.unless(holds))
             }
             Condition::Lists(Lists::Differ) => {
-                format!("{} nodes have delivered different commands at one position", either("two", "no two"))
+                let text =
+                    format!("{} nodes have delivered different commands at one position", either("two", "no two"));
+                Clause::new(text, Negation::Subject.unless(holds))
             }
             Condition::Property { name, status: "holds" } => {
-                format!("{} {}", name.text(), either("holds", "does not hold"))
+                let text = format!("{} {}", name.text(), either("holds", "does not hold"));
+                Clause::new(text, Negation::Inner.unless(holds && !NEGATIVE_TERMS.contains(&name.text())))
             }
-            Condition::Property { name, status } => format!("{} {} {status}", name.text(), either("is", "is not")),
+            Condition::Property { name, status } => {
+                let text = format!("{} {} {status}", name.text(), either("is", "is not"));
+                let is_affirmative =
+                    holds && !NEGATIVE_TERMS.contains(&name.text()) && !NEGATIVE_TERMS.contains(status);
+                Clause::new(text, Negation::Inner.unless(is_affirmative))
+            }
             Condition::Network { whole } => {
-                format!("the network is {}", if *whole == holds { "whole" } else { "divided" })
+                Clause::plain(format!("the network is {}", if *whole == holds { "whole" } else { "divided" }))
             }
             Condition::Stalled(cause) => {
+                let is_affirmative = holds && !cause.as_deref().is_some_and(|cause| NEGATIVE_TERMS.contains(&cause));
                 let cause = cause.as_ref().map_or(String::new(), |cause| format!(" ({cause})"));
-                format!("the run {}{cause}", either("makes no progress", "is not stalled"))
+                let text = format!("the run {}{cause}", either("makes no progress", "is not stalled"));
+                Clause::new(text, Negation::Inner.unless(is_affirmative))
             }
-            Condition::Broken(None) => format!("{} assumption is broken", either("an", "no")),
+            Condition::Broken(None) => {
+                let text = format!("{} assumption is broken", either("an", "no"));
+                Clause::new(text, Negation::Subject.unless(holds))
+            }
             Condition::Broken(Some(assumption)) => {
-                format!("the assumption “{}” {} broken", assumption.name(), either("is", "is not"))
+                let text = format!("the assumption “{}” {} broken", assumption.name(), either("is", "is not"));
+                Clause::new(text, Negation::Inner.unless(holds))
             }
-            Condition::Possible(value) => format!("{value} can {} be decided", either("still", "no longer")),
+            Condition::Possible(value) => {
+                Clause::plain(format!("{value} can {} be decided", either("still", "no longer")))
+            }
             Condition::Number { of, least, most } if holds => of.says(*least, *most),
             Condition::Number { of, least: 0, most } if *most < u64::MAX => of.says(most + 1, u64::MAX),
             Condition::Number { of, least, most: u64::MAX } if *least > 0 => of.says(0, least - 1),
             Condition::Number { .. } | Condition::Over { .. } | Condition::Lasting { .. } => {
-                format!("it is false that {}", self.clause(true))
+                self.clause(true).preceded_by("it is false that")
             }
         }
     }
 
     /// Returns the [clause](Condition::clause) as a part of a longer one.
-    fn operand(&self, holds: bool) -> String {
+    fn operand(&self, holds: bool) -> Clause {
         match self {
             Condition::Not(part) => part.operand(!holds),
-            _ if self.is_compound() => format!("({})", self.clause(holds)),
+            _ if self.is_compound() => Clause::plain(format!("({})", self.clause(holds))),
             _ => self.clause(holds),
         }
     }
@@ -150,28 +175,28 @@ impl Condition {
     }
 }
 
-fn over(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> String {
+fn over(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> Clause {
+    let window = window(from_us, to_us);
     // In front of several parts, the time applies to all of them without brackets.
     if condition.is_compound() {
-        let (clause, window) = (condition.clause(true), window(from_us, to_us));
-        return match time {
-            Time::Never => format!("there is no moment{window} at which {clause}"),
-            Time::Always => format!("at all times{window}, {clause}"),
-            Time::Once => format!("at some point{window}, {clause}"),
-            Time::Finally => format!("at {}, {clause}", to_us.map_or("the end".to_owned(), duration)),
+        let opening = match time {
+            Time::Never => format!("there is no moment{window} at which"),
+            Time::Always => format!("at all times{window},"),
+            Time::Once => format!("at some point{window},"),
+            Time::Finally => format!("at {},", to_us.map_or("the end".to_owned(), duration)),
         };
+        return condition.clause(true).preceded_by(&opening);
     }
-    let clause = condition.operand(time != Time::Never);
-    let denies = clause.starts_with("no ") || clause.contains(" not ");
+    let clause = condition.clause(time != Time::Never);
     let when = match (time, to_us) {
-        (Time::Finally, Some(to)) => return format!("{clause} at {}", duration(to)),
+        (Time::Finally, Some(to)) => return clause.followed_by(&format!("at {}", duration(to))),
         (Time::Finally, None) => "at the end",
-        (Time::Once, _) if denies => return format!("at some point{}, {clause}", window(from_us, to_us)),
+        (Time::Once, _) if clause.is_negative() => return clause.preceded_by(&format!("at some point{window},")),
         (Time::Once, _) => "at some point",
-        (Time::Never | Time::Always, _) if denies => "at any time",
+        (Time::Never | Time::Always, _) if clause.is_negative() => "at any time",
         (Time::Never | Time::Always, _) => "at all times",
     };
-    format!("{clause} {when}{}", window(from_us, to_us))
+    clause.followed_by(&format!("{when}{window}"))
 }
 
 /// Names a window of time, after a space. The whole run needs no words.
@@ -200,27 +225,26 @@ pub fn measured(us: u64) -> String {
 
 impl Which {
     /// Says `yes` of the nodes, or denies it. `no` is the denial for a single node.
-    fn says(self, holds: bool, yes: &str, no: &str) -> String {
+    fn says(self, holds: bool, yes: &str, no: &str) -> Clause {
         match (self, holds) {
             (Which::One(node), _) => {
                 let name = super::node_name::role(node).map_or_else(|| node.to_string(), |role| format!("the {role}"));
-                format!("{name} {}", if holds { yes } else { no })
+                let text = format!("{name} {}", if holds { yes } else { no });
+                Clause::new(text, Negation::Inner.unless(holds))
             }
-            (Which::Any, true) => format!("some node {yes}"),
-            (Which::Any, false) => format!("no node {yes}"),
-            (Which::Every, true) => format!("every node that is up {yes}"),
-            (Which::Every, false) => format!("not every node that is up {yes}"),
+            (Which::Any, true) => Clause::plain(format!("some node {yes}")),
+            (Which::Any, false) => Clause::new(format!("no node {yes}"), Negation::Subject),
+            (Which::Every, true) => Clause::plain(format!("every node that is up {yes}")),
+            (Which::Every, false) => Clause::new(format!("not every node that is up {yes}"), Negation::Quantifier),
         }
     }
 }
 
 impl Quantity {
     /// Says that the number is within `least..=most`.
-    fn says(self, least: u64, most: u64) -> String {
-        const WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-        let word = |number: u64| match self {
-            Quantity::Epoch => number.to_string(),
-            _ if number < WORDS.len() as u64 => WORDS[number as usize].to_owned(),
+    fn says(self, least: u64, most: u64) -> Clause {
+        let word = |number: u64| match usize::try_from(number) {
+            Ok(count) if self != Quantity::Epoch => english::number(count),
             _ => number.to_string(),
         };
         let (number, last) = match (least, most) {
@@ -231,7 +255,7 @@ impl Quantity {
             _ => (format!("between {} and {}", word(least), word(most)), most),
         };
         let (one, several) = match self {
-            Quantity::Epoch => return format!("the highest epoch is {number}"),
+            Quantity::Epoch => return Clause::plain(format!("the highest epoch is {number}")),
             Quantity::Leaders => ("node leads", "nodes lead"),
             Quantity::NodesUp => ("node is up", "nodes are up"),
             Quantity::Delivered => ("command is delivered", "commands are delivered"),
@@ -243,7 +267,8 @@ impl Quantity {
             Quantity::Events => ("event has happened", "events have happened"),
             Quantity::Interventions => ("intervention is made", "interventions are made"),
         };
-        format!("{number} {}", if last <= 1 { one } else { several })
+        let negation = if least == 0 && most == 0 { Negation::Subject } else { Negation::None };
+        Clause::new(format!("{number} {}", if last <= 1 { one } else { several }), negation)
     }
 }
 
@@ -280,6 +305,9 @@ mod tests {
             (r#"{"once": {"leaders": 0}, "to_ms": 900}"#, "at some point in the first 900 ms, no node leads"),
             (r#"{"commands_delivered": {"at_least": 12}}"#, "at least 12 commands are delivered"),
             (r#"{"not": {"commands_delivered": {"at_least": 1}}}"#, "no command is delivered"),
+            (r#"{"once": {"not": {"leader": 1}}}"#, "at some point, n1 does not lead"),
+            (r#"{"never": {"leader": 1}, "for_ms": 500}"#, "n1 does not lead for at least 500 ms"),
+            (r#"{"always": {"node": 1, "delivered": "not yet"}}"#, "n1 has delivered not yet at all times"),
             (r#"{"at_ms": 2900}"#, "the run has reached 2.9 s"),
             (
                 r#"{"not": {"any": [{"stalled": "any"}, {"all": [{"leader": 0}, {"possible": "x"}]}]}}"#,

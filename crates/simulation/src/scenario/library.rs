@@ -125,6 +125,17 @@ pub fn bug(protocol: &str, variant: &str) -> Option<&'static Shipped> {
     BUGS.iter().find(|bug| bug.stem.strip_prefix(protocol).and_then(|rest| rest.strip_prefix('-')) == Some(variant))
 }
 
+/// Second endings, which a storyboard shows as its last panel. Each file has the name of the scenario whose script it varies.
+const ENDINGS: &[Shipped] = library!["endings/raft-figure-8"];
+
+/// Returns `scenario` with the script of its second ending, if it has the script of a shipped scenario with two endings.
+#[doc(hidden)]
+pub fn second_ending(scenario: &Scenario) -> Option<Scenario> {
+    let original = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.scenario().ok();
+    let ending = ENDINGS.iter().find(|ending| original(ending).is_some_and(|first| first.script == scenario.script))?;
+    Some(Scenario { script: ending.scenario().ok()?.script, ..scenario.clone() })
+}
+
 /// Scenarios that answer the question "What goes wrong?" in the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Group {

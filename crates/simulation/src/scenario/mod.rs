@@ -11,6 +11,7 @@
 //! - [`library`]: the scenarios that come with the playground.
 
 pub mod bounds;
+mod clause;
 pub mod condition;
 #[doc(hidden)]
 pub mod condition_words;

@@ -44,6 +44,12 @@ impl Random {
         low + self.below(high - low + 1)
     }
 
+    /// Draws one of `items`, which must not be empty.
+    #[doc(hidden)]
+    pub fn one_of<T: Copy>(&mut self, items: &[T]) -> T {
+        items[self.below(items.len() as u64) as usize]
+    }
+
     /// True with a probability of `ppm` in a million.
     pub fn chance(&mut self, ppm: u32) -> bool {
         ppm > 0 && self.below(1_000_000) < u64::from(ppm)

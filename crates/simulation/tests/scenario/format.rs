@@ -320,3 +320,17 @@ fn every_file_of_the_library_folder_is_shipped() {
         }
     }
 }
+
+#[test]
+fn every_second_ending_replaces_only_the_script_of_its_scenario() {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/scenarios/endings")).unwrap();
+    for path in files.map(|file| file.unwrap().path()).filter(|path| path.extension() == Some("json".as_ref())) {
+        let ending = Scenario::from_json(std::fs::read_to_string(&path).unwrap()).unwrap();
+        assert_eq!(library::second_ending(&ending), None);
+
+        let stem = path.file_stem().unwrap().to_str().unwrap();
+        let original = library::find(stem).expect(stem).scenario().unwrap();
+        let copy = Scenario { title: "A copy".to_owned(), seed: 7, ..original };
+        assert_eq!(library::second_ending(&copy), Some(Scenario { script: ending.script, ..copy.clone() }));
+    }
+}

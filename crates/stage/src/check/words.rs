@@ -1,9 +1,8 @@
 //! The checker.
 
-pub use crate::released::verdict::verdict;
+pub use crate::released::verdict::{verdict, verdict_on};
 
-use crate::details::words::guarantee;
-use crate::english::{thousands, upper};
+use crate::english::thousands;
 
 pub const TITLE: &str = "Check all runs within bounds";
 pub const NOTE: &str = "The model checker tries the orders of messages, timeouts and crashes within these bounds. Some rules \
@@ -37,7 +36,20 @@ pub const NOT_DECIDED: &str = "not decided";
 /// The words that only the page uses.
 #[doc(hidden)]
 pub mod internal {
+    use crate::details::words::guarantee;
+    use crate::english::upper;
+    use consensus_engine::checker::answer_report;
     use consensus_engine::scenario::Scenario;
+
+    /// Says that a run of `scenario` violates `property`, under the name that the page gives that property.
+    pub fn violation(property: &str, scenario: &Scenario) -> String {
+        sentence(&answer_report::violation(guarantee(property), scenario))
+    }
+
+    /// Returns a verdict of the checker as a sentence.
+    pub fn sentence(verdict: &str) -> String {
+        format!("{}.", upper(verdict))
+    }
 
     /// Names what the model checker examines. `is_shown`: the page shows that run behind the dialog.
     pub fn subject(scenario: &Scenario, is_shown: bool) -> String {
@@ -46,16 +58,6 @@ pub mod internal {
         let nodes = crate::english::count(scenario.nodes.into(), "node", "nodes");
         let origin = if is_shown { "" } else { ", as set up under Play" };
         format!("{} on {nodes}{origin}.{variant}", scenario.protocol.title)
-    }
-}
-
-/// Returns the verdict of a report as a sentence. `violated` is the property that the report names.
-///
-/// A verdict that begins with that property gets its name from [`guarantee`].
-pub fn verdict_on(verdict: &str, violated: Option<&str>) -> String {
-    match violated.and_then(|name| Some((name, verdict.strip_prefix(name)?))) {
-        Some((name, rest)) => format!("{}{rest}.", guarantee(name)),
-        None => format!("{}.", upper(verdict)),
     }
 }
 
@@ -128,23 +130,4 @@ pub fn limits(inconclusive: bool, heuristics: &[String]) -> String {
 /// The search for a counterexample to the claim that a challenge is impossible.
 pub fn examining(states: u64) -> String {
     format!("Searching for a counterexample: {} states so far.", thousands(states as usize))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_verdict_rewords_its_property_whatever_follows() {
-        let name = consensus_engine::properties::Name::P2c.text();
-        for rest in ["", " in a run in which a node is Byzantine (1 Byzantine node among 3 nodes)"] {
-            let expected = format!("Proposals respect earlier ballots (P2c) is violated{rest}.");
-            let report = format!("{name} is violated{rest}");
-            assert_eq!(verdict_on(&report, Some(name)), expected);
-            assert_eq!(verdict(&report), expected);
-        }
-        assert_eq!(verdict_on("the program fails", Some("No failure")), "The program fails.");
-        assert_eq!(verdict_on("no violation so far", None), "No violation so far.");
-        assert_eq!(verdict("no violation so far"), "No violation so far.");
-    }
 }

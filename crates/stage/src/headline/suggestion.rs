@@ -44,7 +44,7 @@ pub enum Try {
     Protocol(&'static str),
     /// Starts the same scenario with other random choices.
     NextSeed,
-    /// Shows in the history what led to an event.
+    /// Shows in the space–time diagram what led to an event.
     Explain(u32),
 }
 

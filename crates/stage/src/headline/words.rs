@@ -7,7 +7,7 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 pub const BEFORE_CRASH: &str = "Go back to before the last crash";
 /// The button that plays on after a guarantee was broken, until its effect shows.
 pub const PLAY_ON: &str = "Play on to see the effect";
-/// The button that shows the history of a violation.
+/// The button that shows a violation in the space–time diagram.
 pub const SEE_HOW: &str = "See what led to this";
 /// Takes its place where liars have forked the logs. Few of the events before a fork have to do with it.
 pub(super) const BACK_TO_LIE: &str = "Step through the equivocation";

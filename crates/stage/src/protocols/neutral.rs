@@ -42,7 +42,8 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     demonstration: None,
 };
 
-/// Guesses whether a kind of message is a vote. A protocol that a user has written has no view, so the name is the only hint.
+/// Guesses whether a kind of message is a vote. A protocol that a user has written has no view, so the name is the only hint:
+/// a vote and a promise declare the same purpose.
 pub(crate) fn is_named_as_vote(kind: &MessageKind) -> bool {
     kind.reply && kind.name.contains("Vote")
 }

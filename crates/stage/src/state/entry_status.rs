@@ -4,7 +4,6 @@ use super::node_log::NodeLog;
 use super::origin::is_script;
 use super::run;
 use crate::perspective::Perspective;
-use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
@@ -57,7 +56,7 @@ impl<'a> ClusterLogs<'a> {
         let (committed, chosen) = match perspective.viewer() {
             Some(_) => (known, known),
             // An entry stays committed when the nodes that knew it have restarted.
-            None => (known.max(world.frontier()), last_chosen(world)),
+            None => (known.max(world.frontier()), world.last_chosen()),
         };
         ClusterLogs { world, identity, logs, committed, chosen }
     }
@@ -83,7 +82,7 @@ impl<'a> ClusterLogs<'a> {
 
     /// Returns the status of an entry, whichever node holds it.
     pub fn status(&self, index: u64, entry: LogEntry) -> EntryStatus {
-        let chosen = if index <= self.chosen { chosen_entry(self.world, index) } else { None };
+        let chosen = if index <= self.chosen { self.world.chosen_entry(index) } else { None };
         if chosen.is_some_and(|chosen| self.identity.matches(chosen, entry)) {
             return if index <= self.committed { EntryStatus::Committed } else { EntryStatus::Chosen };
         }
@@ -117,6 +116,6 @@ impl<'a> ClusterLogs<'a> {
 
 /// Returns whether an entry with this command is chosen, and no node has delivered it.
 pub fn is_chosen(world: &World, command: Command) -> bool {
-    let mut entries = (world.frontier() + 1..=last_chosen(world)).filter_map(|index| chosen_entry(world, index));
+    let mut entries = (world.frontier() + 1..=world.last_chosen()).filter_map(|index| world.chosen_entry(index));
     entries.any(|entry| entry.command == command)
 }

@@ -3,7 +3,6 @@
 use super::deliveries::delivery;
 use super::origin::has_chosen_step;
 use super::run::is_log;
-use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -63,7 +62,7 @@ impl<'a> NodeLog<'a> {
         // A node counts its own copy before that is on its disk. If no other node has one, a crash can still lose the entry.
         let is_alone = is_log(world) && world.members().len() == 1;
         if world.writing(self.id) && (is_alone || has_chosen_step(world.scenario().protocol)) {
-            return claimed.min(last_chosen(world));
+            return claimed.min(world.last_chosen());
         }
         claimed
     }
@@ -84,7 +83,7 @@ impl<'a> NodeLog<'a> {
         let Some(command) = executed else { return stored };
         // A snapshot has replaced the entry, or a broken variant has overwritten it.
         let has_command = |entry: &LogEntry| entry.command == command;
-        let original = stored.filter(has_command).or_else(|| chosen_entry(self.world, index).filter(has_command));
+        let original = stored.filter(has_command).or_else(|| self.world.chosen_entry(index).filter(has_command));
         Some(original.unwrap_or(LogEntry { epoch: 0, command }))
     }
 

@@ -2,7 +2,6 @@
 
 use crate::state::node_log::NodeLog;
 use crate::state::run;
-use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, NodeSet};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -11,7 +10,7 @@ use indexmap::IndexSet;
 pub fn is_committed(world: &World, command: Command) -> bool {
     let applied = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
     let mut forgotten =
-        (applied + 1..=world.frontier().min(last_chosen(world))).filter_map(|index| chosen_entry(world, index));
+        (applied + 1..=world.frontier().min(world.last_chosen())).filter_map(|index| world.chosen_entry(index));
     run::nodes(world).any(|node| world.application(node).knows(command))
         || forgotten.any(|entry| entry.command == command)
 }

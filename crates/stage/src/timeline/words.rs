@@ -14,7 +14,10 @@ pub const SCRUB: &str = "Timeline: drag to go back";
 pub const SPEED: &str = "Speed";
 pub const QUIET: &str = "fast-forward";
 pub const CLOSER: &str = "More views";
-pub const HISTORY: &str = "Diagram";
+#[doc(hidden)]
+pub const DIAGRAM: &str = "Diagram";
+/// The released name of `DIAGRAM`.
+pub const HISTORY: &str = DIAGRAM;
 pub const CLIENTS: &str = "Clients";
 pub const PROPERTIES: &str = "Guarantees";
 pub const EVENTS: &str = "Events";

@@ -5,7 +5,6 @@ use crate::claims::future::Future;
 use crate::claims::nodes::{fresh_commits, size};
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, is_named, linked, times};
-use consensus_engine::internal::{chosen_entry, last_chosen};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, SettingValue};
 use consensus_engine::simulation::EventKind;
 use consensus_presentation::claims::LogClaim;
@@ -138,9 +137,9 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
             let entries_keep_epoch = ["raft", "zab", "vr"].contains(&scenario.protocol.id);
             let differs = |node: NodeId| {
                 let on_disk = if witness.up.contains(node) { Vec::new() } else { world.cluster().on_disk(node, 0) };
-                (1..=last_chosen(world)).any(|index| {
+                (1..=world.last_chosen()).any(|index| {
                     let own = world.cluster().log_entry(node, index).or(on_disk.get(index as usize - 1).copied());
-                    let (Some(own), Some(chosen)) = (own, chosen_entry(world, index)) else { return false };
+                    let (Some(own), Some(chosen)) = (own, world.chosen_entry(index)) else { return false };
                     own.command != chosen.command || entries_keep_epoch && own.epoch != chosen.epoch
                 })
             };

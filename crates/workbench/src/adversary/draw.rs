@@ -14,13 +14,8 @@ impl Odds {
 
     /// Draws one of `odds`, or returns odds of 0 unless the event `is_allowed`.
     pub fn among(random: &mut Random, is_allowed: bool, odds: &[u64]) -> Odds {
-        Odds(if is_allowed { one_of(random, odds) } else { 0 })
+        Odds(if is_allowed { random.one_of(odds) } else { 0 })
     }
-}
-
-/// Draws one of `items`, of which there is at least one.
-pub fn one_of<T: Copy>(random: &mut Random, items: &[T]) -> T {
-    items[random.below(items.len() as u64) as usize]
 }
 
 /// Draws one of `items`, if there is one.

@@ -1,9 +1,10 @@
 //! What an exercise allows its adversary to do: the field `random`, and what the other tests of the file take for granted.
 
-use super::draw::{Odds, one_of};
+use super::draw::Odds;
 use crate::description::Description;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
+use consensus_engine::internal::english;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{LivenessCondition, MAX_NODES, NodeId, Problem};
 use consensus_engine::scenario::fields::{Object, list, pick};
@@ -202,7 +203,7 @@ impl Powers {
         let mut scenario = Scenario {
             title: "Random faults".to_owned(),
             watch: String::new(),
-            nodes: if Odds(4).hit(random) { self.sizes[0] } else { one_of(random, &self.sizes) },
+            nodes: if Odds(4).hit(random) { self.sizes[0] } else { random.one_of(&self.sizes) },
             seed: random.below(1_000_000),
             script: Vec::new(),
             opens_at_us: None,
@@ -261,10 +262,7 @@ impl Powers {
             1 if least == 1 => "one node".to_owned(),
             1 => format!("{least} nodes"),
             count if count > 2 && count == usize::from(most - least) + 1 => format!("{least} to {most} nodes"),
-            count => {
-                let smaller: Vec<String> = self.sizes[..count - 1].iter().map(u8::to_string).collect();
-                format!("{} or {most} nodes", smaller.join(", "))
-            }
+            _ => format!("{} nodes", english::or(&self.sizes)),
         }
     }
 

@@ -6,6 +6,7 @@ use crate::data::State;
 use crate::reply::{Action, Outcome};
 use crate::rules::RunRule;
 use consensus_engine::checker::internal::States;
+use consensus_engine::properties::sentence::names;
 use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet, majority};
 use std::sync::Arc;
 
@@ -187,15 +188,6 @@ impl RunObserver {
             let (command, lacks) = lacking(backup, &self.delivered[known..], nodes)?;
             Some(format!("{PRIMARY} delivers {command}, but {backup} {lacks}"))
         })
-    }
-}
-
-/// Returns "n0, n1 and n2".
-fn names(nodes: NodeSet) -> String {
-    let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
-    match names.split_last() {
-        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
     }
 }
 

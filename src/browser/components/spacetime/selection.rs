@@ -1,4 +1,4 @@
-//! The event that the visitor has selected in the history, and its explanation.
+//! The event that the visitor has selected in the space–time diagram, and its explanation.
 
 use crate::actions::use_actions;
 use crate::canvas::{STEP, Viewport};
@@ -11,7 +11,7 @@ use consensus_presentation::spacetime::Confirmation;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most events that are in sight when the history opens to explain one.
+/// The most events that are in sight when the space–time diagram opens to explain one.
 const OPENING_EVENTS: u64 = 400;
 
 /// The event that is explained, and how a command was committed in it.

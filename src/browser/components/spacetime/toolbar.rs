@@ -1,4 +1,4 @@
-//! The buttons above the history.
+//! The buttons above the space–time diagram.
 
 use super::viewport::Change;
 use crate::actions::use_actions;

@@ -1,4 +1,4 @@
-//! The visible part of the history: its painter, the changes that the buttons make to it, and its figure.
+//! The visible part of the space–time diagram: its painter, the changes that the buttons make to it, and its figure.
 
 use super::selection::Selection;
 use crate::actions::use_actions;

@@ -129,7 +129,7 @@ impl Walks {
     fn begin(&mut self) -> Stage {
         let Setting { plan, sizes, .. } = &self.setting;
         let mut random = Random::stream(Random::stream(plan.seed, 1).word(), self.progress.walks);
-        let nodes = sizes[random.below(sizes.len() as u64) as usize];
+        let nodes = random.one_of(sizes);
         let path = Path { nodes, seed: random.below(SEEDS), steps: Vec::new() };
         let walker = Walker::start(&self.setting, &path);
         let scheduler = Scheduler::new(&self.setting, nodes, random);

@@ -39,22 +39,21 @@ pub(super) struct Weights {
 impl Weights {
     pub fn draw(random: &mut Random) -> Weights {
         let slow_kind = random.below(1 << 16) as u32;
-        let mut one_of = |choices: &[u32]| choices[random.below(choices.len() as u64) as usize];
         Weights {
-            timeout: one_of(&[0, 10, 30, 100]),
-            request: one_of(&[10, 30, 60, 120]),
-            restart: one_of(&[0, 5, 15, 40, 90]),
-            cut: one_of(&[0, 0, 100, 400]),
-            partition: one_of(&[0, 10, 25, 60]),
-            release: one_of(&[10, 30, 100]),
-            hold: one_of(&[0, 30, 100, 300]),
-            hold_slow_kind: one_of(&[0, 0, 600, 900]),
+            timeout: random.one_of(&[0, 10, 30, 100]),
+            request: random.one_of(&[10, 30, 60, 120]),
+            restart: random.one_of(&[0, 5, 15, 40, 90]),
+            cut: random.one_of(&[0, 0, 100, 400]),
+            partition: random.one_of(&[0, 10, 25, 60]),
+            release: random.one_of(&[10, 30, 100]),
+            hold: random.one_of(&[0, 30, 100, 300]),
+            hold_slow_kind: random.one_of(&[0, 0, 600, 900]),
             slow_kind,
-            opening: one_of(&[0, 600, 1000]),
-            duplicate: one_of(&[0, 0, 100, 300]),
-            reorder: one_of(&[0, 300, 1000, 1000]),
-            targeted_fault: one_of(&[0, 300, 600, 900]),
-            timers: [(); 8].map(|()| one_of(&[1, 4, 16])),
+            opening: random.one_of(&[0, 600, 1000]),
+            duplicate: random.one_of(&[0, 0, 100, 300]),
+            reorder: random.one_of(&[0, 300, 1000, 1000]),
+            targeted_fault: random.one_of(&[0, 300, 600, 900]),
+            timers: [(); 8].map(|()| random.one_of(&[1, 4, 16])),
         }
     }
 }

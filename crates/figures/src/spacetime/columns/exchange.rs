@@ -200,7 +200,7 @@ impl Exchange {
             let words = match mark.kind {
                 MarkKind::Elected if !self.has_leaders => continue,
                 MarkKind::Elected => world.scenario().protocol.leader_word().to_owned(),
-                _ => mark.text.to_string(),
+                _ => mark.text.as_str().to_owned(),
             };
             self.note(mark.event, mark.node, NoteKind::Result, words);
         }

@@ -1,4 +1,4 @@
-//! Draws some columns of a plan: the visible ones of the history, or one strip of a figure.
+//! Draws some columns of a plan: the visible ones on the page, or one strip of a figure.
 
 use super::exchange::{Arrow, End, Lane, NoteKind};
 use super::plan::{FLIGHT, MARKER, Plan, Step, StepKind};

@@ -39,7 +39,7 @@ pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
 
 pub fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
     match victory {
-        Some((node, epoch)) => format!("{node} {}", words::elected(world.scenario().protocol, epoch)),
+        Some((node, epoch)) => format!("{node} {}", words::elected(world.scenario().protocol, epoch).as_str()),
         None if succession(world) == Succession::Views => "a view change without a new primary".to_owned(),
         None => "an election without a new leader".to_owned(),
     }

@@ -9,8 +9,6 @@ use indexmap::IndexMap;
 
 /// The most labels of the messages that are sent in one event. If there are more, each kind has one.
 pub const AT_ONCE: usize = 3;
-/// The most bytes of a mark's words that are never broken into two lines.
-const ONE_LINE: usize = 12;
 
 /// How much a label matters where not all have space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,17 +48,14 @@ impl Label {
         marks.sort_by_key(|mark| mark.kind);
         let mut labels = Vec::new();
         for mark in marks {
-            let words = &*mark.text;
             let (ink, rank) = match mark.kind {
                 MarkKind::Violation => (Ink::Alarm, Rank::Outcome),
                 MarkKind::Remark | MarkKind::Elected => (Ink::Text, Rank::Outcome),
                 kind if kind.is_result() => (Ink::Text, Rank::Result),
                 _ => continue,
             };
-            let middle = words.match_indices(' ').map(|(at, _)| at).min_by_key(|at| at.abs_diff(words.len() / 2));
-            let cut = words.find(" of ").or(words.find(" is ")).or(if words.len() > ONE_LINE { middle } else { None });
-            let mut forms = vec![vec![words.to_owned()]];
-            forms.extend(cut.map(|cut| vec![words[..cut].to_owned(), words[cut + 1..].to_owned()]));
+            let mut forms = vec![vec![mark.text.as_str().to_owned()]];
+            forms.extend(mark.text.two_lines().map(|lines| Vec::from(lines.map(str::to_owned))));
             // Of "becomes leader of term 2", the role remains.
             let (anchors, begins) = (vec![(mark.event, mark.node)], mark.kind == MarkKind::Elected);
             let brief = begins.then(|| vec![protocol.leader_word().to_owned()]);

@@ -1,4 +1,4 @@
-//! The layout of a space–time diagram: from its content and a frame to shapes. The history lays out its window with it, and a
+//! The layout of a space–time diagram: from its content and a frame to shapes. The page lays out its window with it, and a
 //! figure each of its strips.
 //!
 //! Markers get their space first, then clocks, headings and labels. Whatever finds no free space is folded, or left out and

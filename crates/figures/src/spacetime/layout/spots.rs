@@ -197,7 +197,7 @@ impl Draft<'_> {
                 Align::Right => area.right(),
             };
             let text = Text::new(words, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
-            // The history has faint arrows behind it.
+            // The page's diagram has faint arrows behind it.
             if *hides != (0, 0) || self.frame.worded {
                 self.clear(text.area);
             }

@@ -2,10 +2,10 @@
 
 use super::election::Election;
 use super::ending::Ending;
-use crate::english::{and, count, form, number};
 use crate::player::{id, renaming};
 use crate::position::Logs;
 use crate::raft::history::{Leadership, Log, shared};
+use consensus_engine::internal::english::{and, count, form, number};
 use std::collections::BTreeSet;
 
 /// The title of the run that reaches a position.

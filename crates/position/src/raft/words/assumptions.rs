@@ -1,8 +1,8 @@
 //! What an answer takes for granted.
 
 use super::Board;
-use crate::english::{count, form};
 use crate::raft::cluster::ANY_TERM;
+use consensus_engine::internal::english::{count, form};
 
 /// Returns the assumptions. Those about the future are stated only if the answer speaks of it.
 pub fn assumptions(board: Board<'_>, is_possible: bool) -> String {

@@ -6,8 +6,8 @@
 
 use super::{Board, entries};
 use crate::answer::Finding;
-use crate::english::{form, upper};
 use crate::position::Term;
+use consensus_engine::internal::english::{capitalized, form};
 
 /// Describes which entries of `safe` are chosen, as far as the position shows it.
 pub fn describe_chosen(board: Board<'_>, safe: &[Term]) -> Finding {
@@ -18,7 +18,7 @@ pub fn describe_chosen(board: Board<'_>, safe: &[Term]) -> Finding {
         let count = safe.len() - on_majority;
         sentences.push(format!(
             "{} {} safe, but neither chosen nor committed: no majority has {}.",
-            upper(&entries(on_majority..safe.len())),
+            capitalized(&entries(on_majority..safe.len())),
             form(count, "is", "are"),
             form(count, "it", "them")
         ));
@@ -34,7 +34,7 @@ fn describe_majority(board: Board<'_>, log: &[Term]) -> String {
     let term = log[log.len() - 1];
     let chosen = format!(
         "{} {} chosen, which the Raft paper calls committed",
-        upper(&entries(0..log.len())),
+        capitalized(&entries(0..log.len())),
         form(log.len(), "is", "are")
     );
     // A node that has seen no later term cannot have got the entry from a later leader.

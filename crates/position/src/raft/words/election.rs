@@ -2,11 +2,11 @@
 
 use super::{Board, a_log, last_entry};
 use crate::answer::{Cell, Finding};
-use crate::english::{and, form, number, or};
 use crate::position::Term;
 use crate::raft::cluster::{ANY_TERM, before};
 use crate::raft::history::{Leadership, end};
 use crate::raft::refusers::{Election, Refuser, lacks};
+use consensus_engine::internal::english::{and, form, number, or};
 
 /// Tells an election with too many refusers.
 pub fn lost_election(board: Board<'_>, election: &Election<'_>) -> Finding {

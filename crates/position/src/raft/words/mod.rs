@@ -19,8 +19,8 @@ use super::cluster::Cluster;
 use super::future::Future;
 use super::script::Script;
 use crate::answer::{Cell, Proof};
-use crate::english::{and, number};
 use crate::position::{Logs, Term};
+use consensus_engine::internal::english::{and, number};
 use std::ops::Range;
 
 /// A position under its assumptions, with the names of its rows.

@@ -3,12 +3,12 @@
 use super::chosen::describe_chosen;
 use super::{Board, last_entry};
 use crate::answer::{Answer, Cell, Finding};
-use crate::english::{and, form, upper};
 use crate::position::Term;
 use crate::raft::cluster::ANY_TERM;
 use crate::raft::future::Future;
 use crate::raft::history::{Leadership, end, shared};
 use crate::raft::safety::{Leaders, safe_despite_unknown_logs};
+use consensus_engine::internal::english::{and, capitalized, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -92,7 +92,7 @@ fn describe(board: Board<'_>, entries: &[&[Term]]) -> (String, Vec<Cell>, &'stat
             false => format!("the entries of {names} from index {} on", first.len()),
         });
     }
-    (upper(&and(parts)), cells, if is_one { "it" } else { "them" })
+    (capitalized(&and(parts)), cells, if is_one { "it" } else { "them" })
 }
 
 /// Tells what is safe although some logs are unknown, and returns the number of those entries if no other entry can be safe.

@@ -3,9 +3,9 @@
 use super::Board;
 use super::election::comparison;
 use crate::answer::{Answer, Cell, Finding};
-use crate::english::{count, form, number, upper};
 use crate::raft::future::Future;
 use crate::raft::history::{Log, end};
+use consensus_engine::internal::english::{capitalized, count, form, number};
 use std::cmp::Reverse;
 
 const IS_DOWN: &str = "cannot vote or stand while it is down";
@@ -34,7 +34,7 @@ pub fn tell_votes(board: Board<'_>, now: &Future, answer: &mut Answer) -> Option
     );
     let up = board.typed.nodes.iter().filter(|node| !node.down).count();
     if is_settled {
-        answer.headline += &format!(" {} can be elected.", upper(&nodes(electable.len())));
+        answer.headline += &format!(" {} can be elected.", capitalized(&nodes(electable.len())));
     }
     if !electable.is_empty() {
         let text = format!("{} can win the next election. {needs}{}", board.names(&electable), ranking(board));

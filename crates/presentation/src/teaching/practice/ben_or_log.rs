@@ -3,8 +3,9 @@
 use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, choices, those};
 use super::run::{self, Run};
-use super::{Kind, search, words};
+use super::{Kind, search};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::ben_or_log::{BenOrLog, Message, Step};
 use consensus_engine::simulation::Random;
@@ -103,7 +104,7 @@ fn round(moment: &Moment<'_, BenOrLog>, wanted: Case) -> Option<Question> {
         row(format!("{from} proposes"), other),
     ];
     let commands = |ending: &[usize]| ending.iter().map(|node| COMMANDS[*node]).collect::<Vec<_>>();
-    let endings = ENDINGS.map(|ending| format!("It delivers {}", words::and(commands(ending))));
+    let endings = ENDINGS.map(|ending| format!("It delivers {}", english::and(commands(ending))));
     Some(Question {
         ask: format!("What does {to} do now?"),
         given: format!(

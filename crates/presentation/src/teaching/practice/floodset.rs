@@ -1,8 +1,9 @@
 //! A question about FloodSet: which values a node knows after a round, when nodes crash while they send.
 
 use super::question::{Cell, Question, Row, Table, choices, those};
-use super::{Kind, run, search, words};
+use super::{Kind, run, search};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{Datum, NodeId, Protocol};
 use consensus_engine::protocols::floodset::FloodSet;
 use consensus_engine::session::Session;
@@ -111,7 +112,7 @@ fn known(random: &mut Random, wanted: Case) -> Option<Question> {
         let cells = crashes.iter().filter(|crash| crash.node == node).map(|crash| crash.cell(&session));
         Row::new(node, cells).fact("input", VALUES[node.index()])
     };
-    let known = words::and(values(&session, asked).iter().map(|value| VALUES[*value]));
+    let known = english::and(values(&session, asked).iter().map(|value| VALUES[*value]));
     let question = Question {
         ask: format!("Which values does {asked} know after round {rounds}?"),
         given: "Four nodes run FloodSet in a synchronous network. In each round, a node sends all values that it knew \

@@ -3,8 +3,9 @@
 use super::floodset::{Crash, NODES, ROUND_MS, VALUES, session};
 use super::moment::{log, nodes};
 use super::question::{Question, Row, Table, choices, those};
-use super::{Kind, search, words};
+use super::{Kind, search};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::floodset_log::FloodSetLog;
 use consensus_engine::session::Session;
@@ -88,7 +89,7 @@ fn epoch(random: &mut Random, wanted: Case) -> Option<Question> {
     if let Some(node) = late {
         why += &format!(" {node} got {} too late, and keeps it for epoch 2.", VALUES[node.index()]);
     }
-    why += &format!(" All nodes that are up deliver {}.", words::and(answer.iter().map(|value| VALUES[*value])));
+    why += &format!(" All nodes that are up deliver {}.", english::and(answer.iter().map(|value| VALUES[*value])));
     let row = |node: NodeId| {
         let cells = crashes.iter().filter(|crash| crash.node == node).map(|crash| crash.cell(&run));
         let when = if late == Some(node) { "during round 1" } else { "before round 1" };

@@ -3,6 +3,7 @@
 use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, those};
 use super::{Kind, drawn, run, search, words};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::properties::linearizable::{self, Witness};
 use consensus_engine::properties::{Action, Name, Reply, Status};
 use consensus_engine::protocol::{Command, NodeId};
@@ -157,7 +158,7 @@ fn history(random: &mut Random, wanted: bool) -> Option<Question> {
         Witness::Conflict(conflict) => format!(
             "An operation that ends before another begins has to come first. No such order lets every read return the \
              latest write. Look at {}.",
-            words::and(conflict.operations.iter().map(named))
+            english::and(conflict.operations.iter().map(named))
         ),
         Witness::Unsettled { .. } => return None,
     };

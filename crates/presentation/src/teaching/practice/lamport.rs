@@ -5,6 +5,7 @@ use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, thos
 use super::run::{self, Run};
 use super::{Kind, search, words};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::lamport::{Lamport, Message};
 use consensus_engine::simulation::{Random, letters};
@@ -93,13 +94,13 @@ fn deliver(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
 
     let name = |message: Stamped| moment.text(message.command);
     let in_order = |commands: &[Command]| words::then(commands.iter().map(|command| moment.text(*command)));
-    let heard = words::and(others().map(|node| format!("{node} up to {}", after.state.heard(node))));
+    let heard = english::and(others().map(|node| format!("{node} up to {}", after.state.heard(node))));
     let mut why = format!("{RULE} {to} has now heard {heard}.");
     if !after.delivered.is_empty() {
         why += &format!(" It delivers {}.", in_order(&after.delivered));
     }
     if let Some(next) = after.state.queue().first() {
-        let awaited = words::and(after.state.awaited().iter());
+        let awaited = english::and(after.state.awaited().iter());
         why += &format!(" {} has the timestamp {}, and waits for {awaited}.", moment.text(next.command), next.time);
     } else if first.time == second.time {
         why += &format!(" Their timestamps are equal, and {} comes before {}.", first.origin, second.origin);

@@ -3,8 +3,9 @@
 use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, those};
 use super::run::{self, NODES, QUORUM, Run};
-use super::{Kind, drawn, search, words};
+use super::{Kind, drawn, search};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::paxos::message::PaxosMessage;
 use consensus_engine::protocols::paxos::stable::Proposal;
@@ -233,7 +234,7 @@ fn chosen(moment: &Moment<'_, Paxos>, wanted: Chosen, acceptances: &mut Vec<(Nod
     let scattered = acceptors(&|accepted| accepted.command == command);
     let (case, why) = match quorum {
         Some((ballot, nodes)) if offered.len() > 1 => {
-            let (nodes, number) = (words::and(nodes), ballot.0);
+            let (nodes, number) = (english::and(nodes), ballot.0);
             let why = format!(
                 "{nodes} have accepted the same ballot, {number}, and they are a quorum. Its value is chosen from that \
                  moment on, whether or not any node knows it."
@@ -244,7 +245,7 @@ fn chosen(moment: &Moment<'_, Paxos>, wanted: Chosen, acceptances: &mut Vec<(Nod
             let why = format!(
                 "{} have accepted {}, but in different ballots. A value is chosen only when a quorum accepts it in \
                  one ballot.",
-                words::and(scattered),
+                english::and(scattered),
                 moment.text(command)
             );
             (Chosen::AcrossBallots, why)

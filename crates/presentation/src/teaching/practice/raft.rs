@@ -3,8 +3,9 @@
 use super::moment::{MOST_ENTRIES, Moment, log};
 use super::question::{Posed, Question, Row, Table, choices, distinct, those};
 use super::run::{self, NODES, QUORUM, Run};
-use super::{Kind, drawn, search, words};
+use super::{Kind, drawn, search};
 use crate::teaching::topics;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::{Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
 use consensus_engine::simulation::Random;
@@ -374,7 +375,7 @@ fn electable(moment: &Moment<'_, Raft>, longest_loses: bool) -> Option<Posed> {
     }
     let tally = |node: &NodeId| match &votes(node, "correct")[..] {
         [_] => format!("{node} gets only its own."),
-        voters => format!("{node} can get those of {}.", words::and(voters)),
+        voters => format!("{node} can get those of {}.", english::and(voters)),
     };
     let question = Question {
         ask: "Who can still be elected?".to_owned(),

@@ -10,6 +10,7 @@ use consensus_engine::protocols::raft::Raft;
 use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
+use consensus_position::internal::raft::{Log, end, shared};
 use consensus_position::internal::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
 use consensus_stage::moment;
 
@@ -29,21 +30,8 @@ pub const SAFE: Kind = Kind {
     generate: |random| search(random, &SAFE_CASES, safe),
 };
 
-/// The terms of a log's entries.
-type Log = Vec<Term>;
-
 /// The number of random histories among which logs for a case are looked for.
 const HISTORIES: usize = 100;
-
-/// Returns the term and the index of the last entry.
-fn end(log: &[Term]) -> (Term, usize) {
-    (log.last().copied().unwrap_or(0), log.len())
-}
-
-/// Returns the number of entries with which both logs begin.
-fn shared(one: &[Term], other: &[Term]) -> usize {
-    one.iter().zip(other).take_while(|(own, theirs)| own == theirs).count()
-}
 
 fn is_electable(logs: &[Log], log: &[Term]) -> bool {
     2 * logs.iter().filter(|voter| end(voter) <= end(log)).count() > logs.len()
@@ -65,7 +53,7 @@ fn history(random: &mut Random, nodes: usize, restricted: bool) -> Option<(Vec<L
     for term in 1..=random.within(3, 4) as Term {
         let candidates: Vec<usize> =
             (0..nodes).filter(|node| !restricted || is_electable(&logs, &logs[*node])).collect();
-        leader = candidates[random.below(candidates.len() as u64) as usize];
+        leader = random.one_of(&candidates);
         is_legal &= is_electable(&logs, &logs[leader]);
         logs[leader].extend(vec![term; random.within(1, 2) as usize]);
         let whole = logs[leader].clone();

@@ -91,7 +91,7 @@ impl<'a> Run<'a> {
             if self.problem == Problem::Consensus {
                 let connected: Vec<NodeId> =
                     NodeId::all(NODES.into()).filter(|node| !cut_off.contains(*node)).collect();
-                let node = connected[random.below(connected.len() as u64) as usize];
+                let node = random.one_of(&connected);
                 let value = COLOURS[(colour + node.index()) % COLOURS.len()].to_owned();
                 self.session.perform(Verb::ProposeOnce { node, value });
             }

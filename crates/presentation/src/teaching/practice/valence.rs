@@ -1,9 +1,10 @@
 //! A question about the idea behind FLP: whether a state of Paxos is bivalent.
 
 use super::question::{Cell, Posed, Question, Row, Table, choices, distinct};
-use super::{Kind, drawn, run, search, words};
+use super::{Kind, drawn, run, search};
 use crate::teaching::topics;
 use consensus_engine::evaluation::holds;
+use consensus_engine::internal::english;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
@@ -59,7 +60,7 @@ fn valence(session: &Session, wanted: Case) -> Option<Posed> {
     let all: Vec<(u64, String)> = NodeId::all(NODES).filter_map(accepted).collect();
     // For each majority, the value that a ballot with its promises would carry, and why.
     let outcomes = [[0, 1], [1, 2], [0, 2]].map(|pair| {
-        let (pair, names) = (pair.map(NodeId), words::and(pair.map(NodeId)));
+        let (pair, names) = (pair.map(NodeId), english::and(pair.map(NodeId)));
         let (proposer, own) = PROPOSERS[usize::from(pair[0] != PROPOSERS[0].0)];
         match pair.into_iter().filter_map(accepted).max() {
             Some((ballot, value)) => (format!("Promises from {names} force {value}, from ballot {ballot}."), value),

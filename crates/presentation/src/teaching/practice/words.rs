@@ -1,6 +1,7 @@
 //! The words around practice questions. The sentences of a question stand beside the cases that they describe.
 
 use super::{Mistake, Question};
+use consensus_engine::internal::english;
 use consensus_engine::protocol::NodeId;
 
 pub const PRACTICE: &str = "Practice";
@@ -68,16 +69,7 @@ pub fn lasts(column: usize, span: usize) -> String {
 }
 
 fn listed(question: &Question, choices: &[usize]) -> String {
-    if choices.is_empty() { "none of them".to_owned() } else { and(question.texts(choices)) }
-}
-
-/// Joins items: "a, b and c".
-pub(super) fn and(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    match items.split_last() {
-        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-        _ => items.concat(),
-    }
+    if choices.is_empty() { "none of them".to_owned() } else { english::and(question.texts(choices)) }
 }
 
 /// Joins steps: "a, then b".

@@ -4,7 +4,8 @@
 use super::leaders;
 use super::remaining_fault::RemainingFault;
 use super::root_cause::{RootCause, UnavailablePrimaries};
-use crate::diagnosis::{Cause, Diagnosis, be, capitalized, have, liars, names, timeouts};
+use crate::diagnosis::{Cause, Diagnosis, be, have, liars, names, timeouts};
+use crate::english::capitalized;
 use crate::scenario::{Verb, bounds};
 use crate::simulation::World;
 use consensus_protocols::erased::AnyProtocol;

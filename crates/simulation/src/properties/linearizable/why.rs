@@ -4,6 +4,7 @@ use super::history::{Action, Datum, End, History, Notation, Operation, ValueId};
 use super::register::{RegisterHistory, reopened};
 use super::sources::{Source, observed};
 use super::stale::StaleRead;
+use crate::english;
 use indexmap::IndexSet;
 
 /// The number of other operations that a sentence names.
@@ -165,9 +166,7 @@ impl Words<'_> {
             ids.iter().copied().filter(|id| matches!(self.operation(*id).end, End::Ok(_))).collect();
         let named = if completed.is_empty() { ids } else { &completed };
         let named = &named[named.len().saturating_sub(NAMED)..];
-        let mut told: Vec<String> = named.iter().map(|id| self.told(*id)).collect();
-        let last = told.pop().unwrap_or_default();
-        let all = if told.is_empty() { last } else { format!("{} and {last}", told.join(", ")) };
+        let all = english::and(named.iter().map(|id| self.told(*id)));
         match ids.len() - named.len() {
             0 => all,
             1 => format!("{all}, given the outcome of one other operation"),

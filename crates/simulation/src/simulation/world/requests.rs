@@ -87,7 +87,7 @@ impl World {
         let key = match self.clients.workload.map(|workload| workload.state_machine) {
             Some(StateMachine::Register) => None,
             Some(StateMachine::Kv) => {
-                let key = KEYS[random.below(KEYS.len() as u64) as usize];
+                let key = random.one_of(&KEYS);
                 Some(self.values.text(key))
             }
             _ => return mine,

@@ -45,7 +45,7 @@ pub struct Content<'a> {
     pub bets: &'a [NodeId],
     /// Whether the algorithm is open, so that entries show their index and term.
     pub numbered: bool,
-    /// Whether the history takes the place of the messages.
+    /// Whether the space–time diagram takes the place of the messages.
     pub unrolled: bool,
     /// The width of a name that was shown a moment ago; see [`Content::name_width`].
     pub earlier_name: f64,
@@ -87,7 +87,7 @@ impl<'a> Content<'a> {
         lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
     }
 
-    /// Returns the faces, if they have rows of their own. The history has one line for each node.
+    /// Returns the faces, if they have rows of their own. The space–time diagram has one line for each node.
     pub(super) fn split_faces(&self) -> Option<&'a Faces> {
         if self.unrolled { None } else { self.faces }
     }
@@ -112,7 +112,7 @@ impl<'a> Content<'a> {
         if *self.picture == Picture::Lists { self.broken?.disagreement.as_ref() } else { None }
     }
 
-    /// Returns the open work, unless the history or a disagreement needs its room.
+    /// Returns the open work, unless the space–time diagram or a disagreement needs its room.
     pub fn open_work(&self) -> Option<&'a OpenWork> {
         if self.unrolled || self.disagreement().is_some() { None } else { self.work }
     }

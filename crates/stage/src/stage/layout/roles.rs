@@ -73,7 +73,7 @@ pub(super) fn lines(
         && content.cells().next().is_some()
         && content.disagreement().is_none()
         && content.logs.lists.get(id.index()).is_some_and(|list| is_empty(list));
-    // A second face has no facts, and neither has a row beside the history.
+    // A second face has no facts, and neither has a row beside the space–time diagram.
     let lacks_epoch = !unplaced.iter().any(|fact| matches!(fact, Fact::Epoch(_)));
     let shows_all = face > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
     let mut last = Vec::new();

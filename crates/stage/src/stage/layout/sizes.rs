@@ -199,7 +199,7 @@ fn are_ballots_cramped(content: &Content<'_>, room: Room) -> bool {
 fn gutter(content: &Content<'_>, room: Room) -> f64 {
     let (width, unit, inboxes) = (room.width, room.unit(), content.inboxes);
     if content.unrolled {
-        // The history leaves the rows only the width of their nodes and of a few entries.
+        // The space–time diagram leaves the rows only the width of their nodes and of a few entries.
         let with_entries = if room.is_work_below() { 300.0 } else { 400.0 };
         return width - unit * if room.is_compact() { 50.0 } else { with_entries };
     }

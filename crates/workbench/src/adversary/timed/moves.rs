@@ -2,7 +2,7 @@
 
 use super::shape::{FEW_COMMANDS, Move};
 use super::storm::Storm;
-use crate::adversary::draw::{Odds, any_of, one_of};
+use crate::adversary::draw::{Odds, any_of};
 use crate::adversary::powers::{Fault, Powers};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Action, Verb};
@@ -87,7 +87,7 @@ impl Storm {
     }
 
     fn lose(&mut self, sender: NodeId) {
-        let odds = Odds(one_of(&mut self.random, &[8, 12, 16]));
+        let odds = Odds(self.random.one_of(&[8, 12, 16]));
         let newest = self.run.in_flight(|flight| flight.from == sender).into_iter().rev().take(LOST);
         let lost = newest.filter(|_| odds.hit(&mut self.random));
         self.run.agenda.extend(lost.map(|message| Action::DropMessage { id: message.id }));

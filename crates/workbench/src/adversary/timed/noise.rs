@@ -1,7 +1,6 @@
 //! The faults of single messages in a timed run.
 
 use super::shape::Shape;
-use crate::adversary::draw::one_of;
 use crate::adversary::run::{MS, Message, Run};
 use consensus_engine::scenario::Action;
 use consensus_engine::simulation::Random;
@@ -20,7 +19,7 @@ impl Noise {
     pub fn next(&mut self, run: &mut Run, shape: &Shape, latest_us: u64, random: &mut Random) -> Option<Action> {
         self.fresh.extend(run.new_messages());
         let delay = |id, random: &mut Random| {
-            let most_ms = one_of(random, &[100, 500, 2_000, 4_000]).min(latest_us.saturating_sub(run.now()) / MS);
+            let most_ms = random.one_of(&[100, 500, 2_000, 4_000]).min(latest_us.saturating_sub(run.now()) / MS);
             Action::DelayMessage { id, by_us: random.within(1, most_ms.max(1)) * MS }
         };
         if std::mem::take(&mut self.awaits_copy) {

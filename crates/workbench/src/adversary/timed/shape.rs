@@ -1,7 +1,7 @@
 //! The shape of a timed run. Each run leaves out some of what the exercise allows, because one kind of fault often hides
 //! another: a node that crashes all the time never gets a long log.
 
-use crate::adversary::draw::{Kinds, Odds, one_of};
+use crate::adversary::draw::{Kinds, Odds};
 use crate::adversary::powers::{Fault, Powers};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Random;
@@ -90,7 +90,7 @@ impl Shape {
         };
         let mut choices = Vec::new();
         for (next, weight) in Move::weights(powers) {
-            let factor = if next.is_fault() { one_of(random, &[0, 1, 1, 2]) } else { one_of(random, &[1, 1, 2]) };
+            let factor = if next.is_fault() { random.one_of(&[0, 1, 1, 2]) } else { random.one_of(&[1, 1, 2]) };
             choices.extend(std::iter::repeat_n(next, weight * factor));
         }
         let troubled = Kinds::draw(random, powers.description.kinds.len());

@@ -2,7 +2,7 @@
 
 use super::noise::Noise;
 use super::shape::{LONG_MS, Move, Shape};
-use crate::adversary::draw::{Odds, one_of};
+use crate::adversary::draw::Odds;
 use crate::adversary::moment::{Moment, Weight};
 use crate::adversary::powers::Powers;
 use crate::adversary::run::{MS, Run};
@@ -105,7 +105,7 @@ impl Storm {
             self.wait = self.wait.filter(|_| waits);
         } else if self.moves < self.shape.moves && !self.shape.choices.is_empty() {
             self.moves += 1;
-            let next = one_of(&mut self.random, &self.shape.choices);
+            let next = self.random.one_of(&self.shape.choices);
             self.make(next, powers);
             self.draw_wait(powers);
         } else if self.run.commands < self.shape.commands.div_ceil(2) {
@@ -123,7 +123,7 @@ impl Storm {
             (self.last, self.quiet_since) = (Some(moment), self.run.now());
         }
         if moment.is_divisible && self.run.may_tear(node, powers) && self.shape.torn_handlers.hit(&mut self.random) {
-            let next = one_of(&mut self.random, &[Move::Crash, Move::Bounce]);
+            let next = self.random.one_of(&[Move::Crash, Move::Bounce]);
             self.strike(next, node, powers);
         }
         if let Some((Cue::Moment(place), _)) = self.wait

@@ -1,6 +1,6 @@
 //! The nodes of an episode.
 
-use crate::adversary::draw::{Odds, any_of, one_of};
+use crate::adversary::draw::{Odds, any_of};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};
@@ -22,32 +22,32 @@ impl Cast {
         let Some(&last) = earlier.last() else {
             // Most runs begin with the same nodes, so that their first calls are already in the cache.
             let first = if Odds(12).hit(random) { 0 } else { random.below(size as u64) as usize };
-            let members = one_of(random, &[quorum, quorum, quorum, quorum, quorum, size, size, quorum - 1]).max(1);
+            let members = random.one_of(&[quorum, quorum, quorum, quorum, quorum, size, size, quorum - 1]).max(1);
             let group = (first..first + members).map(|node| NodeId((node % size) as u8)).collect();
             return Cast { actor: NodeId(first as u8), group };
         };
         if Odds(if was_interrupted { 8 } else { 3 }).hit(random) {
             // The same actor goes on, mostly with fewer nodes than it needs.
-            let members = one_of(random, &[1, 1, 2.min(quorum - 1), quorum - 1, quorum - 1, quorum]);
+            let members = random.one_of(&[1, 1, 2.min(quorum - 1), quorum - 1, quorum - 1, quorum]);
             let preferred = if members < quorum && Odds(8).hit(random) { last.group } else { NodeSet::all(size) };
             return Cast::around(last.actor, members, &[preferred], size, random);
         }
         let all = NodeSet::all(size);
         if let Some(leader) = run.leaders().pop().filter(|_| Odds(4).hit(random)) {
             // The leader meets nodes that have missed what it did.
-            let members = one_of(random, &[2, quorum, quorum, size]);
+            let members = random.one_of(&[2, quorum, quorum, size]);
             return Cast::around(leader, members, &[all.difference(last.group)], size, random);
         }
         // A node seldom gets anywhere with nodes whose logs are ahead of its own.
         let is_promising = Odds(13).hit(random);
         let supporters = |node| if is_promising { not_ahead_of(run, node) } else { all };
         let actor = next_actor(run, earlier, last, &|node| supporters(node).len() >= quorum, random);
-        let members = one_of(random, &[quorum, quorum, quorum, quorum, quorum, quorum, quorum - 1, size]);
+        let members = random.one_of(&[quorum, quorum, quorum, quorum, quorum, quorum, quorum - 1, size]);
         let supporters = supporters(actor);
         let (outsiders, bystanders) =
             (supporters.difference(last.group), supporters.difference(NodeSet::of(last.actor)));
         let preferred = [outsiders, bystanders, supporters];
-        Cast::around(actor, members, &preferred[one_of(random, &[0, 0, 0, 0, 1, 2, 2, 2])..], size, random)
+        Cast::around(actor, members, &preferred[random.one_of(&[0, 0, 0, 0, 1, 2, 2, 2])..], size, random)
     }
 
     /// Draws a group of `members` nodes, from each of the `preferred` sets in turn, and then from all `size` nodes.

@@ -3,7 +3,7 @@
 use super::cast::Cast;
 use super::mail::Mail;
 use super::shape::Shape;
-use crate::adversary::draw::{Kinds, Odds, any_of, one_of};
+use crate::adversary::draw::{Kinds, Odds, any_of};
 use crate::adversary::moment::{Moment, Weight};
 use crate::adversary::powers::Powers;
 use crate::adversary::run::Run;
@@ -69,7 +69,7 @@ impl Episodes {
 
     /// Returns a run with the same past, and with another shape from here on.
     pub fn branch(&self, powers: &Powers, mut random: Random) -> Episodes {
-        let (shape, episodes) = (Shape::draw(powers, &mut random), one_of(&mut random, &[1, 1, 1, 2, 2, 3]));
+        let (shape, episodes) = (Shape::draw(powers, &mut random), random.one_of(&[1, 1, 1, 2, 2, 3]));
         Episodes { shape, episodes, is_interrupted: Odds(10).hit(&mut random), random, ..self.clone() }
     }
 
@@ -131,7 +131,7 @@ impl Episodes {
         self.casts.push(cast);
         (self.episodes, self.deliveries, self.may_release) = (left, DELIVERIES, true);
         (self.timeouts, self.temptations) = (0, self.random.below(2));
-        self.prompts = one_of(&mut self.random, &[0, 1, 1, 2]);
+        self.prompts = self.random.one_of(&[0, 1, 1, 2]);
         self.attempts = match (continues && was_interrupted, self.has_quorum(cast)) {
             (true, _) => u64::from(Odds(5).hit(&mut self.random)),
             (false, true) => ATTEMPTS,
@@ -156,9 +156,9 @@ impl Episodes {
         let has_fired = self.prompt_node(cast.actor, powers);
         // A node that hears nothing for a while gets far ahead of the others.
         if has_fired && self.run.world.leadership(cast.actor).is_none() && Odds(1).hit(&mut self.random) {
-            self.timeouts = one_of(&mut self.random, &[1, 1, 1, 2, 2, 9]);
+            self.timeouts = self.random.one_of(&[1, 1, 1, 2, 2, 9]);
         }
-        self.temptations = one_of(&mut self.random, &[0, 0, 1, 1, 2]);
+        self.temptations = self.random.one_of(&[0, 0, 1, 1, 2]);
         if self.shape.rivalry.hit(&mut self.random) {
             let rival = any_of(&mut self.random, cast.group.iter()).unwrap_or(cast.actor);
             self.prompt_node(rival, powers);

@@ -2,7 +2,7 @@
 
 use super::cast::Cast;
 use super::shape::Shape;
-use crate::adversary::draw::{Kinds, Odds, any_of, one_of};
+use crate::adversary::draw::{Kinds, Odds, any_of};
 use crate::adversary::run::{Message, Run};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Action;
@@ -101,7 +101,7 @@ impl Mail {
         let kind = any_of(random, kinds.iter());
         let mut waiting: Vec<Message> = waiting.filter(|message| Some(message.kind) == kind).copied().collect();
         let takes_newest = Odds(6).hit(random);
-        for _ in 0..one_of(random, &[1, 2, 4]).min(waiting.len()) {
+        for _ in 0..random.one_of(&[1, 2, 4]).min(waiting.len()) {
             let place = if takes_newest { waiting.len() - 1 } else { random.below(waiting.len() as u64) as usize };
             let id = waiting.remove(place).id;
             self.withheld.retain(|message| message.id != id);

@@ -1,6 +1,6 @@
 //! The shape of an untimed run.
 
-use crate::adversary::draw::{Kinds, Odds, one_of};
+use crate::adversary::draw::{Kinds, Odds};
 use crate::adversary::powers::{Fault, Powers};
 use consensus_engine::protocol::{Problem, Purpose};
 use consensus_engine::simulation::Random;
@@ -42,17 +42,18 @@ impl Shape {
         let duplicates = powers.allows(Fault::Duplicate) || powers.scenario.network.duplication_ppm > 0;
         let troubled = Kinds::draw(random, powers.description.kinds.len());
         Shape {
-            burst: one_of(random, &[1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 3, 5, 16]),
-            interruption: Odds(one_of(random, &[3, 6, 9])),
+            burst: random.one_of(&[1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 3, 5, 16]),
+            interruption: Odds(random.one_of(&[3, 6, 9])),
             bounces: Odds::among(random, restarts, &[0, 0, 0, 6, 16]),
             torn_handlers: Odds::among(random, restarts, &[0, 0, 0, 5]),
-            rivalry: Odds(one_of(random, &[0, 0, 0, 0, 0, 0, 0, 6])),
-            old_messages: Odds(one_of(random, &[0, 0, 3, 8])),
+            rivalry: Odds(random.one_of(&[0, 0, 0, 0, 0, 0, 0, 6])),
+            old_messages: Odds(random.one_of(&[0, 0, 3, 8])),
             duplicates,
-            lateness: Odds(one_of(
-                random,
-                if troubled == Kinds::ALL { &[0, 0, 0, 0, 0, 2] } else { &[0, 0, 0, 0, 6, 16] },
-            )),
+            lateness: Odds(random.one_of(if troubled == Kinds::ALL {
+                &[0, 0, 0, 0, 0, 2]
+            } else {
+                &[0, 0, 0, 0, 6, 16]
+            })),
             troubled,
             replies: (0..)
                 .zip(&powers.description.kinds)

@@ -1,6 +1,6 @@
-//! The history on the axis of rounds: the last rounds before the present.
+//! The diagram on the axis of rounds: the last rounds before the present.
 
-use super::{BEFORE, FONT, History, KEPT, NEAR, Window, explain_hover};
+use super::{BEFORE, FONT, KEPT, NEAR, SpacetimeDiagram, Window, explain_hover};
 use crate::drawing::{Align, Drawing, Ink, Text, line_height};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
@@ -36,7 +36,7 @@ pub struct Recent {
     spans: Vec<Span>,
 }
 
-impl History {
+impl SpacetimeDiagram {
     /// Returns the diagram, and the event under the pointer.
     pub(super) fn in_rounds(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         self.follow(session);

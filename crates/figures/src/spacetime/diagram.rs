@@ -1,4 +1,4 @@
-//! The history: a window onto the space–time diagram of the whole run. Only the visible part is read, so the cost of a
+//! The page's window onto the space–time diagram of the whole run. Only the visible part is read, so the cost of a
 //! frame does not grow with the length of the run.
 
 mod rounds;
@@ -106,20 +106,9 @@ impl Window {
     }
 }
 
-/// Items for the page. They are not offered to programs.
-#[doc(hidden)]
-pub mod internal {
-    use super::{Drawing, History, Session, Window};
-
-    /// Returns the diagram as a display list, and the event under the pointer.
-    pub fn draw(history: &mut History, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
-        history.draw(session, window)
-    }
-}
-
-/// Lays out the history, frame after frame.
+/// Lays out the diagram, frame after frame.
 #[derive(Default)]
-pub struct History {
+pub struct SpacetimeDiagram {
     /// The run that has been read, and its number of events.
     run: Option<(Scenario, Vec<Intervention>)>,
     events: u32,
@@ -134,9 +123,10 @@ pub struct History {
     most_back: usize,
 }
 
-impl History {
+impl SpacetimeDiagram {
     /// Returns the diagram, and the event under the pointer.
-    pub(crate) fn draw(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
+    #[doc(hidden)]
+    pub fn draw(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         if window.rounds {
             return self.in_rounds(session, window);
         }
@@ -219,7 +209,10 @@ impl History {
         let (scenario, interventions, events) = (session.scenario(), session.interventions(), session.head().events());
         let is_same = self.run.as_ref().is_some_and(|run| run.0 == *scenario && run.1 == interventions);
         if !is_same || events < self.events {
-            *self = History { run: Some((scenario.clone(), interventions.to_vec())), ..History::default() };
+            *self = SpacetimeDiagram {
+                run: Some((scenario.clone(), interventions.to_vec())),
+                ..SpacetimeDiagram::default()
+            };
         }
         self.events = events;
     }

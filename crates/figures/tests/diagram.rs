@@ -1,4 +1,4 @@
-//! The history: nothing in it covers anything else, and its legend explains its signs.
+//! The diagram: nothing in it covers anything else, and its legend explains its signs.
 
 use super::shipped;
 use consensus_engine::protocol::NodeId;
@@ -11,7 +11,7 @@ use consensus_presentation::geometry::Point;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::history::{History, STEP, Window};
+use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
 use consensus_presentation::spacetime::shapes::{Area, Drawing, Form, Ink, Style};
 use consensus_presentation::view::ViewOptions;
 
@@ -38,7 +38,7 @@ fn no_sign_or_text_covers_another_one() {
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
         let mut random = Random::stream(seed, 39);
         let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
-        let mut history = History::default();
+        let mut diagram = SpacetimeDiagram::default();
         for turn in 0..12 {
             session.seek(random.within(1, 1200) as u32);
             let steps = random.below(4) == 0;
@@ -50,7 +50,7 @@ fn no_sign_or_text_covers_another_one() {
                 _ => {}
             }
             window.clocks = [None, Some(ClockKind::Lamport), Some(ClockKind::Vector)][turn % 3];
-            let drawing = history.lay_out(&session, &window).0;
+            let drawing = diagram.lay_out(&session, &window).0;
             let canvas = Area { left: -0.1, top: 0.0, right: window.size.0 + 0.1, bottom: window.size.1 };
             let mut taken: Vec<(&str, Area)> = Vec::new();
             let written = drawing.texts().map(|text| (&*text.words, text.area));
@@ -70,13 +70,13 @@ fn no_sign_or_text_covers_another_one() {
 #[test]
 fn an_election_has_labels_beats_and_a_legend() {
     let session = shipped("raft-split-brain", 3400);
-    let drawing = History::default().lay_out(&session, &window(&session, 300_000, false, 1000.0)).0;
+    let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 300_000, false, 1000.0)).0;
     let words = words(&drawing);
     for expected in ["RequestVote", "becomes leader", "n1 ", "message", "reply", "heartbeat", "timeout", "stopped"] {
         assert!(words.iter().any(|word| word.starts_with(expected)), "{expected}: {words:?}");
     }
     assert!(!words.contains(&"crash"), "{words:?}");
-    let far = History::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
+    let far = SpacetimeDiagram::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
     assert!(self::words(&far).contains(&"n4 leads") && !self::words(&far).contains(&"message"));
 }
 
@@ -88,7 +88,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
         for (width, pixels) in [(600_000, 310.0), (600_000, 1100.0), (2_400_000, 310.0), (2_400_000, 1100.0)] {
             let window = window(&session, width, false, pixels);
             let (drawing, case) =
-                (History::default().lay_out(&session, &window).0, format!("{name}, {width}, {pixels}"));
+                (SpacetimeDiagram::default().lay_out(&session, &window).0, format!("{name}, {width}, {pixels}"));
             let lines = drawing.shapes.iter().filter_map(|shape| match (&shape.form, shape.style.stroke) {
                 (Form::Line(from, to), Some(stroke)) if stroke.dashes.is_empty() && !shape.style.faint => {
                     Some((*from, *to))
@@ -124,7 +124,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
 fn a_quick_election_is_named_by_its_outcome() {
     for (name, ms) in [("raft-split-brain", 3480), ("vr-view-change", 2430)] {
         let session = shipped(name, ms);
-        let drawing = History::default().lay_out(&session, &window(&session, 2_400_000, false, 310.0)).0;
+        let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 2_400_000, false, 310.0)).0;
         assert!(words(&drawing).contains(&"n1 leads"), "{name}: {:?}", words(&drawing));
     }
 }
@@ -136,7 +136,7 @@ fn the_pointer_finds_the_event_under_it() {
     let event = session.world().trace().events[number as usize];
     let x = ((u64::from(number) + 1) * STEP - window.from) as f64 / window.width as f64 * 1000.0;
     window.pointer = Some(Point { x: x + 3.0, y: window.rows[event.node.index()] });
-    assert_eq!(History::default().lay_out(&session, &window).1, Some(number));
+    assert_eq!(SpacetimeDiagram::default().lay_out(&session, &window).1, Some(number));
 }
 
 /// Returns the opening run of a protocol whose leader has crashed, 90 ms after the next one is elected.
@@ -168,7 +168,7 @@ fn lines(drawing: &Drawing) -> impl Iterator<Item = (Point, Point, Style)> {
 fn repetitions_recede_and_colours_have_a_key() {
     for id in ["zab", "vr"] {
         let session = after_an_election(id);
-        let drawing = History::default().lay_out(&session, &window(&session, 600_000, false, 780.0)).0;
+        let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 780.0)).0;
         let votes = lines(&drawing).filter(|(a, b, style)| a.y != b.y && style.stroke.unwrap().ink == Ink::Vote);
         let (faint, plain): (Vec<_>, Vec<_>) = votes.partition(|(.., style)| style.faint);
         assert!(faint.len() > plain.len() && !plain.is_empty(), "{id}: {} faint, {} plain", faint.len(), plain.len());
@@ -186,7 +186,7 @@ fn repetitions_recede_and_colours_have_a_key() {
 #[test]
 fn a_vote_of_zab_names_its_candidate() {
     let session = after_an_election("zab");
-    let drawing = History::default().lay_out(&session, &window(&session, 600_000, false, 6000.0)).0;
+    let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 6000.0)).0;
     let winner = session.world().leaderships().iter().last().unwrap().node;
     assert!(words(&drawing).iter().any(|word| word.contains(&format!("(for {winner})"))), "{:?}", words(&drawing));
 }
@@ -199,7 +199,7 @@ fn while_a_beat_is_told_its_messages_stand_out() {
     let free = window(&session, 600_000, false, 780.0);
     let mut told = free.clone();
     told.beat = Some(beat.clone());
-    let [free, told] = [free, told].map(|window| History::default().lay_out(&session, &window).0);
+    let [free, told] = [free, told].map(|window| SpacetimeDiagram::default().lay_out(&session, &window).0);
     let arrows = |drawing: &Drawing, least: f64| {
         let slanted =
             lines(drawing).filter(|(a, b, style)| b.x - a.x > 8.0 && (a.y - b.y).abs() > 20.0 && !style.faint);
@@ -214,7 +214,7 @@ fn while_a_beat_is_told_its_messages_stand_out() {
 fn a_crashed_node_stays_down_beyond_the_present() {
     let session = after_an_election("vr");
     let window = window(&session, 600_000, false, 880.0);
-    let drawing = History::default().lay_out(&session, &window).0;
+    let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
     let y = window.rows[session.world().leaderships().get(0).unwrap().node.index()];
     let last: Vec<_> = lines(&drawing).filter(|(a, b, _)| a.y == y && b.y == y && a.x < b.x && b.x == 880.0).collect();
     assert!(matches!(last[..], [(.., style)] if !style.stroke.unwrap().dashes.is_empty()), "{last:?}");
@@ -226,7 +226,7 @@ fn words_keep_to_their_events_and_clear_of_the_present() {
     for session in ["zab", "vr", "raft"].map(after_an_election) {
         for pixels in [324.0, 600.0, 780.0, 880.0, 1200.0] {
             let window = window(&session, 600_000, false, pixels);
-            let drawing = History::default().lay_out(&session, &window).0;
+            let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
             let x = |at: u64| (at - window.from) as f64 * pixels / 600_000.0;
             let (top, end, _) = lines(&drawing)
                 .find(|(a, b, _)| a.x == b.x && (a.x - x(window.shown)).abs() < 0.01 && b.y - a.y > 300.0)
@@ -262,12 +262,12 @@ fn words_keep_to_their_events_and_clear_of_the_present() {
 fn the_window_narrows_for_a_quick_election_and_keeps_its_outcome() {
     for id in ["zab", "vr"] {
         let session = after_an_election(id);
-        let mut history = History::default();
-        let width = history.fitting_width(&session, &window(&session, 600_000, false, 880.0));
+        let mut diagram = SpacetimeDiagram::default();
+        let width = diagram.fitting_width(&session, &window(&session, 600_000, false, 880.0));
         assert!(width < 600_000, "{id}");
-        let drawing = history.lay_out(&session, &window(&session, width, false, 880.0)).0;
+        let drawing = diagram.lay_out(&session, &window(&session, width, false, 880.0)).0;
         assert!(words(&drawing).iter().any(|word| word.ends_with(" leads")), "{id}: {:?}", words(&drawing));
     }
     let calm = shipped("raft-first-run", 3000);
-    assert_eq!(History::default().fitting_width(&calm, &window(&calm, 600_000, false, 880.0)), 600_000);
+    assert_eq!(SpacetimeDiagram::default().fitting_width(&calm, &window(&calm, 600_000, false, 880.0)), 600_000);
 }

@@ -1,0 +1,38 @@
+//! Lists and numbers in sentences.
+
+/// Joins items as in "n0, n1 and n3".
+pub fn and(items: impl IntoIterator<Item = impl ToString>) -> String {
+    join(items.into_iter().map(|item| item.to_string()).collect(), "and")
+}
+
+/// Joins items as in "n0, n1 or n3".
+pub fn or(items: impl IntoIterator<Item = impl ToString>) -> String {
+    join(items.into_iter().map(|item| item.to_string()).collect(), "or")
+}
+
+fn join(mut items: Vec<String>, conjunction: &str) -> String {
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} {conjunction} {last}", items.join(", ")) }
+}
+
+/// Spells out a number up to ten. Zero is "no", as before a noun.
+pub fn number(n: usize) -> String {
+    const WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+    WORDS.get(n).map_or_else(|| n.to_string(), |word| (*word).to_owned())
+}
+
+/// Returns the form of a word or a phrase that suits `n` things.
+pub fn form<'a>(n: usize, one: &'a str, many: &'a str) -> &'a str {
+    if n == 1 { one } else { many }
+}
+
+/// Returns a number with its noun, as in "two votes" or "no votes".
+pub fn count(n: usize, one: &str, many: &str) -> String {
+    format!("{} {}", number(n), form(n, one, many))
+}
+
+/// Converts the first character to upper case. The text must not begin with the name of a node or a value.
+pub fn capitalized(text: &str) -> String {
+    let mut characters = text.chars();
+    characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect()
+}
