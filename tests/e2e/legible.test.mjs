@@ -30,7 +30,7 @@ const { VIEWS: chosen = "projector,frame,phone", MOMENTS = "0", ONLY = "", ALL, 
 
 const FOLDER = fileURLToPath(new URL("../../www/scenarios/", import.meta.url));
 const scenarios = readdirSync(FOLDER, { recursive: true })
-  .filter((path) => path.endsWith(".json") && new RegExp(ONLY).test(path))
+  .filter((path) => path.endsWith(".json") && !path.startsWith("endings") && new RegExp(ONLY).test(path))
   .map((path) => ({ stem: basename(path, ".json"), text: readFileSync(join(FOLDER, path), "utf8") }));
 
 /** Runs in the page. Returns the links to the opening of each scenario, to `between` later moments, and to its end. */

@@ -35,27 +35,27 @@ async function run(bytes, options = {}) {
 }
 
 test("a function moves to the rest under the names of Rust 1.95 and of 1.97", async () => {
-  for (const name of ["consensus_engine::audit::read::h0123456789abcdef", "<consensus_engine[5f3a9c]::audit::Log>::read::<u8>"]) {
+  for (const name of ["consensus_audit::read::h0123456789abcdef", "<consensus_audit[5f3a9c]::Log>::read::<u8>"]) {
     assert.deepEqual(await run(program(name)), { result: 107, neededRest: true, warnings: [] }, name);
   }
 });
 
 test("only the place where a function is defined decides its part", () => {
   const names = {
-    "<consensus_engine::protocols::zab::Zab as consensus_engine::protocol::Protocol>::on_timer::h01": true,
-    "<consensus_engine[a1]::protocols::zab::Zab as consensus_engine[a1]::protocol::Protocol>::on_timer": true,
-    "<consensus_engine[a1]::protocols::raft::Raft as consensus_engine[a1]::protocol::Protocol>::on_timer": false,
-    "core::ptr::drop_in_place<consensus_engine::audit::Log>::h01": false,
-    "core[b2]::ptr::drop_glue::<fn(u8) -> consensus_engine[a1]::audit::Log>": false,
+    "<consensus_protocols::protocols::zab::Zab as consensus_protocols::protocol::Protocol>::on_timer::h01": true,
+    "<consensus_protocols[a1]::protocols::zab::Zab as consensus_protocols[a1]::protocol::Protocol>::on_timer": true,
+    "<consensus_protocols[a1]::protocols::raft::Raft as consensus_protocols[a1]::protocol::Protocol>::on_timer": false,
+    "core::ptr::drop_in_place<consensus_audit::Log>::h01": false,
+    "core[b2]::ptr::drop_glue::<fn(u8) -> consensus_audit[a1]::Log>": false,
     "consensus_playground[c3]::browser::components::marks::table::{closure#0}": true,
     "consensus_playground[c3]::browser::components::stage::row::{closure#0}": false,
-    "consensus_engine::auditor::read::h01": false,
+    "consensus_auditor::read::h01": false,
   };
   assert.deepEqual(Object.fromEntries(Object.keys(names).map((name) => [name, isLater(name)])), names);
 });
 
 test("a program with unknown names, or one whose split takes too long, works whole and gets a warning", async () => {
-  for (const [name, options, cause] of [["_Xq7", {}, /no name of a function matches/], ["consensus_engine::audit::read", { timeout: 1 }, /ETIMEDOUT/]]) {
+  for (const [name, options, cause] of [["_Xq7", {}, /no name of a function matches/], ["consensus_audit::read", { timeout: 1 }, /ETIMEDOUT/]]) {
     const { warnings, ...outcome } = await run(program(name), options);
     assert.deepEqual(outcome, { result: 107, neededRest: false });
     assert.match(warnings.join(), cause);

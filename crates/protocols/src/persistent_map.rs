@@ -11,7 +11,7 @@ type Chunk<K, V> = Arc<Vec<(K, V)>>;
 
 /// An ordered map in sorted chunks. Clones share chunks, and a write copies one.
 ///
-/// Measured by `benches/engine.rs`: with `imbl::OrdMap` in its place, Multi-Paxos runs at about 70 % of the speed; with
+/// Measured by the engine's benchmark: with `imbl::OrdMap` in its place, Multi-Paxos runs at about 70 % of the speed; with
 /// `BTreeMap`, a run of a million events needs 328 MB instead of 115 MB.
 #[derive(Clone, Debug)]
 pub struct PersistentMap<K, V = ()> {

@@ -11,21 +11,27 @@ const OTHER_PROTOCOLS = "paxos multi_paxos zab vr floodset ben_or lamport floods
 
 /** The modules and functions that can arrive later. */
 export const LATER = [
-  ...within("consensus_engine", "audit catalogue checker comparison learning swarm erased::handlers properties::linearizable protocol::two_faced"),
-  ...within("consensus_engine::protocols", `${OTHER_PROTOCOLS} causal dissemination sequencer`),
-  ...within("consensus_presentation", "algorithm check clients compare details drawing events figure map message_log position scenarios::thumbnail search spacetime teaching"),
-  ...within("consensus_presentation::command", "chart cost journey progress states suggestions words"),
-  ...within("consensus_presentation::protocols", `${OTHER_PROTOCOLS} broadcast`),
+  ...within("consensus_protocols", "erased::handlers protocol::two_faced"),
+  ...within("consensus_protocols::protocols", `${OTHER_PROTOCOLS} causal dissemination sequencer`),
+  ...within("consensus_simulation", "catalogue properties::linearizable"),
+  ...within("consensus_engine", "comparison learning"),
+  ...within("consensus_stage", "algorithm check clients compare details events map"),
+  ...within("consensus_stage::command", "chart cost journey progress states suggestions words"),
+  ...within("consensus_stage::protocols", `${OTHER_PROTOCOLS} broadcast`),
+  ...within("consensus_presentation", "position search teaching"),
   ...within("consensus_playground::browser", "app::dialog canvas::drawing canvas::spacetime checker components courses download drafts js learner print workbench"),
   ...within("consensus_playground::browser::actions", "challenge course deck files homework learning::bookmark learning::versions position practice steps"),
   ...within("consensus_playground::browser::components", "pages::page"),
+  "consensus_audit",
+  "consensus_checker",
+  "consensus_figures",
   "consensus_position",
   "consensus_workbench",
 ];
 
 /** What the opening run needs within those. */
 export const NEEDED = [
-  "consensus_presentation::drawing::path",
+  "consensus_figures::drawing::path",
   ...within("consensus_playground::browser::courses", "kept store"),
   ...within(
     "consensus_playground::browser::components",

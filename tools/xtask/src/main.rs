@@ -18,6 +18,7 @@ mod lints;
 mod packages;
 mod page;
 mod project;
+mod semver;
 mod serve;
 mod stages;
 mod tools;

@@ -7,8 +7,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const LIBRARIES: [&str; 4] =
-    ["consensus-engine", "consensus-position", "consensus-presentation", "consensus-workbench"];
 const COMMAND_LINE: &str = "consensus-cli";
 
 /// Packages the crates, and installs the command line from the packages and from the last commit.
@@ -19,6 +17,13 @@ pub fn check() -> Result<()> {
     let outcome = package().and_then(|()| from_packages(&outside)).and_then(|()| from_git(&outside));
     let _ = fs::remove_dir_all(&outside);
     outcome
+}
+
+/// Returns the names of the packages in `crates/`.
+fn packages() -> Result<Vec<String>> {
+    let folders = fs::read_dir(project::root().join("crates")).map_err(|error| format!("crates: {error}"))?;
+    let folders = folders.flatten().filter(|entry| entry.path().is_dir());
+    Ok(folders.map(|folder| format!("consensus-{}", folder.file_name().display())).collect())
 }
 
 fn build_folder() -> PathBuf {
@@ -34,7 +39,7 @@ fn unoptimised(arguments: &[&str]) -> Command {
 
 fn package() -> Result<()> {
     let _ = fs::remove_dir_all(build_folder().join("package"));
-    let packages = LIBRARIES.iter().chain([&COMMAND_LINE]).map(|name| format!("--package={name}"));
+    let packages = packages()?.into_iter().map(|name| format!("--package={name}"));
     // Cargo's own check would use its cached copies of an earlier run, which have the same version numbers.
     // `from_packages` builds every package.
     run(unoptimised(&["package", "--locked", "--allow-dirty", "--no-verify"]).args(packages))
@@ -44,7 +49,7 @@ fn from_packages(outside: &Path) -> Result<()> {
     let root = outside.join("from-packages");
     let mut install = unoptimised(&["install", "--debug", "--path"]);
     install.arg(unpack(COMMAND_LINE, outside)?).arg("--root").arg(&root).current_dir(outside);
-    for library in LIBRARIES {
+    for library in packages()?.iter().filter(|name| *name != COMMAND_LINE) {
         install.arg(format!("--config=patch.crates-io.{library}.path={:?}", unpack(library, outside)?));
     }
     run(&mut install)?;

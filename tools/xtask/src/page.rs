@@ -9,20 +9,8 @@ use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
 /// The sources of the page, for `--watch`.
-const SOURCES: &[&str] = &[
-    "src",
-    "crates/engine/src",
-    "crates/position/src",
-    "crates/presentation/src",
-    "crates/workbench/src",
-    "www",
-    "tools/bundler",
-    "docs",
-    "book.toml",
-    "index.html",
-    "Trunk.toml",
-    "Cargo.toml",
-];
+const SOURCES: &[&str] =
+    &["src", "crates", "www", "tools/bundler", "docs", "book.toml", "index.html", "Trunk.toml", "Cargo.toml"];
 
 /// The program, and the target for which it is compiled.
 const PROGRAM: &str = "consensus-playground";
@@ -72,10 +60,21 @@ pub fn trunk() -> Command {
     trunk
 }
 
-/// Takes the steps of `trunk build` without Trunk, which takes longer to compile than the page. Returns the folder of the site.
-pub fn quick() -> Result<PathBuf> {
+/// Builds the page with the profile `quick`, and returns the folder of the site.
+fn quick() -> Result<PathBuf> {
     run(&mut cargo(&["build", "--locked", "--profile", "quick", "--target", TARGET, "--bin", PROGRAM]))?;
-    let program = project::target().join(TARGET).join("quick").join(format!("{PROGRAM}.wasm"));
+    bundle("quick")
+}
+
+/// Builds the page with the command of `wasm-pack test`, which then has nothing to compile. Returns the folder of the site.
+pub fn for_tests() -> Result<PathBuf> {
+    run(&mut cargo(&["build", "--locked", "--tests", "--target", TARGET]))?;
+    bundle("debug")
+}
+
+/// Takes the remaining steps of `trunk build` without Trunk, which takes longer to compile than the page.
+fn bundle(profile_folder: &str) -> Result<PathBuf> {
+    let program = project::target().join(TARGET).join(profile_folder).join(format!("{PROGRAM}.wasm"));
     let site = project::root().join("target").join("quick-site");
     let _ = fs::remove_dir_all(&site);
     run(command("wasm-bindgen").args(["--target", "web", "--out-dir"]).arg(&site).arg(program))?;

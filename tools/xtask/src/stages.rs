@@ -8,6 +8,7 @@ use crate::lints;
 use crate::packages;
 use crate::page::{self, Build};
 use crate::project::{self, Result, cargo, command, run};
+use crate::semver;
 use crate::tools::{self, Tool};
 use crate::usual_commands;
 use std::path::{Path, PathBuf};
@@ -48,7 +49,7 @@ const SHORT: Suite = Suite {
                     Tool::Browser,
                     Tool::EndToEnd,
                 ],
-                run: || browser::tour(&page::quick()?),
+                run: || browser::tour(&page::for_tests()?),
             },
             Stage {
                 name: "browser",
@@ -120,7 +121,7 @@ const SLOW: Suite = Suite {
             run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
         },
         Stage { name: "mutants", takes: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
-        Stage { name: "semver", takes: "some minutes", needs: &[Tool::SemverChecks], run: semver },
+        Stage { name: "semver", takes: "some minutes", needs: &[Tool::Node, Tool::SemverChecks], run: semver::check },
         Stage { name: "deny", takes: "seconds", needs: &[Tool::CargoDeny], run: deny },
     ],
 };
@@ -222,16 +223,6 @@ fn fresh_seeds() -> Result<()> {
 fn mutants() -> Result<()> {
     page::build(Build::Release)?;
     run(command("node").arg("tests/workbench/mutation/run.mjs"))
-}
-
-/// Compares the public items of the libraries with those of the last release, which must be in the clone's history.
-fn semver() -> Result<()> {
-    const RELEASE: &str = "84872921";
-    const LIBRARIES: [&str; 4] = ["engine", "presentation", "workbench", "playground"];
-    // Before version 1, the tool would let a new minor version break programs. The project never does.
-    let mut check = cargo(&["semver-checks", "--release-type", "minor", "--baseline-rev", RELEASE]);
-    check.args(LIBRARIES.map(|name| format!("--package=consensus-{name}")));
-    run(&mut check)
 }
 
 /// The licences and advisories of all dependencies.

@@ -71,7 +71,7 @@ fn the_guide_shows_the_code_of_the_examples() {
     assert!(blocks.len() > 10);
     for block in blocks {
         // The reader's protocol is part of the library; the example is not.
-        let block = block.replace("use consensus_engine::protocols::primary_backup::PrimaryBackup;", "// …");
+        let block = block.replace("use consensus_protocols::protocols::primary_backup::PrimaryBackup;", "// …");
         for part in unindented(&block).split("// …\n") {
             assert!(examples.contains(part), "no example contains this code of the guide:\n{part}");
         }

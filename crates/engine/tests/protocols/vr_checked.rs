@@ -45,7 +45,7 @@ fn the_checker_finds_what_one_exchange_and_a_late_answer_do() {
 
 /// V3 as the checker finds it: n1 and n2 crash, one after the other, only n1 times out, and the client asks n0. Within these
 /// bounds the correct protocol has no violation in any state. With all replicas free to crash and to time out, it has more
-/// than 30 million states, and only random walks cover that (`tests/checker/walks/variants.rs`).
+/// than 30 million states, and only random walks cover that (`crates/checker/tests/checker/walks/variants.rs`).
 #[test]
 #[ignore = "a million states"]
 fn the_checker_finds_the_published_flaw_and_none_in_the_repair_within_the_same_bounds() {

@@ -2,7 +2,7 @@
 //! and read back exactly.
 //!
 //! `FUZZ_INPUTS` is the number of inputs that each test tries (20,000 without it), `FUZZ_SEED` the first seed:
-//! `FUZZ_INPUTS=1000000 cargo test --release -p consensus-engine scenario::fuzz`.
+//! `FUZZ_INPUTS=1000000 cargo test --release -p consensus-simulation scenario::fuzz`.
 
 use crate::common;
 

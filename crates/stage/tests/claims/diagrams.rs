@@ -1,6 +1,6 @@
 //! Space–time diagrams of episodes, read back from their SVG and checked against the trace.
 //!
-//! `DIAGRAMS=500 cargo test -p consensus-presentation claims::diagrams` checks more visitors, and `KEEP_DIAGRAMS` names a folder
+//! `DIAGRAMS=500 cargo test -p consensus-stage claims::diagrams` checks more visitors, and `KEEP_DIAGRAMS` names a folder
 //! for their figures.
 
 use crate::claims::visitor::{self, Moment};

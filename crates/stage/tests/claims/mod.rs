@@ -1,7 +1,7 @@
 //! Random visitors play all protocols in all networks, and every claim of the page is checked against the trace or by
 //! running on. The checks use the engine only: they share no code with the views.
 //!
-//! `MOMENTS=100000 cargo test -p consensus-presentation claims::` checks more moments, and `FIRST_VISITOR` chooses others.
+//! `MOMENTS=100000 cargo test -p consensus-stage claims::` checks more moments, and `FIRST_VISITOR` chooses others.
 
 mod broadcast;
 mod compare;

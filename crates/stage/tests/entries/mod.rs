@@ -1,6 +1,6 @@
 //! What the stage and the storyboard show about log entries is true on random runs of every log.
 //!
-//! `RUNS=20000 cargo test --release -p consensus-presentation entries::` plays that many runs of each protocol.
+//! `RUNS=20000 cargo test --release -p consensus-stage entries::` plays that many runs of each protocol.
 
 mod known_cases;
 mod oracle;

@@ -1,7 +1,7 @@
 //! Lays out random moments of all protocols and networks, from a phone to a projector, and checks the boxes: nothing covers
 //! anything else, nothing is clipped, and every waiting message can be reached.
 //!
-//! `MOMENTS=100000 cargo test -p consensus-presentation layout::` checks more moments, and `FIRST_VISITOR` chooses others.
+//! `MOMENTS=100000 cargo test -p consensus-stage layout::` checks more moments, and `FIRST_VISITOR` chooses others.
 
 mod checks;
 mod moments;

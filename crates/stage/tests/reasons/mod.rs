@@ -1,6 +1,6 @@
 //! The reason of a verdict is the true one: without what is blamed the outcome changes, and what a sentence says is so.
 //!
-//! `RUNS=2000 cargo test -p consensus-presentation reasons::` checks more runs of each protocol.
+//! `RUNS=2000 cargo test -p consensus-stage reasons::` checks more runs of each protocol.
 
 mod culprits;
 mod sentences;

@@ -327,7 +327,7 @@ const ZOO: &[Case] = &[
     Case { variant: "own-only", ..FLOODSET },
 ];
 
-/// Cases that take seconds to minutes: `cargo test --release -p consensus-engine checker:: -- --ignored`.
+/// Cases that take seconds to minutes: `cargo test --release -p consensus-checker checker:: -- --ignored`.
 const LARGE: &[Case] = &[
     Case { protocol: "causal", variant: "sender-entry-only", property: "Causal order", proposals: TWO, ..CASE },
     Case {

@@ -10,7 +10,8 @@
 //! grid       sets the panels side by side, each with its title and its sentence
 //! ```
 //!
-//! The sentence under a panel is made of [changes](Change), which `tests/claims/storyboard.rs` checks against the engine.
+//! The sentence under a panel is made of [changes](Change), which `crates/stage/tests/claims/storyboard.rs`
+//! checks against the engine.
 
 mod change;
 mod columns;
