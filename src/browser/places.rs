@@ -48,6 +48,9 @@ pub mod words {
     pub const SHARE_STEP: (&str, &str) = ("Share this step", "The link opens this step of the lesson.");
     pub const FROM_THE_BEGINNING: &str = "For your students: the challenge from its beginning.";
     pub const RUN_ALONE: &str = "This run at this moment, without the lesson:";
+    pub const FRAME: &str = "For course notes and slides, as a plain HTML frame:";
+    pub const FRAME_FROM_DISK: &str =
+        "For course notes and slides. Put this playground’s file next to your page, and paste this HTML:";
 
     pub const CHALLENGES_NOTE: &str = "You are the network: reach a goal with the faults that the challenge allows.";
 

@@ -41,15 +41,18 @@ export const scheme = (frame) => frame.evaluate(() => getComputedStyle(document.
 /** Returns the number of pixels by which the page in a frame is higher than the frame. */
 export const overflow = (frame) => frame.evaluate(() => document.documentElement.scrollHeight - innerHeight);
 
-/** Prints a page into `out/`, with a column of 160 mm, and returns the text on the paper. */
-export async function print(page, name) {
+/** Prints a page into `out/`, with a column of 160 mm, and returns the text of each sheet. */
+export async function printSheets(page, name) {
   const folder = fileURLToPath(new URL("out/", import.meta.url));
   mkdirSync(folder, { recursive: true });
   const margin = { top: "20mm", right: "25mm", bottom: "20mm", left: "25mm" };
   const pdf = await page.pdf({ format: "A4", margin, path: join(folder, name) });
-  const { text } = await extractText(new Uint8Array(pdf), { mergePages: true });
-  return text.normalize("NFKC").replace(/\s+/g, " ");
+  const { text } = await extractText(new Uint8Array(pdf));
+  return text.map((sheet) => sheet.normalize("NFKC").replace(/\s+/g, " "));
 }
+
+/** Does the same as `printSheets`, and returns all text on the paper. */
+export const print = async (page, name) => (await printSheets(page, name)).join(" ");
 
 /** Runs in a page before its scripts, and adds up how far its content shifts by itself. */
 export function noteLayoutShifts() {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { anchor, assertQuiet, button, drawn, eventually, goesOn, moment, node, nodes, open, says, setUp } from "./lib.mjs";
-import { call, elements, frameOf, layoutShift, noteLayoutShifts, print, visit } from "./notes.mjs";
+import { call, elements, frameOf, layoutShift, noteLayoutShifts, print, printSheets, visit } from "./notes.mjs";
+import { recordCanvasTexts } from "./text-faults.mjs";
 
 const pages = {};
 let stage;
@@ -141,4 +142,59 @@ test("an embed offers no other run, and what has never started prints, and fits 
   assert.match(decodeURIComponent(await figures.nth(0).getAttribute("src")), /Prepare.*Promise.*Accept/s, "a run without faults is a diagram");
   assert.match(decodeURIComponent(await figures.nth(2).getAttribute("src")), /\(a\).*\(f\)/s, "Figure 7 is a storyboard");
   assert.match(await print(page, "reading.pdf"), /two phases of Paxos.*FloodSet.*Figure 7.*What do the followers do\?.*n4.*Practice.*term/);
+});
+
+/** Opens a scenario in notes on a phone, and returns its frame. */
+async function onPhone(t, scenario) {
+  const options = { viewport: { width: 390, height: 900 }, reducedMotion: "reduce", first: recordCanvasTexts };
+  const page = await show(t, `<div style="margin: 16px">${element(`scenario="${scenario}"`)}</div>`, options);
+  const frame = await frameOf(elements(page));
+  await drawn(frame, 6);
+  return frame;
+}
+
+/** Asserts that every element that matches `one` is at least `gap` px away from every element that matches `other`. */
+async function assertApart(frame, one, other, gap) {
+  const boxes = (selector) => frame.locator(selector).evaluateAll((all) => all.map((found) => found.getBoundingClientRect().toJSON()));
+  const distance = (a, b) => Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+  const others = await boxes(other);
+  const distances = (await boxes(one)).flatMap((a) => others.map((b) => distance(a, b)));
+  assert(distances.length > 0 && Math.min(...distances) >= gap, `${one} is ${Math.min(...distances)} px from ${other}`);
+}
+
+test("on a phone, an untouched run offers no way back", async (t) => {
+  assert.equal(await button(await onPhone(t, "raft-election"), "Back to the original").count(), 0);
+});
+
+test("on a phone, both links are shown with a suggestion, and cover nothing", async (t) => {
+  const frame = await onPhone(t, "raft-split-brain");
+  assert(await anchor(frame, "Open in full").isVisible());
+  await button(frame, "Heal the network").click();
+  await button(frame, "Back to the original").waitFor();
+  assert(await anchor(frame, "Open in full").isVisible());
+  await eventually(() => assertApart(frame, ".try > .link", ".try > .button, .clock, .board", 0));
+});
+
+test("on a phone, the roles are clear of the commit line", async (t) => {
+  await assertApart(await onPhone(t, "raft-election"), ".rows .role", ".board > .line", 4);
+});
+
+test("on a phone, a moving command shows its name", async (t) => {
+  const canvas = (await onPhone(t, "pbft-normal-case")).locator(".board > canvas");
+  await eventually(async () => assert.match(await canvas.evaluate(({ texts }) => texts.map(({ text }) => text).join()), /x\s?=\s?5/));
+});
+
+test("on a phone, the marks of the timeline are clear of its labels", async (t) => {
+  await assertApart(await onPhone(t, "raft-figure-8"), ".story text", ".story :is(.fault, .elected)", 1);
+});
+
+test("a heading and its sentence print on the sheet of their figure", async (t) => {
+  const run = element('scenario="raft-election"');
+  // Each section begins so low on a sheet that only its heading and its sentence would fit.
+  const section = (embed) => `<div style="break-before: page; height: 800px">Earlier text.</div><h2>Heading</h2><p>Sentence.</p>${embed}`;
+  const page = await show(t, [run, `<p>${run}</p>`, `<div>${run}</div>`].map(section).join(""));
+  await eventually(async () => assert.equal(await elements(page).locator("img[src]").count(), 3));
+  const sheets = (await printSheets(page, "sections.pdf")).filter((sheet) => sheet.includes("Heading"));
+  assert.equal(sheets.length, 3);
+  for (const sheet of sheets) assert.match(sheet, /Heading Sentence\..*Leader election/);
 });

@@ -121,7 +121,7 @@ test("a file that was saved from a site shares links to that site, and another s
 test("notes beside it can frame it, and Open in full leads to the file", async (t) => {
   const page = await fromDisk(t);
   await shared(page);
-  writeFileSync(join(folder, "notes.html"), `<!doctype html>${await page.getByLabel(/HTML|frame/).inputValue()}`);
+  writeFileSync(join(folder, "notes.html"), `<!doctype html>${await page.getByLabel(/^For course notes.*file next to your page/).inputValue()}`);
   await page.goto(pathToFileURL(join(folder, "notes.html")).href);
   const address = await page.frameLocator("iframe").getByRole("link", { name: "Open in full" }).evaluate(({ href }) => href);
   assert(address.startsWith(`${pathToFileURL(join(folder, NAME))}#v2.`), address);

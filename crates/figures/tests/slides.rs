@@ -250,3 +250,31 @@ fn a_slide_says_what_it_cannot_hold() {
     let (notes, svg) = cut.expect("advice on notes");
     assert!(!words(&svg).contains(&notes) && texts(&svg, "desc")[0].contains(&notes), "{notes}");
 }
+
+/// Returns the number of filled hexagons among `shapes`.
+fn hexagons(shapes: &[Shape]) -> usize {
+    let count = |shape: &Shape| match &shape.form {
+        Form::Path(path) => usize::from(shape.style.fill.is_some() && path.segments.len() == 6),
+        Form::Group(_, shapes) => hexagons(shapes),
+        _ => 0,
+    };
+    shapes.iter().map(count).sum()
+}
+
+#[test]
+fn a_leader_is_a_hexagon_as_on_the_stage() {
+    let slides = each_beat(&ended("raft-election"), &Request::default());
+    let documents = internal::documents(&slides);
+    assert_eq!(hexagons(&documents[0].drawing.shapes), 0);
+    assert_eq!(hexagons(&documents.last().unwrap().drawing.shapes), 1);
+}
+
+#[test]
+fn a_message_with_a_no_op_has_the_sign_of_the_stage_and_is_in_the_key() {
+    let slides = each_beat(&ended("raft-two-leaders"), &Request::default());
+    let documents = internal::documents(&slides);
+    assert!(documents.iter().flat_map(|slide| part(slide, DRAWING).0).all(|text| text.words != "–"));
+    let last = documents.last().unwrap();
+    assert!(part(last, KEY).0.iter().any(|text| text.words == "no-op"));
+    assert_eq!(hexagons(&last.drawing.shapes[KEY..=KEY]), 1);
+}

@@ -11,8 +11,6 @@ const TINT: f64 = 0.35;
 /// The opacity of a faint message, and of a heartbeat.
 const FAINT: f64 = 0.5;
 const PLAIN: f64 = 0.85;
-/// The corners of a hexagon with the radius 1.
-const HEXAGON: [(f64, f64); 6] = [(0.0, -1.0), (0.87, -0.5), (0.87, 0.5), (0.0, 1.0), (-0.87, 0.5), (-0.87, -0.5)];
 
 /// Returns the colour of the lines of a message with this glyph, and with a command of the colour `own`.
 pub fn colour(palette: &Palette, glyph: Glyph, own: Option<u8>) -> &str {
@@ -124,7 +122,7 @@ fn command(surface: &Surface, palette: &Palette, Mark { area, sign, font, .. }: 
         return inscribe(surface, palette, name, at, *font, &palette.ink);
     }
     ctx.begin_path();
-    HEXAGON.iter().for_each(|(x, y)| ctx.line_to(at.x + 1.2 * radius * x, at.y + 1.2 * radius * y));
+    surface.trace(&Path::hexagon(at, 1.2 * radius));
     ctx.set_fill_style_str(&palette.ink);
     ctx.fill();
 }

@@ -10,7 +10,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 const HEIGHT: f64 = 62.0;
-const GROUND: f64 = 40.0;
+/// The height of the time axis. Its marks reach 7 px up and down, and the labels stay outside that band.
+const GROUND: f64 = 36.0;
 const TOP: f64 = 18.0;
 /// The height of a step while there are few.
 const STEP: f64 = 2.2;
@@ -47,7 +48,7 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
     };
     let cursor = x(story.now);
     // The number stands on the side of the cursor that has room, or else above a shorter cursor.
-    let (length, beside) = (letter * count.len() as f64, (y(story.count) - 6.0).clamp(11.0, GROUND - 12.0));
+    let (length, beside) = (letter * count.len() as f64, (y(story.count) - 6.0).clamp(11.0, GROUND - 15.0));
     let (anchor, label_x, label_y, top) = match cursor {
         left if left + 12.0 + length <= width => ("start", cursor + 10.0, beside, 2.0),
         right if right - 10.0 >= length => ("end", cursor - 10.0, beside, 2.0),
@@ -141,8 +142,8 @@ fn marker(mark: &Mark, x: f64) -> Html {
     let (class, d) = match mark.kind {
         MarkKind::Elected => ("elected", format!("M{x:.1} {}l6 3.5v7l-6 3.5-6-3.5v-7z", GROUND - 7.0)),
         MarkKind::Crashed => ("fault", format!("M{:.1} {}l10 10m0-10l-10 10", x - 5.0, GROUND - 5.0)),
-        MarkKind::Restarted | MarkKind::Healed => ("fault mended", format!("M{x:.1} {}v12", GROUND - 6.0)),
-        MarkKind::Cut => ("fault", format!("M{x:.1} {}v16", GROUND - 8.0)),
+        MarkKind::Restarted | MarkKind::Healed => ("fault mended", format!("M{x:.1} {}v10", GROUND - 5.0)),
+        MarkKind::Cut => ("fault", format!("M{x:.1} {}v14", GROUND - 7.0)),
         MarkKind::Violated => ("fault", format!("M{:.1} {}h12m-12 6h12", x - 6.0, GROUND - 3.0)),
     };
     html! { <path {class} {d} /> }

@@ -22,10 +22,18 @@ const NOTICE_MS: u32 = 4000;
 const TOOLS: [(Tool, &str); 3] =
     [(Tool::Crash, words::CRASH), (Tool::Slow, words::SLOW), (Tool::Isolate, words::ISOLATE)];
 
+/// The buttons below the headline.
+#[derive(Clone, PartialEq)]
+pub struct HeadlineControls {
+    run: Controls,
+    /// Whether a frame offers to return to its item. A new item changes this without changing the run.
+    has_left_item: bool,
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeadlineProps {
     pub headline: Rc<Model>,
-    pub controls: Controls,
+    pub controls: HeadlineControls,
     pub notice: Option<Notice>,
     pub tool: Option<Tool>,
     /// Whether the visitor has changed the run already: then there is more to choose from.
@@ -71,8 +79,9 @@ pub fn deliveries(actions: &Actions, by_hand: bool) -> Html {
 }
 
 /// Returns the buttons for the headline that the page shows.
-pub fn controls(actions: &Actions, state: &State) -> Controls {
-    actions.playback.read(|session, _| Controls::of(session.world(), &state.view.headline))
+pub fn controls(actions: &Actions, state: &State) -> HeadlineControls {
+    let run = actions.playback.read(|session, _| Controls::of(session.world(), &state.view.headline));
+    HeadlineControls { run, has_left_item: actions.has_left_item() }
 }
 
 /// The headline.
@@ -81,6 +90,7 @@ pub fn Headline(
     HeadlineProps { headline, controls, notice, tool, changed, embed, rests_at, by_hand, field }: &HeadlineProps,
 ) -> Html {
     let actions = use_actions();
+    let HeadlineControls { run: controls, has_left_item } = controls;
     let suggestion = |((id, class), suggestion): ((&'static str, &'static str), &Suggestion)| {
         let leaves = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
         let class = classes!(class, leaves.then_some("leaves-run"));
@@ -131,13 +141,13 @@ pub fn Headline(
                 if let Some(verb) = &controls.disturbance {
                     { super::network::step_button(&actions, verb, Some("network-step"), "button second") }
                 }
-                if actions.has_left_item() {
+                if *has_left_item {
                     <button type="button" class="link" id="back-to-item" onclick={actions.on(Actions::return_to_item)}>
                         { consensus_presentation::labels::host::BACK_TO_ITEM }
                     </button>
                 }
                 if let Some(link) = &*in_full {
-                    <a class="link" href={format!("./{}{link}", address::file_name())} target="_blank">{ words::IN_FULL }</a>
+                    <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">{ words::IN_FULL }</a>
                 }
                 if let Some(notice) = notice {
                     { notice_line(&actions, notice) }

@@ -93,17 +93,22 @@ fn embeddings(link: &str) -> Html {
     let (folder, file) = page.rsplit_once('/').unwrap_or_default();
     let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
     // Notes cannot reach into a folder of this computer, but the file can lie beside them.
-    let source = if page.starts_with("file:") { file } else { &page };
+    let is_local = page.starts_with("file:");
+    let source = if is_local { file } else { &page };
     let frame = format!(
         r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
         link.replacen('?', "&", 1)
     );
+    // Only a site has `embed.js`.
+    let is_site =
+        folder.starts_with("http") && (address::is_hosted() || address::on_disk()) && matches!(file, "" | "index.html");
+    if !is_site {
+        let label = if is_local { page_words::FRAME_FROM_DISK } else { page_words::FRAME };
+        return html! { <CopyField {label} text={frame} /> };
+    }
     html! {
         <>
-            // Only a site has `embed.js`.
-            if folder.starts_with("http") && (address::is_hosted() || address::on_disk()) && matches!(file, "" | "index.html") {
-                <CopyField label={words::ELEMENT_NOTE} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
-            }
+            <CopyField label={words::ELEMENT_NOTE} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
             <CopyField label={words::EMBED_NOTE} text={frame} />
         </>
     }

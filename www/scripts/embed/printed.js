@@ -10,6 +10,23 @@ const [COLUMN, PAGE] = [605, 830];
 const LEAST_SCALE = 0.7;
 
 /**
+ * Keeps the heading and the paragraph before each element on the page of its figure. The rules have no specificity, so the
+ * notes can override them.
+ * @param {string} name The element's tag name.
+ */
+export function keepWithIntroductions(name) {
+  const heading = ":is(h1, h2, h3, h4, h5, h6)";
+  // Markdown wraps the element in a paragraph or a div.
+  const introductions = [name, `* > ${name}:first-child`].flatMap((element) => [
+    `:is(p, ${heading}):not(:has(${name})):has(+ ${element})`,
+    `${heading}:has(+ p + ${element})`,
+  ]);
+  const style = new CSSStyleSheet({ media: "print" });
+  style.replaceSync(`:where(${introductions.join()}) { break-after: avoid; break-inside: avoid; }`);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, style];
+}
+
+/**
  * Has a figure printed sideways if it would be illegible in a column, and larger that way.
  * @param {HTMLImageElement} figure
  */

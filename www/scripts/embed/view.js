@@ -24,7 +24,7 @@ img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
 @media print {
   :host { height: auto !important; }
   iframe, .loading > p { display: none; }
-  .box img[src] { display: block; max-height: 90vh; opacity: 1; }
+  .box img[src] { display: block; max-height: 85vh; opacity: 1; }
   .words { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
   .words :is(p, ul, ol, dl, table) { margin-block: 0.4em; }
   .heading { font-weight: bold; }

@@ -50,6 +50,13 @@ impl Path {
         }
     }
 
+    /// Returns the symbol of a leader and of its no-op: a hexagon with a corner at the top.
+    pub fn hexagon(middle: Point, radius: f64) -> Path {
+        let corners = [(0.0, -1.0), (0.87, -0.5), (0.87, 0.5), (0.0, 1.0), (-0.87, 0.5), (-0.87, -0.5)];
+        let [top, others @ ..] = corners.map(|(x, y)| Point { x: middle.x + radius * x, y: middle.y + radius * y });
+        Path::through(top, others).closed()
+    }
+
     /// Returns an arrowhead to be filled. `back` is the vector of length 1 that points from the tip along the shaft.
     pub fn arrowhead(tip: Point, back: Point, length: f64, width: f64) -> Path {
         let (Point { x, y }, half) = (back, width / 2.0);

@@ -33,6 +33,11 @@ pub fn circle(drawing: &mut Drawing, middle: At, radius: i32, style: Style) {
     add(drawing, Form::Circle(point(middle), radius.into()), style);
 }
 
+/// Draws a hexagon with a corner at the top. Its corners lie between pixels.
+pub fn hexagon(drawing: &mut Drawing, middle: At, radius: i32, style: Style) {
+    drawing.add(Form::Path(Path::hexagon(point(middle), radius.into())), style);
+}
+
 pub fn line(drawing: &mut Drawing, from: At, to: At, stroke: Stroke) {
     add(drawing, Form::Line(point(from), point(to)), Style::stroked(stroke));
 }

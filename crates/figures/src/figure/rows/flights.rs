@@ -20,6 +20,8 @@ use consensus_stage::text::{Font, LINE};
 
 /// The most groups of messages that are listed.
 const LISTED: usize = 6;
+/// The radius of the hexagon that marks a no-op.
+const NO_OP_RADIUS: i32 = 5;
 
 /// Equal messages from one node, or to one node.
 pub struct Group {
@@ -96,6 +98,9 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
     }
     let to_crashed = traffic.moving.iter().any(|message| !world.up().contains(message.to));
     for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
+        if sign.glyph == Glyph::Command && sign.name.is_none() {
+            sheet.explain(no_op_sample(), words::NO_OP);
+        }
         let meaning = stage::sign(sign.glyph, protocol.problem, protocol.epoch_word.unwrap_or_default(), work);
         if !meaning.is_empty() {
             let such_as = if to_crashed && sign.glyph == Glyph::Plain { words::TO_CRASHED } else { "" };
@@ -136,13 +141,19 @@ fn draw_sign(drawing: &mut Drawing, sign: &Sign, area: Rect, font: f64) {
         return draw_glyph(drawing, sign.glyph, nearest(area.middle()));
     }
     draw_box(drawing, area, Style::hollow(Ink::of_command(sign.colour), 1.4));
-    pixels::centred(
-        drawing,
-        nearest(area.middle()),
-        sign.name.as_deref().unwrap_or("–"),
-        Font(font as i32, true),
-        Ink::Text,
-    );
+    let middle = nearest(area.middle());
+    match &sign.name {
+        Some(name) => pixels::centred(drawing, middle, name, Font(font as i32, true), Ink::Text),
+        None => pixels::hexagon(drawing, middle, NO_OP_RADIUS, Style::filled(Ink::Text)),
+    }
+}
+
+/// Returns the sign of a message with a no-op, for the key.
+fn no_op_sample() -> Symbol {
+    const SIZE: f64 = 18.0;
+    let mut drawing = Drawing::default();
+    draw_sign(&mut drawing, &Sign::bare(Glyph::Command), Rect::new(0.0, -SIZE / 2.0, SIZE, SIZE), 0.0);
+    Symbol::Shapes(drawing, SIZE as i32)
 }
 
 fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {

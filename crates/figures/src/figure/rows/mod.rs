@@ -305,15 +305,29 @@ fn part(faces: &Faces, node: NodeId, face: usize) -> String {
     faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
 }
 
+/// Returns the colour of the name on a node.
+pub(super) fn name_ink(status: Status) -> Ink {
+    match status {
+        Status::Leads | Status::Asks | Status::Recovers => Ink::Paper,
+        Status::Follows | Status::Paused => Ink::Text,
+        Status::Crashed | Status::NotStarted => Ink::Soft,
+    }
+}
+
+/// Draws a node in the shape that it has on the stage. A crashed node is also crossed out, to stand out in grey print.
 pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
-    let (fill, stroke, name) = match node.status {
-        Status::Leads => (Ink::Text, Stroke::solid(Ink::Text, 2.0), Ink::Paper),
-        Status::Follows => (Ink::Paper, Stroke::solid(Ink::Text, 2.0), Ink::Text),
-        Status::Asks | Status::Recovers => (Ink::Paper, Stroke::dashed(Ink::Text, 2.0), Ink::Text),
-        Status::Paused | Status::NotStarted => (Ink::Paper, Stroke::dotted(Ink::Soft, 2.0), Ink::Soft),
-        Status::Crashed => (Ink::Paper, Stroke::solid(Ink::Alarm, 1.2), Ink::Soft),
-    };
-    pixels::circle(drawing, at, radius, Style { stroke: Some(stroke), ..Style::filled(fill) });
+    match node.status {
+        Status::Leads => pixels::hexagon(drawing, at, radius + 2, Style::filled(Ink::Text)),
+        Status::Follows => pixels::circle(drawing, at, radius, Style::hollow(Ink::Text, 2.0)),
+        Status::Asks | Status::Recovers => pixels::circle(drawing, at, radius + 1, Style::filled(Ink::Soft)),
+        Status::Paused => {
+            pixels::circle(drawing, at, radius + 1, Style::hollow(Ink::Text, 1.0));
+            pixels::circle(drawing, at, radius - 1, Style::hollow(Ink::Text, 1.0));
+        }
+        Status::Crashed | Status::NotStarted => {
+            pixels::circle(drawing, at, radius, Style::outlined(Stroke::dashed(Ink::Soft, 1.4)));
+        }
+    }
     if node.status == Status::Crashed {
         pixels::cross(drawing, at, radius - 2, Stroke::solid(Ink::Alarm, 2.0));
     }
@@ -321,7 +335,7 @@ pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32,
         if node.status == Status::Crashed {
             pixels::circle(drawing, at, radius - 5, Style::filled(Ink::Paper));
         }
-        pixels::centred(drawing, at, &node.id.to_string(), BOLD, name);
+        pixels::centred(drawing, at, &node.id.to_string(), BOLD, name_ink(node.status));
     }
 }
 

@@ -6,7 +6,7 @@ use super::snapshot::{Entry, Snapshot};
 use super::{Storyboard, words};
 use crate::drawing::{Drawing, Form, Ink, Stroke, Style};
 use crate::figure::pixels::{self, At};
-use crate::figure::rows::draw_node;
+use crate::figure::rows::{draw_node, name_ink};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::colour::COLOURS;
 use consensus_stage::protocols::picture::Picture;
@@ -97,8 +97,7 @@ fn draw_named_node(drawing: &mut Drawing, node: &Node, (x, y): At) {
     if node.status == Status::Crashed {
         pixels::rect(drawing, (x - 8, y - 5), (16, 10), 2, Style::filled(Ink::Paper));
     }
-    let ink = if node.status == Status::Leads { Ink::Paper } else { Ink::Text };
-    pixels::centred(drawing, (x, y), &node.id.to_string(), CELL, ink);
+    pixels::centred(drawing, (x, y), &node.id.to_string(), CELL, name_ink(node.status));
 }
 
 /// Shades the rows that are cut off from the largest side. The nodes keep their places, so a side need not be in one piece.

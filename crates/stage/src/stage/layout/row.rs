@@ -10,6 +10,9 @@ use crate::geometry::{Point, Rect};
 use crate::stage::evidence::Fact;
 use consensus_engine::protocol::NodeId;
 
+/// The indent of a role above its list, px. It keeps the role clear of a commit line before the first column.
+const ROLE_INDENT: f64 = 5.0;
+
 /// The row of a node, or of one face of a liar.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -37,7 +40,8 @@ impl Row {
             Rect::around(Point { x: sizes.gutter + sizes.slot / 2.0, y: area.middle().y }, sizes.node, sizes.node);
         let role_area = if sizes.compact {
             let top = y + (sizes.row - sizes.head - sizes.cell) / 2.0;
-            Rect::new(sizes.list(), top, room.width - sizes.list(), sizes.head)
+            let left = sizes.list() + ROLE_INDENT;
+            Rect::new(left, top, room.width - left, sizes.head)
         } else {
             Rect::new(sizes.gutter + sizes.slot + 10.0, y, sizes.role - 12.0, sizes.row)
         };

@@ -5,6 +5,7 @@ mod labels;
 pub use labels::Label;
 
 use super::arc::Arc;
+use super::content::NAMED;
 use super::countdown::Countdown;
 use super::gutter::{BEAT_MARGIN, Gutter};
 use crate::geometry::{Point, Rect};
@@ -18,6 +19,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const SMALL: f64 = 9.0;
 /// The smallest font for the name of a command, px.
 const LEGIBLE: f64 = 11.0;
+/// The width that the name of a command may take even in a narrow gutter, px. It holds a command such as `x = 5`.
+const MIN_NAME_WIDTH: f64 = 36.0;
 /// The greatest share of the gutter's width that the sign of a vote may take.
 const VOTE_SHARE: f64 = 0.8;
 /// The distance between the places that a sign tries on its way, px.
@@ -242,16 +245,15 @@ impl Mark {
     /// Returns a mark of the right size, without a place.
     fn new(gutter: &Gutter, sign: &Sign) -> Mark {
         let size = sign_size(gutter);
-        let font = gutter.font.min(0.5 * size);
-        let room = (0.6 * gutter.area.width).min(7.0 * font);
+        let font = gutter.font.min(0.5 * size).max(LEGIBLE);
+        let room = (0.6 * gutter.area.width).clamp(MIN_NAME_WIDTH, 7.0 * font);
         let name = if sign.glyph == Glyph::Command { sign.name.as_ref() } else { None };
         let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
-        // A name that cannot be read is left out. The colour still tells whose command it is.
-        let name =
-            name.map(|name| if font < LEGIBLE { String::new() } else { text::truncated(&name, font, true, room) });
+        // The low rows of many nodes have no names, so only the colour identifies a command there.
+        let is_named = gutter.discs.len() <= NAMED || size >= 2.0 * LEGIBLE;
+        let name = name.map(|name| if is_named { text::truncated(&name, font, true, room) } else { String::new() });
         let disc = (0.74 * size).max(16.0);
         // A vote that has no room on its sign is still in the name of its wave.
-        let font = if sign.glyph == Glyph::Command { font } else { font.max(LEGIBLE) };
         let vote_width = |vote: &str| text::width(vote, font, true) + 0.6 * disc;
         let vote_room = (VOTE_SHARE * gutter.area.width).min(7.0 * font);
         let vote = sign.vote.clone().filter(|vote| vote_width(vote) <= vote_room);
