@@ -6,20 +6,19 @@ use crate::components::{
     glossary, headline, help, keys, lesson, links, lookahead, making, map, more, pages, partition, printed, run,
     settings, share, spacetime, stage, top, workbench,
 };
+use crate::parts::Part;
 use crate::playback::Playback;
-use crate::route::{Destination, Layout, Page, Pane, Route};
+use crate::route::{Destination, Layout, Page, Pane};
 use crate::state::{Activity, Bench, LessonProgress, LookaheadStatus, Overlay, Parked, Screen, State, Theme, Tool};
 use crate::{address, dom, panic_panel, places, storage};
-use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::library;
 use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
 use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::goal::RunUntil;
 use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::protocols::work::OpenWork;
-use consensus_presentation::{labels, setup, timeline};
+use consensus_presentation::{labels, timeline};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
@@ -41,29 +40,35 @@ pub struct AppProps {
 pub fn start() {
     let Some(root) = document().get_element_by_id("app") else { return };
     panic_panel::watch();
-    let embed = address::embedded();
-    let properties = AppProps { embed, autoplay: !embed && !dom::reduced_motion() };
-    let render = move || drop(yew::Renderer::<App>::with_root_and_props(root, properties).render());
-    // `www/scripts/loader/program.js` sets this attribute until the second part of the program is there, and then sends the event.
-    let is_partial = gloo::utils::document_element().has_attribute("data-loading");
-    if is_partial && !plays_opening_protocol(&address::read()) {
-        EventListener::once(&document(), "program-complete", |_| render()).forget();
-    } else {
-        render();
+    yew::platform::spawn_local(async move {
+        load_first_parts().await;
+        let embed = address::embedded();
+        let properties = AppProps { embed, autoplay: !embed && !dom::reduced_motion() };
+        yew::Renderer::<App>::with_root_and_props(root, properties).render();
+    });
+}
+
+/// Loads the parts of the program that the first screen needs.
+async fn load_first_parts() {
+    Part::for_route(&address::read()).load().await;
+    // The header shows the title of a lecturer's course, and the editor's bar while an item is being made.
+    if crate::courses::is_own() {
+        Part::Lessons.load().await;
+    }
+    if !address::embedded() && crate::actions::stored_making().is_some() {
+        Part::Rest.load().await;
     }
 }
 
-/// Returns whether an address leads to the stage with the protocol of the opening run. The first part of the program has that.
-fn plays_opening_protocol(route: &Route) -> bool {
-    let opening = setup::opening().protocol.id;
-    let protocol = match (&route.destination, &route.run) {
-        (Destination::Run, None) => Some(opening.to_owned()),
-        (Destination::Run, Some(link)) => protocol_id(link),
-        (Destination::Scenario(name), _) => library::find(name).and_then(|shipped| protocol_id(shipped.json)),
-        (Destination::Protocol(id), _) => Some(id.clone()),
-        _ => None,
-    };
-    protocol.as_deref() == Some(opening) && route.layout == Layout::default() && address::course().is_none()
+/// Loads the later parts of the program in the background, once the first screen has its files. An embed leaves out the tools.
+#[hook]
+fn use_later_parts(screen: &Screen, embed: bool) {
+    let part = if embed { Part::Embeds } else { Part::Rest };
+    use_effect_with(matches!(screen, Screen::Loading(_, None)), move |is_loading| {
+        if !is_loading {
+            yew::platform::spawn_local(part.load());
+        }
+    });
 }
 
 /// The page.
@@ -74,6 +79,7 @@ pub fn App(properties: &AppProps) -> Html {
     let (state, page) = (actions.state(), use_node_ref());
     let (view, embed, layout) = (&state.view, properties.embed, state.layout);
 
+    use_later_parts(&state.screen, embed);
     use_address(&actions, &state);
     use_title(&state);
     use_activity(&actions, &state);

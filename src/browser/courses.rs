@@ -6,7 +6,7 @@ mod kept;
 pub mod store;
 
 pub use fetching::fetch;
-pub use items::{as_edited, find_challenge, find_lesson, site_has_challenge, site_has_lesson};
+pub use items::{as_edited, find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson};
 pub use kept::{Opened, keep_course, keep_file, keep_sheet, kept_course, kept_file, kept_sheet};
 
 use crate::route::{Destination, Route};

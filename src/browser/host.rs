@@ -1,6 +1,7 @@
 //! The page as the page around its frame controls it. `www/scripts/frame/` exchanges the messages, and calls a [`Remote`].
 
 use crate::actions::Actions;
+use crate::parts::Part;
 use crate::route::{Pane, Route};
 use crate::state::{Activity, LessonProgress, Notice, Screen, Theme};
 use crate::{files, print};
@@ -98,6 +99,18 @@ impl Remote {
             (_, Some(Notice::Refused(sentence))) => Some(sentence.clone()),
             _ => None,
         }
+    }
+
+    /// Returns the number of the program's part that opens a link or the text of a file.
+    #[wasm_bindgen(js_name = partForText)]
+    pub fn part_for_text(&self, text: &str) -> u8 {
+        Part::for_text(text) as u8
+    }
+
+    /// Returns the number of the program's part that opens an address.
+    #[wasm_bindgen(js_name = partForAddress)]
+    pub fn part_for_address(&self, address: &str) -> u8 {
+        Part::for_route(&Route::parse(address).0) as u8
     }
 
     /// Opens the run of a link.

@@ -8,7 +8,7 @@
 //! - `components`, `canvas`: what a person sees; canvases are drawn outside the virtual DOM.
 //! - `checker`: searches, in a worker or in slices on the page.
 //! - `files`, `storage`: the site's own files and bundles, loaded on demand; what the browser keeps.
-//! - `parts`: the two parts in which a hosted page loads the program.
+//! - `parts`: the parts in which a hosted page loads the program.
 //! - `host`: what the page around a frame can do; `print`: the figure that it prints.
 //! - `js`: the engine for the JavaScript of other pages.
 

@@ -185,9 +185,6 @@ try {
   row("first picture at 10 Mbit/s and 40 ms", `${Math.round(pictureMs)} ms`, "≤ 300 ms");
   row("first moving frame at 10 Mbit/s and 40 ms", `${Math.round(ms)} ms`, "≤ 1200 ms");
   row("the whole program has arrived", `${Math.round(wholeMs)} ms, ${(wholeBytes / 1000).toFixed(1)} kB`);
-  for (const name of ["raft-split-brain", "zab-epochs"]) {
-    row(`a link to ${name} moves`, `${Math.round((await firstMovingFrame(stage, `?scenario=${name}`)).ms)} ms`, "≤ 1600 ms");
-  }
 
   const lessons = await firstLessons(stage);
   row("Learn lists its lessons after the program's start", `${Math.round(lessons.ms)} ms, ${lessons.requests} requests`, "≤ 300 ms");

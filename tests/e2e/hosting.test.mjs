@@ -144,11 +144,11 @@ test("an open page takes a file that the host's owner has edited, and refuses th
 const FRAME = `<!doctype html><iframe sandbox="allow-scripts" src="/some/sub-path/?view=embed"></iframe>`;
 
 test("a sandboxed frame starts with no mixture of two builds, and starts after the upload", async (t) => {
-  for (const name of ["index.html", "boot.js", "style.css", "consensus-playground.js", "first.wasm", "rest.wasm"]) {
+  for (const name of ["index.html", "boot.js", "style.css", "consensus-playground.js", "first.wasm", "runs.wasm", "embeds.wasm"]) {
     const site = await hosted(t, { cache: true, pages: { "/course.html": FRAME } });
     site.deploy(name);
     const page = await open(site, { url: `${site.host.origin}/course.html` }).catch((error) => assert.fail(`${name}: ${error}`));
-    await refused(page.frameLocator("iframe"), /files of two versions/);
+    await refused(page.frameLocator("iframe"), name === "embeds.wasm" ? /was updated on its host/ : /files of two versions/);
     if (name !== "index.html") continue;
     // The browser's cache now holds old files under new addresses.
     site.deploy();
@@ -171,7 +171,8 @@ const CAUSES = {
   "a policy against styles": [policy("style-src 'none'"), /must allow 'self' in style-src/],
   "scripts as plain text": [typed(".js", "text/plain"), /sends boot\.js with the MIME type “text\/plain”/],
   "styles as plain text": [typed(".css", "text/plain"), /sends style\.css with the MIME type “text\/plain”/],
-  "a missing file": [{ remove: "rest.wasm" }, /rest\.wasm with status 404/],
+  "a missing file": [{ remove: "first.wasm" }, /first\.wasm with status 404/],
+  "a missing later part": [{ remove: "rest.wasm" }, /rest\.wasm with status 404/],
   "a missing header": [{ ...everywhere("Access-Control-Allow-Origin", null), framed: true }, /Access-Control-Allow-Origin: \*/],
   "an old browser": [{ first: () => (CSS.supports = (_, value) => !value) }, /lacks the CSS function color-mix\(\)/],
   "no WebAssembly": [{ first: () => delete window.WebAssembly }, /WebAssembly is switched off/],

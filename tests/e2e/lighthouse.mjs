@@ -46,7 +46,7 @@ async function judge(title, url) {
 const host = await serve({ compress: true });
 try {
   // The host compresses a file when it is first asked for, which takes seconds.
-  for (const part of ["first.wasm", "rest.wasm"]) await fetch(host.url + part, { headers: { "accept-encoding": "br" } });
+  for (const part of ["first.wasm", "runs.wasm", "lessons.wasm", "embeds.wasm", "rest.wasm"]) await fetch(host.url + part, { headers: { "accept-encoding": "br" } });
   const page = await judge("the page", host.url);
   const embedded = await judge("the page as it is embedded", `${host.url}?view=embed`);
   if (!page || !embedded) process.exitCode = 1;

@@ -1,72 +1,86 @@
-// The split of the program, on small programs whose names are spelled as different compilers spell them.
+// The split of the program, on a small program.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-import { test } from "node:test";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
 import binaryen from "binaryen";
 import { split } from "../../tools/bundler/split/index.mjs";
-import { isLater, LATER, NEEDED } from "../../tools/bundler/split/modules.mjs";
-import { startParts } from "../../www/scripts/loader/parts.js";
+import { formatProfile, readProfile } from "../../tools/bundler/split/profile.mjs";
+import { PART } from "../../www/scripts/loader/names.mjs";
+import { Parts } from "../../www/scripts/loader/parts.js";
 
-/** Returns a program whose `run` calls a large function with this name, which adds 100 to what `browser.give` returns. */
-function program(name) {
+const folder = mkdtempSync(join(tmpdir(), "split-test-"));
+after(() => rmSync(folder, { recursive: true }));
+
+const { first, runs, embeds, rest } = PART;
+const NAMES = ["consensus_stage::player::start", "consensus_figures::svg::write", "consensus_audit::reader::read"];
+const [START, FIGURE, AUDIT] = NAMES;
+
+/** Returns a program in which each function adds 200 to the result of the one before it. Its start calls the first one. */
+function program() {
+  const adding = (name, call) => `(func $"${name}" (result i32) ${call} ${"i32.const 1 i32.add ".repeat(200)})`;
   const module = binaryen.parseText(`(module
     (import "browser" "give" (func $give (result i32)))
-    (import "browser" "join" (func $join))
+    (import "browser" "loadBlocking" (func $load (param i32)))
     (memory $0 1)
+    (table $0 1 1 funcref)
+    (elem (i32.const 0) $"${FIGURE}")
     (export "memory" (memory $0))
-    (export "joinRest" (func $join))
-    (func (export "run") (result i32) (call $"${name}"))
-    (func $"${name}" (result i32) call $give ${"i32.const 1 i32.add ".repeat(100)}))`);
+    (func (export "__wbindgen_start") (i32.store (i32.const 0) (call $"${START}")))
+    (func (export "started") (result i32) (i32.load (i32.const 0)))
+    (export "figure" (func $"${FIGURE}"))
+    (export "audit" (func $"${AUDIT}"))
+    ${adding(START, "call $give")}
+    ${adding(FIGURE, `call $"${START}"`)}
+    ${adding(AUDIT, "(call_indirect (result i32) (i32.const 0))")})`);
   binaryen.setDebugInfo(true);
   return Buffer.from(module.emitBinary());
 }
 
-/** Splits a program and starts its first part. Returns the result of `run`, whether that needed the rest, and the warnings. */
-async function run(bytes, options = {}) {
-  const warnings = [];
-  const { whole, parts } = split(bytes, { warn: (sentence) => warnings.push(sentence), ...options });
-  assert.deepEqual(WebAssembly.Module.customSections(new WebAssembly.Module(whole), "name"), []);
-  let [exports, neededRest] = [undefined, false];
-  const browser = { give: () => 7, join: () => globalThis.playgroundParts.join(exports) };
-  const bindings = { default: ({ module_or_path }) => ({ exports } = new WebAssembly.Instance(module_or_path, { browser })) };
-  const restAtOnce = () => ((neededRest = true), new WebAssembly.Module(parts.get("rest.wasm")));
-  await startParts(bindings, { first: new WebAssembly.Module(parts.get("first.wasm")) }, restAtOnce);
-  return { result: exports.run(), neededRest, warnings };
+function profileOf(names, ranAtStart, ranInRuns) {
+  const ranIn = (name) => (ranAtStart.includes(name) ? first : ranInRuns.includes(name) ? runs : undefined);
+  const path = join(folder, "profile.json");
+  writeFileSync(path, formatProfile(names.map((name) => ({ name, bytes: 300, ranIn: ranIn(name) }))));
+  return path;
 }
 
-test("a function moves to the rest under the names of Rust 1.95 and of 1.97", async () => {
-  for (const name of ["consensus_audit::read::h0123456789abcdef", "<consensus_audit[5f3a9c]::Log>::read::<u8>"]) {
-    assert.deepEqual(await run(program(name)), { result: 107, neededRest: true, warnings: [] }, name);
-  }
+/** Splits and starts the program, and checks each result. Returns the last part that each needed, and the warnings. */
+async function run(options) {
+  const warnings = [];
+  const { whole, parts: files } = split(program(), { warn: (sentence) => warnings.push(sentence), ...options });
+  assert.deepEqual(WebAssembly.Module.customSections(new WebAssembly.Module(whole), "name"), []);
+  const modules = [...files.values()].map((bytes) => new WebAssembly.Module(bytes));
+  let lastPart = 0;
+  const parts = new Parts({ compileBlocking: (part) => modules[(lastPart = part)] });
+  const { exports } = new WebAssembly.Instance(modules[0], { browser: { give: () => 7, loadBlocking: (part) => parts.loadBlocking(part) } });
+  await parts.start({ default: () => (exports.__wbindgen_start(), exports) }, modules.slice(0, 1));
+  const needed = Object.entries({ started: 207, figure: 407, audit: 607 }).map(([name, result]) => (assert.equal(exports[name](), result), lastPart));
+  return { needed, warnings };
+}
+
+test("each function goes into the part in which the recording first ran it", async () => {
+  assert.deepEqual(await run({ profile: profileOf(NAMES, [START], [FIGURE]) }), { needed: [first, runs, rest], warnings: [] });
 });
 
-test("only the place where a function is defined decides its part", () => {
-  const names = {
-    "<consensus_protocols::protocols::zab::Zab as consensus_protocols::protocol::Protocol>::on_timer::h01": true,
-    "<consensus_protocols[a1]::protocols::zab::Zab as consensus_protocols[a1]::protocol::Protocol>::on_timer": true,
-    "<consensus_protocols[a1]::protocols::raft::Raft as consensus_protocols[a1]::protocol::Protocol>::on_timer": false,
-    "core::ptr::drop_in_place<consensus_audit::Log>::h01": false,
-    "core[b2]::ptr::drop_glue::<fn(u8) -> consensus_audit[a1]::Log>": false,
-    "consensus_playground[c3]::browser::components::marks::table::{closure#0}": true,
-    "consensus_playground[c3]::browser::components::stage::row::{closure#0}": false,
-    "consensus_auditor::read::h01": false,
-  };
-  assert.deepEqual(Object.fromEntries(Object.keys(names).map((name) => [name, isLater(name)])), names);
+test("a wrong profile changes no result, even if the start needs the last part", async () => {
+  assert.deepEqual(await run({ profile: profileOf(NAMES, [AUDIT], [FIGURE]) }), { needed: [rest, rest, rest], warnings: [] });
+});
+
+test("a function that the profile does not know stays with its first caller", async () => {
+  assert.deepEqual(await run({ profile: profileOf([AUDIT], [], []) }), { needed: [first, first, rest], warnings: [] });
+});
+
+test("a profile holds for another compiler's hashes, and for the whole of a module", () => {
+  const names = (hash) => ["player::start", "player::seek::{closure#0}", "map::draw"].map((path) => `consensus_stage[${hash}]::${path}`);
+  const recorded = names("0123456789abcdef");
+  assert.deepEqual(names("fedcba987654321").map(readProfile(profileOf(recorded, recorded.slice(0, 1), []))), [first, embeds, rest]);
 });
 
 test("a program with unknown names, or one whose split takes too long, works whole and gets a warning", async () => {
-  for (const [name, options, cause] of [["_Xq7", {}, /no name of a function matches/], ["consensus_audit::read", { timeout: 1 }, /ETIMEDOUT/]]) {
-    const { warnings, ...outcome } = await run(program(name), options);
-    assert.deepEqual(outcome, { result: 107, neededRest: false });
+  for (const [options, cause] of [[{ profile: profileOf([], [], []) }, /knows none of its functions/], [{ timeout: 1 }, /ETIMEDOUT/]]) {
+    const { warnings, needed } = await run(options);
+    assert.deepEqual(needed, [first, first, first]);
     assert.match(warnings.join(), cause);
   }
-});
-
-test("each listed module or function exists", () => {
-  const file = (path) => [`${path}.rs`, `${path}/mod.rs`, `${path}/lib.rs`].map((name) => new URL(`../../${name}`, import.meta.url)).find(existsSync);
-  const exists = (listed) => {
-    const path = listed.replace(/^consensus_(\w+)/, (_, crate) => (crate === "playground" ? "src" : `crates/${crate}/src`)).split("::");
-    return file(path.join("/")) || readFileSync(file(path.slice(0, -1).join("/")), "utf8").includes(`fn ${path.at(-1)}(`);
-  };
-  assert.deepEqual([...LATER, ...NEEDED].filter((listed) => !exists(listed)), []);
 });

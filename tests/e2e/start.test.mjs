@@ -1,14 +1,23 @@
-// The start of a hosted page: the picture in the HTML, then the first part of the program, then the rest.
+// The start of a hosted page: the picture in the HTML, then the first part of the program, then the later parts.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
-import { anchor, assertQuiet, button, goesOn, headline, lists, nodes, open, refused, says, setUp, until } from "./lib.mjs";
+import { PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
+import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, open, refused, says, setUp, until } from "./lib.mjs";
+import { call, elements, frameOf } from "./notes.mjs";
+import { PROTOCOLS } from "./profile/visits.mjs";
 import { DIST } from "./server.mjs";
 
+/** Returns the pattern for the files of the parts after this one. */
+const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
+const notes = (attributes) => `<!doctype html><link rel="icon" href="data:,"><script src="embed.js"></script><consensus-playground ${attributes}></consensus-playground>`;
+const ELEMENTS = { run: 'scenario="zab-epochs"', lesson: 'lesson="paxos"', challenge: 'challenge="nobody-leads"' };
+const pages = Object.fromEntries(Object.entries(ELEMENTS).map(([name, attributes]) => [`/some/sub-path/${name}.html`, notes(attributes)]));
+
 let stage;
-before(async () => (stage = await setUp()));
+before(async () => (stage = await setUp({ pages })));
 after(() => stage?.tearDown());
 
 /** Opens the page while a file is held back. `page.release()` lets it arrive, and `page.blocked` counts blocking requests. */
@@ -18,8 +27,8 @@ async function without(t, name, address = "", options = {}) {
   const released = new Promise((release) => Object.assign(page, { release, blocked: 0 }));
   await page.route(`**/${name}*`, async (route) => {
     if (route.request().resourceType() === "xhr") page.blocked += 1;
-    else if ((await released) === "fail") return route.abort();
-    await route.continue();
+    else await released;
+    await (page.isOffline ? route.abort() : route.continue());
   });
   await page.goto(stage.host.url + address, { waitUntil: "commit" });
   return page;
@@ -45,7 +54,7 @@ test("the picture before the program is that of the opening run, and no other ad
 
 test("the first part plays the opening run and its election, and a click waits for the rest", async (t) => {
   for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 740 }]) {
-    const page = await without(t, "rest.wasm", "", { viewport });
+    const page = await without(t, partsAfter("first"), "", { viewport });
     await goesOn(page, (await event(page)) + 20);
     await button(page, "Crash the leader").click();
     await headline(page, /asks for votes/);
@@ -59,7 +68,7 @@ test("the first part plays the opening run and its election, and a click waits f
   }
 });
 
-test("a link to a run of the opening protocol plays with the first part, and any other address waits for the rest", async (t) => {
+test("a link to a run plays without the later parts, and another screen waits for the rest", async (t) => {
   const linkTo = async (address) => {
     const source = await open(stage, { address, reducedMotion: "reduce" });
     await until(source, () => location.hash.startsWith("#v2."));
@@ -67,16 +76,16 @@ test("a link to a run of the opening protocol plays with the first part, and any
     await source.context().close();
     return hash;
   };
-  const [hash, variant] = [await linkTo("?scenario=raft-split-brain"), await linkTo("?scenario=raft-no-pre-vote")];
-  for (const address of [hash, variant, `?view=embed${hash}`, "?scenario=raft-split-brain", "?protocol=raft"]) {
-    const page = await without(t, "rest.wasm", address);
+  const [hash, variant] = [await linkTo("?scenario=zab-epochs"), await linkTo("?scenario=raft-no-pre-vote")];
+  for (const address of [hash, variant, `?view=embed${hash}`, "?scenario=paxos-duel"]) {
+    const page = await without(t, partsAfter("runs"), address);
     const first = await event(page);
     if (address.includes("#")) await button(page, "Play").click();
     await goesOn(page, first + 20);
     assert.equal(page.blocked, 0, address);
     await page.context().close();
   }
-  for (const [address, title] of [["?scenario=paxos-duel", /./], ["?page=teach", /^Teach with/]]) {
+  for (const [address, title] of [["?challenge=nobody-leads", /./], ["?page=teach", /^Teach with/]]) {
     const page = await without(t, "rest.wasm", address);
     await page.waitForRequest(/rest\.wasm/);
     assert.equal(await page.locator("[data-event]").count(), 0, address);
@@ -87,24 +96,85 @@ test("a link to a run of the opening protocol plays with the first part, and any
   }
 });
 
-test("a call that needs the rest before it has arrived gets it at once", async (t) => {
+const STALE = "the page had to block for missing code; run `cargo xtask profile`";
+
+test("each protocol, a lesson and a slide play without the later parts", async (t) => {
+  for (const address of [...PROTOCOLS.map((id) => `?protocol=${id}`), "?lesson=two-leaders", "?deck=decks/consensus.json"]) {
+    const page = await without(t, partsAfter(address.includes("protocol") ? "runs" : "lessons"), address);
+    if (address.includes("lesson")) await page.locator(".choices .card").first().click();
+    await page.locator("#play").waitFor();
+    const first = await event(page);
+    await page.evaluate(() => document.querySelector("#play[aria-label=Play]")?.click());
+    await goesOn(page, first);
+    assert.equal(page.blocked, 0, `${address}: ${STALE}`);
+    await page.context().close();
+  }
+});
+
+test("the first part sends a command and lists the protocols, and the next one plays them", async (t) => {
+  const page = await without(t, "runs.wasm");
+  await page.route(`**/${partsAfter("runs")}*`, () => {});
+  await page.locator("form.command input").pressSequentially("x=7");
+  await page.keyboard.press("Enter");
+  await page.locator(".stage .name").getByText(/7/).first().waitFor();
+  await page.locator("#protocol").click();
+  await page.locator("#protocol-vr").click();
+  page.release();
+  await nodes(page, /, primary/).first().waitFor();
+  assert.equal(page.blocked, 0, STALE);
+});
+
+test("an embed plays without the later parts, and loads the tools only for an item that needs them", async (t) => {
+  const page = await without(t, partsAfter("runs"), "run.html");
+  const frame = await frameOf(elements(page));
+  await goesOn(frame, (await call(elements(page), "play")).event);
+  assert.equal(page.blocked, 0, STALE);
+
+  for (const name of Object.keys(ELEMENTS)) {
+    stage.host.requests.length = 0;
+    const reading = await open(stage, { url: `${stage.host.url}${name}.html` });
+    for (const method of ["load", "next", "getFigure"]) await call(elements(reading), method);
+    await nodes(await frameOf(elements(reading)), /^n0/).first().click();
+    await call(elements(reading), "pause");
+    assert.equal(stage.host.requests.some((path) => path.endsWith("rest.wasm")), name === "challenge", name);
+    await reading.context().close();
+  }
+});
+
+test("a new address waits for the rest without blocking", async (t) => {
   const page = await without(t, "rest.wasm");
   await event(page);
   await page.evaluate(() => (location.hash = "#screen=clients"));
-  await says(page.locator("main"), /Show the nodes/);
-  assert.equal(page.blocked, 1);
+  await page.getByText("Still loading").waitFor();
   page.release();
-  await until(page, () => !("loading" in document.documentElement.dataset));
-  await button(page, "Show the nodes").click();
-  await nodes(page, /, leader/).waitFor();
+  await says(page.locator("main"), /Show the nodes/);
+  assert.equal(page.blocked, 0);
   assertQuiet(page);
 });
 
-test("the page says so if the rest does not arrive", async (t) => {
+test("a call into a missing part blocks until it is there, and offers a retry if that fails", async (t) => {
   const page = await without(t, "rest.wasm");
   await event(page);
-  page.release("fail");
-  await refused(page, /could not start/);
+  page.isOffline = true;
+  page.once("dialog", (dialog) => ((page.isOffline = false), dialog.accept()));
+  const possible = await page.evaluate(async () => (await import("./playground.js")).position("S1: 1 1\nS2: 1\nS3: 1").possible);
+  assert.deepEqual([possible, page.blocked], [true, 2]);
+  await goesOn(page, await event(page));
+});
+
+test("after a failed download the run goes on, and a retry completes the click that waits", async (t) => {
+  const page = await without(t, partsAfter("first"));
+  await button(page, "Crash the leader").click();
+  page.isOffline = true;
+  page.release();
+  await refused(page, /runs\.wasm could not be loaded/);
+  await goesOn(page, await event(page));
+  await button(page, "Events").click();
+  page.isOffline = false;
+  await button(page, "Try again").click();
+  await details(page).waitFor();
+  await nodes(page, /crashed/).waitFor();
+  assert.equal(await page.locator(".not-loaded").count(), 0);
 });
 
 test("no function is emptied by the split", () => {
@@ -113,7 +183,7 @@ test("no function is emptied by the split", () => {
     const all = Array.from({ length: program.getNumFunctions() }, (_, index) => binaryen.getFunctionInfo(program.getFunctionByIndex(index)));
     return all.filter(({ module, body }) => !module && binaryen.getExpressionId(body) === binaryen.UnreachableId).length;
   };
-  assert(emptied("first.wasm") + emptied("rest.wasm") <= emptied("consensus-playground_bg.wasm"));
+  assert(PART_FILES.map(emptied).reduce((sum, count) => sum + count) <= emptied("consensus-playground_bg.wasm"));
 });
 
 test("a test's click on a place waits for the program, instead of leaving the picture before it", async (t) => {

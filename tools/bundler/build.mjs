@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join, resolve } from "node:path";
 import { checksum } from "../../www/scripts/loader/checksum.mjs";
 import {
-  BINDINGS, COPIES, FILE_LIST, FIRST_PART, LICENCES, MANUAL, PROGRAM, REST, SECTIONS, SERVICE_WORKER, SINGLE_FILE,
+  BINDINGS, COPIES, FILE_LIST, LICENCES, MANUAL, PART_FILES, PROGRAM, SECTIONS, SERVICE_WORKER, SINGLE_FILE,
 } from "../../www/scripts/loader/names.mjs";
 import { bundle, bundledPackages, PLACEHOLDER, WWW } from "./bundles.mjs";
 import { CLASSIC_SCRIPTS, COPIED, DERIVED, DERIVED_FROM, FOLDERS, FOR_MANUAL, FOR_OTHERS, ON_FIRST_USE } from "./contents.mjs";
@@ -85,8 +85,8 @@ for (const [name, content] of site) {
 /** Returns the program and its parts. A site that is complete has them already. */
 function programs() {
   const read = (/** @type {string} */ name) => unstampProgram(readFileSync(join(folder, name)), PLACEHOLDER);
-  if (!existsSync(join(folder, REST))) return (quick ? unsplit : split)(read(PROGRAM));
-  return { whole: read(PROGRAM), parts: new Map([FIRST_PART, REST].map((name) => [name, read(name)])) };
+  if (!PART_FILES.every((name) => existsSync(join(folder, name)))) return (quick ? unsplit : split)(read(PROGRAM));
+  return { whole: read(PROGRAM), parts: new Map(PART_FILES.map((name) => [name, read(name)])) };
 }
 
 /** Returns the JavaScript of wasm-bindgen, minified. */

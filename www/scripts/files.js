@@ -9,8 +9,7 @@
  * @property {(name: string) => Promise<Response>} copy Returns a lesson or a challenge as it was built, with one request for all.
  * @property {(name: string) => Promise<any>} load
  * @property {() => Promise<WebAssembly.Module>} program Compiles the Rust program.
- * @property {{first(): Promise<WebAssembly.Module>, rest(): Promise<WebAssembly.Module>, restAtOnce(): WebAssembly.Module}} [parts]
- *   Compile the two parts of the same program. The single file has it whole.
+ * @property {import("./loader/parts.js").PartSource} [parts] Compiles the same program in parts. The single file has it whole.
  * @property {() => Worker} worker Starts the checker's worker.
  */
 

@@ -49,16 +49,14 @@ impl Actions {
     /// Loads the lesson or the challenge of a route: from the collection, or from the file that was opened in this tab. An
     /// address that `names_step` of a lesson opens that step.
     pub(super) async fn find_activity(&self, route: &Route, names_step: bool) -> Result<Opening, String> {
-        let (course, actions, link) = (self.course().await, self.clone(), route.fragment());
-        let missing = course.clone().err().unwrap_or_else(|| learning::words::NOT_IN_COLLECTION.to_owned());
-        let course = course.unwrap_or_default();
+        let (actions, link) = (self.clone(), route.fragment());
+        if let Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) = &route.destination {
+            let lesson = self.find_lesson(id).await?;
+            let asked = (names_step || *step > 0).then_some(step + route.destination.added_steps(lesson.steps.len()));
+            return Ok(Box::new(move || actions.begin_lesson(lesson, asked)));
+        }
+        let (course, missing) = self.course_or_empty().await;
         let challenge = match &route.destination {
-            Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) => {
-                let lesson = courses::find_lesson(&course, id).await?.ok_or(missing)?;
-                let asked =
-                    (names_step || *step > 0).then_some(step + route.destination.added_steps(lesson.steps.len()));
-                return Ok(Box::new(move || actions.begin_lesson(lesson, asked)));
-            }
             Destination::Challenge(id) => {
                 courses::find_challenge(&course, id).await?.or_else(|| drafted().find(|own| own.id == *id))
             }
@@ -71,6 +69,25 @@ impl Actions {
             (None, true) => Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(missing))),
             (None, false) => return Err(missing),
         })
+    }
+
+    /// Loads a lesson, if possible without waiting for the whole course.
+    async fn find_lesson(&self, id: &str) -> Result<Rc<Lesson>, String> {
+        if self.state().course.is_none()
+            && let Some(lesson) = courses::find_shipped_lesson(id).await
+        {
+            return Ok(lesson);
+        }
+        let (course, missing) = self.course_or_empty().await;
+        courses::find_lesson(&course, id).await?.ok_or(missing)
+    }
+
+    /// Returns the course, which is empty if it cannot be loaded, and the error message for an item that it lacks.
+    async fn course_or_empty(&self) -> (Rc<Course>, String) {
+        match self.course().await {
+            Ok(course) => (course, learning::words::NOT_IN_COLLECTION.to_owned()),
+            Err(message) => (Rc::default(), message),
+        }
     }
 
     /// Shows a lesson at the step that is `asked` for, or where the learner has left it.

@@ -93,7 +93,9 @@ pub fn Headline(
     let HeadlineControls { run: controls, has_left_item } = controls;
     let suggestion = |((id, class), suggestion): ((&'static str, &'static str), &Suggestion)| {
         let leaves = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
-        let class = classes!(class, leaves.then_some("leaves-run"));
+        // The loader lets an intervention through before the whole program has arrived.
+        let intervenes = matches!(suggestion.what, Try::Act(_));
+        let class = classes!(class, leaves.then_some("leaves-run"), intervenes.then_some("intervenes"));
         let (actions, what) = (actions.clone(), suggestion.what.clone());
         html! {
             // A new suggestion is a new button: the focus must not stay on one that now does something else.

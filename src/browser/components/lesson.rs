@@ -161,7 +161,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
                     if !text.is_empty() {
                         <p class="lead" lang={lang()}><Explained text={text.clone()} /></p>
                     }
-                    <ul class="choices">
+                    <ul class="choices offered">
                         { for practice.iter().filter_map(|practice| practice_card(actions, practice)) }
                         { for challenges.into_iter().map(|challenge| card(actions, progress, challenge)) }
                     </ul>

@@ -8,6 +8,7 @@ use crate::courses::{self, Course};
 use crate::places::{Place, words};
 use crate::route::{Destination, Page, Route};
 use crate::state::{Screen, State};
+use consensus_engine::learning::lesson::Exercise;
 use consensus_presentation::learning;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -92,8 +93,10 @@ pub fn use_course(actions: &Actions, state: &State) {
         &state.screen,
         Screen::Page(Lessons | Challenges(_) | Remember | Test | Material | Glossary(_) | Search(_))
     );
+    let offers_challenges =
+        state.lesson().is_some_and(|progress| matches!(progress.current().exercise, Exercise::Challenges(_)));
     // The top of each page has the title of a lecturer's course.
-    let needed = needed || courses::is_own() && !crate::address::embedded();
+    let needed = needed || offers_challenges || courses::is_own() && !crate::address::embedded();
     let previews = courses::kept_course().is_some_and(|course| course.draft.is_some());
     let teaches = matches!(&state.screen, Screen::Page(_)) && Place::of(state) == Some(Place::Teach);
     let actions = actions.clone();

@@ -3,6 +3,7 @@
 use super::fetching::{escape, fetch};
 use super::{Course, SHIPPED, is_own, kept_file, load_from};
 use consensus_engine::learning::{Challenge, Document, Lesson};
+use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -41,6 +42,21 @@ fn is_copy(course: &Course, id: &str) -> bool {
 /// Returns the page's course with all that the host's owner has edited, or `course` itself if the files are out of reach.
 pub async fn as_edited(course: Rc<Course>) -> Rc<Course> {
     if is_own() { course } else { load_from(SHIPPED).await.inspect(note_on_site).map_or(course, Rc::new) }
+}
+
+/// Loads one lesson without the rest of the course. Returns `None` unless the page shows the shipped course, and that
+/// lists the lesson by its id.
+pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
+    if is_own() {
+        return None;
+    }
+    let collection = json::parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
+    if !Part::Lesson.items(&collection).into_iter().any(|item| item == id) {
+        return None;
+    }
+    let lesson = shipped("lessons", id, Lesson::from_json).await.ok()??;
+    note(Part::Lesson, &lesson.id, &lesson.title);
+    Some(lesson)
 }
 
 /// Returns the lesson of the course, or else that of the file that was opened in this tab. An error is one sentence.

@@ -1,132 +1,179 @@
-// Cuts a program in two: `node tools/bundler/split/cut.mjs PROGRAM FIRST REST`.
+// Cuts a program into parts: `node tools/bundler/split/cut.mjs PROGRAM PROFILE PART…`.
 //
-// The first part has the imports and exports of the whole program, so wasm-bindgen's JavaScript starts it as usual. In place of a
-// function that has moved, it has a stub that calls through a table. The rest fills that table, and imports all else from the first part.
+// The first part has the imports, the exports and the data of the whole program, so wasm-bindgen's JavaScript starts it as usual.
+// A part imports the functions of earlier parts. For a function of a later part, it has a stub that calls through a table, and the
+// later part fills that table when it is added.
 import binaryen from "binaryen";
 import { readFileSync, writeFileSync } from "node:fs";
-import { isLater } from "./modules.mjs";
-import { functionSizes } from "./sections.mjs";
+import { PART } from "../../../www/scripts/loader/names.mjs";
+import { all, exportsOf, functionsOf, readModule, segmentsOf } from "./module.mjs";
+import { readProfile } from "./profile.mjs";
+import { functionNames, functionSizes, withoutNames } from "./sections.mjs";
 
-/** The export of `src/browser/parts.rs` that adds the rest. */
-const JOIN = "joinRest";
-const TABLE = "rest";
-/** A smaller function stays: the compiler merges equal ones across modules, and keeps only one of their names. */
-const SMALL_BYTES = 150;
-
-const { Features } = binaryen;
-/** Those that Rust and wasm-bindgen use. With others, Binaryen might write what a browser cannot read. */
-const FEATURES =
-  Features.MutableGlobals | Features.SignExt | Features.NontrappingFPToInt | Features.BulkMemory | Features.BulkMemoryOpt |
-  Features.ReferenceTypes | Features.Multivalue | Features.SIMD128;
+/** The import of `src/browser/parts.rs` that adds a missing part. */
+const LOAD = "loadBlocking";
+const START = "__wbindgen_start";
+/** The module from which a part imports the exports of the earlier ones. */
+const EARLIER = "earlier";
+/** Moving a function of this size saves nothing, because its stub is as large. */
+const STUB_BYTES = 24;
+/** A function up to this size stays with its direct callers. Most branches that a recording has not taken call only such helpers. */
+const HELPER_BYTES = 300;
 
 /**
- * @template T
- * @param {number} count
- * @param {(index: number) => T} item
+ * Returns the name of the table that a part fills.
+ * @param {number} part
  */
-const all = (count, item) => Array.from({ length: count }, (_, index) => item(index));
-
-/** @param {binaryen.Module} part */
-const functions = (part) => all(part.getNumFunctions(), (index) => binaryen.getFunctionInfo(part.getFunctionByIndex(index)));
-
-/** @param {binaryen.Module} part */
-const exportsOf = (part) => all(part.getNumExports(), (index) => binaryen.getExportInfo(part.getExportByIndex(index)));
+const tableOf = (part) => `part ${part}`;
 
 /**
- * Undoes Binaryen's escapes in a name, such as `\20` for a space.
- * @param {string} name
- */
-const unescaped = (name) => name.replace(/\\([\da-f]{2})/g, (_, code) => String.fromCharCode(parseInt(code, 16)));
-
-/**
- * Returns the bytes of the first part and of the rest.
+ * Returns the bytes of each part.
  * @param {Buffer} program
+ * @param {(name: string) => number} earliestPart
  */
-function cut(program) {
-  const [first, rest] = [program, program].map((bytes) => binaryen.readBinary(bytes));
-  for (const part of [first, rest]) part.setFeatures(FEATURES);
-  const join = exportsOf(first).find(({ name }) => name === JOIN)?.value;
-  if (!join) throw new Error(`it does not export ${JOIN}`);
-  const [sizes, everyFunction] = [functionSizes(program), functions(first)];
-  const later = everyFunction.filter(({ module }) => !module).filter(({ name }, index) => sizes[index] > SMALL_BYTES && isLater(unescaped(name)));
-  if (later.length === 0) throw new Error("no name of a function matches tools/bundler/split/modules.mjs");
+function cut(program, earliestPart) {
+  const modules = Object.values(PART).map(() => readModule(withoutNames(program)));
+  const [first, ...later] = modules;
+  const functions = functionsOf(first);
+  const imports = functions.filter(({ module }) => module);
+  const load = imports.find(({ base }) => base?.includes(LOAD));
+  if (!load) throw new Error(`it does not import ${LOAD}`);
+
+  const [names, sizes] = [functionNames(program), functionSizes(program)];
+  const calledIndirectly = new Set(segmentsOf(first).flatMap(({ data }) => data));
+  const earliest = new Map(
+    functions.map(({ name }, index) => {
+      const isMovable = sizes[index - imports.length] > (calledIndirectly.has(name) ? STUB_BYTES : HELPER_BYTES);
+      return [name, isMovable ? earliestPart(names[index] ?? "") : PART.first];
+    }),
+  );
+  const partOf = (/** @type {string} */ name) => earliest.get(name) ?? PART.first;
+  if (functions.every(({ name }) => partOf(name) === PART.first)) throw new Error("the profile knows none of its functions");
 
   // This comes first: in a table that is not exported, Binaryen would empty each function that the part itself cannot call.
-  shareState(first, rest);
-  const entries = leaveTo(first, "rest", later);
-  const inFirst = functions(first).filter(({ module }) => !module);
-  for (const [slot, entry] of entries.entries()) replaceByStub(first, entry, slot, join);
-  first.addTable(TABLE, entries.length, entries.length);
-  first.addTableExport(TABLE, TABLE);
-  rest.addTableImport(TABLE, "first", TABLE);
-  rest.addActiveElementSegment(TABLE, TABLE, entries.map(({ name }) => name), rest.i32.const(0));
+  shareState(first, later);
+  deferStart(first);
+  // The browser's functions reach the later parts through the first one.
+  for (const { name } of imports) exportFunction(first, name);
 
-  // The browser's functions reach the rest through the first part, which may have dropped them as unused.
-  const browser = new Map(everyFunction.filter(({ module }) => module).map((own) => [own.name, own]));
-  for (const { name, base, params, results } of leaveTo(rest, "first", [...browser.values(), ...inFirst])) {
-    const imported = browser.get(name);
-    if (imported && !first.getFunction(name)) first.addFunctionImport(name, `${imported.module}`, `${imported.base}`, params, results);
-    first.addFunctionExport(name, `${base}`);
+  /** The part that has each function so far. */
+  const owners = new Map(imports.map(({ name }) => [name, first]));
+  /** @type {string[][]} The functions of each part that an earlier part calls, in the order of that part's table. */
+  const entries = modules.map(() => []);
+  for (const [part, module] of modules.entries()) {
+    if (module !== first) addTable(modules, part, entries[part]);
+    const foreign = functions.filter(({ name }) => partOf(name) > part || (owners.get(name) ?? module) !== module);
+    const called = importFunctions(module, foreign);
+    for (const { name } of functionsOf(module)) if (!called.has(name)) owners.set(name, module);
+    for (const [name, callee] of called) {
+      const owner = owners.get(name);
+      if (owner) {
+        exportFunction(owner, name);
+        continue;
+      }
+      const slots = entries[partOf(name)];
+      if (!slots.includes(name)) slots.push(name);
+      replaceByStub(module, callee, { part: partOf(name), slot: slots.indexOf(name) }, load);
+    }
   }
-  return [first.emitBinary(), rest.emitBinary()];
+  return modules.map((module) => module.emitBinary());
 }
 
 /**
- * Lets a part import these functions from the other one, and drops what it no longer needs. Returns those that it still calls.
- * @param {binaryen.Module} part
- * @param {string} other
- * @param {binaryen.FunctionInfo[]} moved
+ * Adds the table of a part to that part and to the earlier ones.
+ * @param {binaryen.Module[]} modules
+ * @param {number} part
+ * @param {string[]} entries
  */
-function leaveTo(part, other, moved) {
-  for (const [index, { name, params, results }] of moved.entries()) {
-    part.removeFunction(name);
-    part.addFunctionImport(name, other, `#${index}`, params, results);
-  }
-  part.runPasses(["remove-unused-module-elements"]);
-  return functions(part).filter(({ module }) => module === other);
+function addTable(modules, part, entries) {
+  const [first, ...later] = modules.slice(0, part + 1);
+  const table = tableOf(part);
+  first.addTable(table, entries.length, entries.length);
+  first.addTableExport(table, table);
+  for (const module of later) module.addTableImport(table, EARLIER, table);
+  modules[part].addActiveElementSegment(table, table, entries, modules[part].i32.const(0));
 }
 
 /**
- * Makes a function call the one in a slot of the table, after it has asked for the rest if that slot is empty.
+ * @param {binaryen.Module} module
+ * @param {string} name
+ */
+function exportFunction(module, name) {
+  if (!module.getExport(name)) module.addFunctionExport(name, name);
+}
+
+/**
+ * Replaces functions by imports, and drops what the part no longer needs. Returns those that it still calls, by their names.
+ * @param {binaryen.Module} module
+ * @param {binaryen.FunctionInfo[]} foreign
+ */
+function importFunctions(module, foreign) {
+  for (const { name, params, results } of foreign) {
+    module.removeFunction(name);
+    module.addFunctionImport(name, EARLIER, name, params, results);
+  }
+  module.runPasses(["remove-unused-module-elements"]);
+  return new Map(foreign.filter(({ name }) => module.getFunction(name)).map((callee) => [callee.name, callee]));
+}
+
+/**
+ * Makes a function call the one in a slot of a part's table, after it has loaded that part if the slot is empty.
+ * @param {binaryen.Module} module
+ * @param {binaryen.FunctionInfo} callee
+ * @param {{part: number, slot: number}} target
+ * @param {binaryen.FunctionInfo} load
+ */
+function replaceByStub(module, { name, params, results }, { part, slot }, load) {
+  const table = tableOf(part);
+  if (!module.getFunction(load.name)) module.addFunctionImport(load.name, EARLIER, load.name, load.params, load.results);
+  const isEmpty = module.ref.is_null(module.table.get(table, module.i32.const(slot), binaryen.funcref));
+  const loadIfEmpty = module.if(isEmpty, module.call(load.name, [module.i32.const(part)], binaryen.none));
+  const operands = binaryen.expandType(params).map((type, index) => module.local.get(index, type));
+  const call = module.call_indirect(table, module.i32.const(slot), operands, params, results);
+  module.removeFunction(name);
+  module.addFunction(name, params, results, [], module.block(null, [loadIfEmpty, call], results));
+}
+
+/**
+ * Leaves the start of the program to the loader, and gives wasm-bindgen an empty function in its place.
  * @param {binaryen.Module} first
- * @param {binaryen.FunctionInfo} entry
- * @param {number} slot
- * @param {string} join
  */
-function replaceByStub(first, { name, params, results }, slot, join) {
-  const isEmpty = first.ref.is_null(first.table.get(TABLE, first.i32.const(slot), binaryen.funcref));
-  const operands = binaryen.expandType(params).map((type, index) => first.local.get(index, type));
-  const call = first.call_indirect(TABLE, first.i32.const(slot), operands, params, results);
-  first.removeFunction(name);
-  first.addFunction(name, params, results, [], first.block(null, [first.if(isEmpty, first.call(join, [], binaryen.none)), call], results));
+function deferStart(first) {
+  const start = exportsOf(first).find(({ name }) => name === START);
+  if (!start) throw new Error(`it does not export ${START}`);
+  first.removeExport(START);
+  first.addFunctionExport(start.value, "deferredStart");
+  first.addFunction(START, binaryen.none, binaryen.none, [], first.nop());
+  exportFunction(first, START);
 }
 
 /**
- * Lets the rest use the memory, the tables and the globals of the first part in place of its own.
+ * Lets the later parts use the memory, the tables and the globals of the first part in place of their own.
  * @param {binaryen.Module} first
- * @param {binaryen.Module} rest
+ * @param {binaryen.Module[]} later
  */
-function shareState(first, rest) {
-  for (const { name } of exportsOf(rest)) rest.removeExport(name);
-  const segments = all(rest.getNumElementSegments(), (index) => binaryen.getElementSegmentInfo(rest.getElementSegmentByIndex(index)));
-  for (const { name } of segments) rest.removeElementSegment(name);
-  // This also removes the data, which would overwrite the running program's memory.
-  rest.setMemory(rest.getMemoryInfo().initial, -1, null, [], false, false, "0");
-  rest.addMemoryImport("0", "first", "memory");
-  for (const [index, { name }] of all(rest.getNumTables(), (index) => binaryen.getTableInfo(rest.getTableByIndex(index))).entries()) {
-    first.addTableExport(name, `table ${index}`);
-    rest.addTableImport(name, "first", `table ${index}`);
-  }
-  for (const [index, global] of all(rest.getNumGlobals(), (index) => binaryen.getGlobalInfo(rest.getGlobalByIndex(index))).entries()) {
-    first.addGlobalExport(global.name, `global ${index}`);
-    rest.removeGlobal(global.name);
-    rest.addGlobalImport(global.name, "first", `global ${index}`, global.type, global.mutable);
+function shareState(first, later) {
+  const tables = all(first.getNumTables(), (index) => binaryen.getTableInfo(first.getTableByIndex(index)));
+  const globals = all(first.getNumGlobals(), (index) => binaryen.getGlobalInfo(first.getGlobalByIndex(index)));
+  for (const { name } of tables) first.addTableExport(name, `table ${name}`);
+  for (const { name } of globals) first.addGlobalExport(name, `global ${name}`);
+  for (const module of later) {
+    for (const { name } of exportsOf(module)) module.removeExport(name);
+    for (const { name } of segmentsOf(module)) module.removeElementSegment(name);
+    // This also removes the data, which would overwrite the running program's memory.
+    module.setMemory(module.getMemoryInfo().initial, -1, null, [], false, false, "0");
+    module.addMemoryImport("0", EARLIER, "memory");
+    for (const { name } of tables) module.addTableImport(name, EARLIER, `table ${name}`);
+    for (const { name, type, mutable } of globals) {
+      module.removeGlobal(name);
+      module.addGlobalImport(name, EARLIER, `global ${name}`, type, mutable);
+    }
   }
 }
 
-const [program, ...parts] = process.argv.slice(2);
+const [program, profile, ...parts] = process.argv.slice(2);
 try {
-  for (const [index, bytes] of cut(readFileSync(program)).entries()) {
+  for (const [index, bytes] of cut(readFileSync(program), readProfile(profile)).entries()) {
     // It throws if the part is invalid.
     new WebAssembly.Module(Buffer.from(bytes));
     writeFileSync(parts[index], bytes);

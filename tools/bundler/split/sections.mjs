@@ -1,6 +1,8 @@
 // Reads from the bytes of a WebAssembly program what Binaryen does not tell.
 
 const [CUSTOM, CODE] = [0, 10];
+/** The subsection of the section "name" that names the functions. */
+const FUNCTION_NAMES = 1;
 const HEADER_BYTES = 8;
 
 /**
@@ -18,10 +20,13 @@ function number(bytes, at) {
   throw new Error("The program has a number of more than five bytes.");
 }
 
-/** @param {Buffer} program */
-function sections(program) {
+/**
+ * @param {Buffer} program
+ * @param {number} offset Where the first section starts.
+ */
+function sections(program, offset = HEADER_BYTES) {
   const all = [];
-  for (let at = HEADER_BYTES; at < program.length; ) {
+  for (let at = offset; at < program.length; ) {
     const [size, start] = number(program, at + 1);
     all.push({ id: program[at], whole: program.subarray(at, start + size), content: program.subarray(start, start + size) });
     at = start + size;
@@ -50,4 +55,24 @@ export function functionSizes(program) {
     at = start + size;
   }
   return sizes;
+}
+
+/**
+ * Returns the names of a program's functions by their indexes, which start with the imports.
+ * @param {Buffer} program
+ */
+export function functionNames(program) {
+  const title = Buffer.from("\x04name");
+  const section = sections(program).find(({ id, content }) => id === CUSTOM && title.equals(content.subarray(0, title.length)));
+  const map = section && sections(section.content, title.length).find(({ id }) => id === FUNCTION_NAMES)?.content;
+  /** @type {string[]} */
+  const names = [];
+  if (!map) return names;
+  for (let [, at] = number(map, 0); at < map.length; ) {
+    const [index, afterIndex] = number(map, at);
+    const [length, start] = number(map, afterIndex);
+    at = start + length;
+    names[index] = map.toString("utf8", start, at);
+  }
+  return names;
 }

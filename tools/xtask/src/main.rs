@@ -42,7 +42,7 @@ Usage: cargo xtask <task>
                   pack the release page, or the one in dist/, into target/download/: the site as an
                   archive, as one HTML file whose links lead to URL, and as an npm package
   test            run the stages native, browser and tour: the native tests, `wasm-pack test`, and a
-                  short tour of the page that `serve` builds
+                  short tour of the page
   test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
                   doc, page, workbench and end-to-end
   test slow       run the weekly stages usual-commands, packages, other-browsers, site-generators,
@@ -53,6 +53,7 @@ Usage: cargo xtask <task>
   bench           measure the engine beside its peers, and the page
   lighthouse [--no-build]
                   Lighthouse's scores of the release page, or of the one in dist/
+  profile         record which functions a start of the page executes, so that they are loaded first
   pictures        take the pictures of the manual, and record the film of the README
   deny            check licences and advisories of all dependencies
   tools           install everything that these tasks need
@@ -85,6 +86,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "bench" => none(rest).and_then(|()| bench()),
         "lighthouse" => lighthouse(rest),
         "pictures" => none(rest).and_then(|()| pictures()),
+        "profile" => none(rest).and_then(|()| profile()),
         "deny" => none(rest).and_then(|()| stages::test(&["deny".into()])),
         "tools" => none(rest).and_then(|()| tools::ensure(Tool::ALL)),
         "help" | "--help" | "-h" => {
@@ -171,6 +173,16 @@ fn update(arguments: &[String]) -> Result<()> {
     Ok(())
 }
 
+/// Records the start-up profile in a browser, and builds the page again with it.
+fn profile() -> Result<()> {
+    tools::ensure(Tool::FOR_END_TO_END)?;
+    page::build(Build::Release)?;
+    // Trunk leaves the program here, still with the names of its functions.
+    let program = project::target().join("wasm-bindgen/release/consensus-playground_bg.wasm");
+    run(browser::script(&project::end_to_end().join("profile/record.mjs")).arg(program))?;
+    page::build(Build::Release)
+}
+
 fn bench() -> Result<()> {
     run(project::cargo(&["run", "--release"]).current_dir(project::root().join("tools/peers")))?;
     run(&mut project::cargo(&["bench", "--package=consensus-engine", "--bench", "engine"]))?;
@@ -178,6 +190,7 @@ fn bench() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
     run(&mut browser::script(&project::end_to_end().join("bench.mjs")))?;
+    run(&mut browser::script(&project::end_to_end().join("startup.mjs")))?;
     run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
     run(&mut browser::script(&project::end_to_end().join("edit-to-run.mjs")))?;
     run(&mut browser::script(&project::end_to_end().join("long-logs.mjs")))?;

@@ -1,18 +1,11 @@
 // A frame with the playground, and the messages to it and from it.
+import { promptCollector } from "../frame/collector.js";
 import * as words from "./words.js";
 
 /** @import { Report, Source, Status } from "../frame/messages.js" */
 /** @import { Content } from "./source.js" */
 
 const SANDBOX = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
-
-/**
- * Most of a frame's memory does not count towards the next garbage collection, so Chromium keeps removed frames for long.
- * A large buffer counts, and takes no memory because it is never written.
- */
-function promptCollector() {
-  return new ArrayBuffer(128 << 20);
-}
 
 /** Owns a frame. The frame starts once it is part of the document. */
 export class Connection {

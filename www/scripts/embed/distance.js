@@ -12,8 +12,12 @@ export class Distance {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #observers = [NEAR, FAR].map((rootMargin) => {
+    let isFirstReport = true;
     const note = (/** @type {IntersectionObserverEntry[]} */ entries) => {
       this.#within[rootMargin] = entries[entries.length - 1].isIntersecting;
+      // An element that is in sight from the start need not wait.
+      if (isFirstReport && this.near) this.#changed();
+      isFirstReport = false;
       this.check();
     };
     return new IntersectionObserver(note, { rootMargin });

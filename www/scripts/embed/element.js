@@ -26,6 +26,7 @@ const REST_MS = 300;
  * @property {Memory} [memory]
  * @property {Place} [place] Where the reader is. A frame that cannot say so is never removed.
  * @property {Promise<void>} [prepared] The job of the hidden frame, once it has been asked for what is printed.
+ * @property {Promise<void>} [printable] Resolves once the present frame has given what is printed.
  * @property {Promise<Connection>} [opened]
  * @property {Connection} [connection]
  * @property {boolean} [ready] Whether the present frame shows the content.
@@ -79,8 +80,10 @@ export class PlaygroundElement extends HTMLElement {
   }
 
   /** @returns {Promise<Status>} */
-  load() {
-    return this.#send("status");
+  async load() {
+    const status = await this.#send("status");
+    await this.#showing?.printable;
+    return status;
   }
 
   /** @returns {Promise<Status>} */
@@ -210,7 +213,7 @@ export class PlaygroundElement extends HTMLElement {
     await connection.started.finally(() => clearTimeout(late));
     await connection.send("configure", { theme: this.#wantedTheme(), lecture: this.hasAttribute("lecture") });
     await connection.open(content, { place: showing.place });
-    await this.#renewPaper(showing);
+    showing.printable = this.#renewPaper(showing);
     const settings = { fit: true, keep: true, clicker: Boolean(this.closest(".reveal")), theme: this.#wantedTheme() };
     const status = await connection.send("configure", settings);
     if (showing !== this.#showing) throw new Error(words.REMOVED);

@@ -11,6 +11,8 @@ import { paper } from "./paper.js";
  * @typedef {object} Remote
  * @property {() => Status} status
  * @property {() => string | undefined} refusal
+ * @property {(text: string) => number} partForText
+ * @property {(address: string) => number} partForAddress
  * @property {(link: string) => void} openLink
  * @property {(name: string) => void} openShipped
  * @property {(bytes: Uint8Array) => void} openFile

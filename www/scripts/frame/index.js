@@ -1,4 +1,6 @@
 // The page's side of a frame: it obeys the page around it, and reports to it. `src/browser/host.rs` loads this in frames only.
+import { loadCodeFor } from "./code.js";
+import { promptCollector } from "./collector.js";
 import { commands } from "./commands.js";
 import { Height } from "./height.js";
 import { forwardKeys } from "./keys.js";
@@ -7,6 +9,9 @@ import { Sight } from "./sight.js";
 
 /** @import { Remote } from "./commands.js" */
 /** @import { Command, Report } from "./messages.js" */
+
+/** By then the frame has started, so a collection does not delay it. */
+const COLLECT_AFTER_MS = 1000;
 
 /** @param {Report} report */
 const post = (report) => parent.postMessage(report, "*");
@@ -28,6 +33,7 @@ export function connect(remote) {
     const { playground: name, id } = command;
     try {
       if (!Object.hasOwn(known, name)) throw `there is no command "${name}", only ${Object.keys(known).join(", ")}`;
+      await loadCodeFor(remote, command);
       const result = (await known[name](command)) ?? remote.status();
       remote.publish();
       changed();
@@ -48,11 +54,16 @@ export function connect(remote) {
     height.follow(status);
   }
 
-  addEventListener("message", ({ source, data }) => {
-    if (source === parent && typeof data?.playground === "string") queue = queue.then(() => obey(data));
+  addEventListener("message", async ({ source, data }) => {
+    if (source !== parent || typeof data?.playground !== "string") return;
+    // An element asks for this as it starts. Other commands must not wait in the queue while its code is downloaded.
+    if (data.playground === "paper") await loadCodeFor(remote, data);
+    queue = queue.then(() => obey(data));
   });
   addEventListener("playground-result", (event) => {
     post({ playground: "result", result: /** @type {CustomEvent} */ (event).detail });
   });
+  // Frames of another origin have a process of their own, in which the element cannot do this when it removes one.
+  setTimeout(promptCollector, COLLECT_AFTER_MS);
   return changed;
 }

@@ -1,5 +1,4 @@
 // The script at the top of the page. It runs before the page's content-security policy, also where `boot.js` cannot.
-import { FIRST_PART } from "./names.mjs";
 import { isShared } from "./shared.js";
 import { explain, missingFeature, startFiles, watch } from "./trouble.js";
 
@@ -18,10 +17,11 @@ if (location.search.length > 1 || location.hash.length > 1) document.documentEle
 // The program is by far the largest file. The small ones come first: then the page shows something early, and the browser
 // compiles the program while it arrives.
 function preloadProgram() {
-  const href = startFiles().find(({ name }) => name === FIRST_PART)?.url;
-  if (!href || isShared(href)) return;
-  const link = { rel: "preload", as: "fetch", type: "application/wasm", crossOrigin: "", fetchPriority: "high", href };
-  document.head.append(Object.assign(document.createElement("link"), link));
+  for (const { url: href, type } of startFiles()) {
+    if (type !== "application/wasm" || isShared(href)) continue;
+    const link = { rel: "preload", as: "fetch", type, crossOrigin: "", fetchPriority: "high", href };
+    document.head.append(Object.assign(document.createElement("link"), link));
+  }
 }
 document.addEventListener("readystatechange", preloadProgram, { once: true });
 

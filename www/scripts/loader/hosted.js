@@ -1,7 +1,7 @@
 // The files of a site that lies on a web server.
 import { provide } from "../files.js";
 import { Outdated, address, fetchChecked } from "./deployment.js";
-import { COPIES, FIRST_PART, PROGRAM, REST } from "./names.mjs";
+import { COPIES, PART_FILES, PROGRAM } from "./names.mjs";
 import { notLoaded } from "./not-loaded.js";
 import { noteUsed } from "./offline.js";
 import { shareWithFrames } from "./shared.js";
@@ -56,7 +56,7 @@ export const source = {
 
   program: () => (compiled ??= compile(PROGRAM)),
 
-  parts: { first: () => compile(FIRST_PART), rest: () => compile(REST), restAtOnce },
+  parts: { compile: (part) => compile(PART_FILES[part]), compileBlocking: (part) => compileBlocking(PART_FILES[part]) },
 
   worker: () => new Worker(address("worker.js", site), { type: "module" }),
 };
@@ -67,18 +67,36 @@ provide(source);
  * @param {string} name
  */
 function compile(name) {
-  const url = address(name, site);
-  return shareWithFrames(url, async () => checked(await compileFrom(new URL(url))));
+  const attempt = async (/** @type {RequestInit} */ options) => checked(await download(name, options));
+  // A cache may hold an error, or what the host sent during an upload.
+  return shareWithFrames(address(name, site), () => attempt({}).catch(() => attempt({ cache: "reload" })));
 }
 
-/** Blocks the page until the rest is there. A call from WebAssembly cannot wait in any other way. */
-function restAtOnce() {
+/**
+ * Blocks the page until a part is there. A call from WebAssembly cannot wait in any other way.
+ * @param {string} name
+ */
+function compileBlocking(name) {
   const request = new XMLHttpRequest();
-  request.open("GET", address(REST, site), false);
+  request.open("GET", address(name, site), false);
   // A request that blocks must ask for text. In this character set, the low half of each character is one byte.
   request.overrideMimeType("text/plain; charset=x-user-defined");
-  request.send();
-  return checked(new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0))));
+  try {
+    request.send();
+  } catch (cause) {
+    throw new Error(`${name} could not be loaded.`, { cause });
+  }
+  checkStatus(name, request);
+  const text = request.responseText;
+  return checked(new WebAssembly.Module(new Uint8Array(text.length).map((_, index) => text.charCodeAt(index))));
+}
+
+/**
+ * @param {string} name
+ * @param {{status: number}} response
+ */
+function checkStatus(name, { status }) {
+  if (status >= 400) throw new Error(`The host answers the request for ${name} with status ${status}.`);
 }
 
 /**
@@ -91,12 +109,19 @@ function checked(program) {
   return program;
 }
 
-/** @param {URL} url */
-async function compileFrom(url) {
+/**
+ * @param {string} name
+ * @param {RequestInit} options
+ */
+async function download(name, options) {
+  const url = new URL(address(name, site));
   // Node imports `playground.js` from a disk, and cannot fetch from there.
   const disk = url.protocol === "file:" && Reflect.get(globalThis, "process")?.getBuiltinModule("node:fs");
   if (disk) return WebAssembly.compile(disk.readFileSync(url));
-  const response = await fetch(url);
+  const response = await fetch(url, options).catch(async (error) => {
+    throw await notLoaded(name, site, error);
+  });
+  checkStatus(name, response);
   const streams = response.headers.get("Content-Type") === "application/wasm";
   return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }

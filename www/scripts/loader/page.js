@@ -12,15 +12,14 @@ export async function startPage() {
     if (missingFeature()) throw new Error("The browser lacks a feature.");
     await checkStyles();
     await emulateHasSelector();
-    await startPageProgram();
+    const { complete } = await startPageProgram();
+    complete.then(startFiles().length > 0 ? keepOffline : keepCourseOffline);
   } catch (error) {
     if (error instanceof Outdated && (await reloadOnce())) return false;
     console.error(error);
     await explain(error instanceof Outdated ? MIXED : undefined, error);
     return false;
   }
-  if (startFiles().length > 0) keepOffline();
-  else keepCourseOffline();
   return true;
 }
 

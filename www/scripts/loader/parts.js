@@ -1,33 +1,78 @@
-// Joins the two parts into which `tools/bundler/split/` has cut the Rust program.
-
-/** @typedef {{first: WebAssembly.Module, rest?: WebAssembly.Module}} Parts */
+// Joins the parts into which `tools/bundler/split/` has cut the Rust program.
+import { PART } from "./names.mjs";
 
 /**
- * Starts the first part. Returns the function that adds the rest, if `parts` lacks it.
- * @param {{default(options: {module_or_path: WebAssembly.Module}): Promise<unknown>, joinRest(): void}} bindings
- * @param {Parts} parts
- * @param {() => WebAssembly.Module} [restAtOnce] Is called if the program needs the rest before it has been added.
+ * Compiles a part, given its number.
+ * @typedef {object} PartSource
+ * @property {(part: number) => Promise<WebAssembly.Module>} compile
+ * @property {(part: number) => WebAssembly.Module} compileBlocking
  */
-export async function startParts(bindings, parts, restAtOnce) {
-  /** @type {WebAssembly.Instance | undefined} */
-  let joined;
-  // `src/browser/parts.rs` calls these.
-  Reflect.set(globalThis, "playgroundParts", {
-    /** @param {WebAssembly.Exports} first */
-    join(first) {
-      parts.rest ??= restAtOnce?.();
-      if (!parts.rest) throw new Error("The rest of the program is missing.");
-      // The instance writes its functions into the first part's tables.
-      joined ??= new WebAssembly.Instance(parts.rest, { first });
-    },
-    modules: () => parts,
-  });
-  await bindings.default({ module_or_path: parts.first });
-  /** @param {WebAssembly.Module} rest */
-  function add(rest) {
-    parts.rest ??= rest;
-    bindings.joinRest();
+
+/** A running program. `src/browser/parts.rs` calls its methods. */
+export class Parts {
+  #source;
+  /** @type {WebAssembly.Module[]} The parts that have been added, in their order. */
+  #modules = [];
+  /** @type {Promise<WebAssembly.Module>[]} */
+  #downloads = [];
+  /** @type {WebAssembly.Exports} */
+  #exports = {};
+
+  /** @param {PartSource} source */
+  constructor(source) {
+    this.#source = source;
   }
-  if (parts.rest) add(parts.rest);
-  return add;
+
+  /**
+   * Starts the program with its first part, or its first few.
+   * @param {{default(options: {module_or_path: WebAssembly.Module}): Promise<WebAssembly.Exports>}} bindings
+   * @param {WebAssembly.Module[]} modules
+   */
+  async start(bindings, [first, ...others]) {
+    Reflect.set(globalThis, "playgroundParts", this);
+    this.#modules = [first];
+    Object.assign(this.#exports, await bindings.default({ module_or_path: first }));
+    for (const module of others) this.#add(module);
+    // The splitter has deferred the start, because another part can be added only once these exports are known.
+    const { deferredStart } = this.#exports;
+    if (typeof deferredStart === "function") deferredStart();
+  }
+
+  /** @param {number} part */
+  has(part) {
+    return part < this.#modules.length;
+  }
+
+  /**
+   * Adds a part and the earlier ones. They are downloaded in turn, so that an earlier one gets the whole bandwidth.
+   * @param {number} part
+   */
+  async load(part) {
+    while (!this.has(part)) {
+      const next = this.#modules.length;
+      const module = await (this.#downloads[next] ??= this.#source.compile(next));
+      if (!this.has(next)) this.#add(module);
+    }
+  }
+
+  /**
+   * Does the same as `load`, for a function that is called before its part has arrived.
+   * @param {number} part
+   */
+  loadBlocking(part) {
+    while (!this.has(part)) this.#add(this.#source.compileBlocking(this.#modules.length));
+  }
+
+  /** Returns all parts, for a worker. */
+  modules() {
+    this.loadBlocking(PART.rest);
+    return this.#modules;
+  }
+
+  /** @param {WebAssembly.Module} module */
+  #add(module) {
+    // The instance writes its functions into the first part's table.
+    Object.assign(this.#exports, new WebAssembly.Instance(module, { earlier: this.#exports }).exports);
+    this.#modules.push(module);
+  }
 }

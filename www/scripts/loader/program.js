@@ -1,33 +1,35 @@
+import { withRetries } from "./downloads.js";
+import { lastPartForStart } from "./first-parts.js";
 import { holdInput } from "./held-input.js";
 import { source } from "./hosted.js";
 import { BINDINGS } from "./names.mjs";
-import { startParts } from "./parts.js";
+import { Parts } from "./parts.js";
 
 /**
  * Starts the Rust program. A worker gets it from its page, compiled already, whole or in parts.
- * @param {Promise<WebAssembly.Module | import("./parts.js").Parts>} program
+ * @param {Promise<WebAssembly.Module | WebAssembly.Module[]>} program
  */
 export async function startProgram(program = source.program()) {
-  const [bindings, module] = await Promise.all([source.load(BINDINGS), program]);
-  await ("first" in module ? startParts(bindings, module) : bindings.default({ module_or_path: module }));
+  const [bindings, compiled] = await Promise.all([source.load(BINDINGS), program]);
+  if (!Array.isArray(compiled)) return void (await bindings.default({ module_or_path: compiled }));
+  const parts = new Parts({ compile: async (part) => compiled[part], compileBlocking: (part) => compiled[part] });
+  await parts.start(bindings, compiled);
 }
 
-/** Starts the program of the page. A run of the opening protocol begins to play before all of the program is there. */
+/**
+ * Starts the program of the page with its first parts. The program asks for the other parts itself.
+ * @returns {Promise<{complete: Promise<void>}>} `complete` resolves once the last part has been downloaded, if it ever is.
+ */
 export async function startPageProgram() {
-  const { parts } = source;
-  if (!parts) return startProgram();
-  // Without motion, the picture in the HTML is as good as the first part's. A frame does not play by itself either.
-  if (top !== self || matchMedia("(prefers-reduced-motion: reduce)").matches) {
-    return startProgram(Promise.all([parts.first(), parts.rest()]).then(([first, rest]) => ({ first, rest })));
-  }
-  const [bindings, first] = await Promise.all([source.load(BINDINGS), parts.first()]);
-  const passOn = holdInput();
-  const [add, rest] = await Promise.all([startParts(bindings, { first }, parts.restAtOnce), parts.rest()]).catch((error) => {
-    // The run would play on behind the sentence about the failure.
-    /** @type {HTMLElement | null} */ (document.querySelector("#play[aria-label=Pause]"))?.click();
-    throw error;
-  });
-  add(rest);
-  document.dispatchEvent(new Event("program-complete"));
-  passOn();
+  if (!source.parts) return startProgram().then(() => ({ complete: Promise.resolve() }));
+  // An embed would otherwise ask for this script only after its start.
+  if (top !== self) source.load("frame.js").catch(() => {});
+  const { compile } = source.parts;
+  const firstParts = Array.from({ length: lastPartForStart() + 1 }, (_, part) => compile(part));
+  const [bindings, ...modules] = await Promise.all([source.load(BINDINGS), ...firstParts]);
+  const downloads = withRetries(source.parts);
+  const parts = new Parts(downloads);
+  holdInput(parts);
+  await parts.start(bindings, modules);
+  return { complete: downloads.complete };
 }

@@ -1,6 +1,7 @@
 // Finds out why the page cannot start. It must run in old browsers.
 import { MIN_VERSIONS } from "./browsers.mjs";
-import { BINDINGS, FIRST_PART, REST, SINGLE_FILE } from "./names.mjs";
+import { lastPartForStart } from "./first-parts.js";
+import { BINDINGS, PART_FILES, SINGLE_FILE } from "./names.mjs";
 
 const EMPTY_PROGRAM = [0, 97, 115, 109, 1, 0, 0, 0];
 /** A program that declares the type of a function that returns a vector. */
@@ -56,8 +57,9 @@ export function startFiles() {
   const boot = document.querySelector("script#boot[src]");
   if (!(boot instanceof HTMLScriptElement)) return [];
   const [script, styles, program] = ["text/javascript", "text/css", "application/wasm"];
-  const types = { "boot.js": script, [BINDINGS]: script, "style.css": styles, [FIRST_PART]: program, [REST]: program };
-  return Object.entries(types).map(([name, type]) => ({ name, type, url: new URL(name + new URL(boot.src).search, boot.src).href }));
+  const parts = PART_FILES.slice(0, lastPartForStart() + 1).map((name) => [name, program]);
+  const types = { "boot.js": script, [BINDINGS]: script, "style.css": styles };
+  return [...Object.entries(types), ...parts].map(([name, type]) => ({ name, type, url: new URL(name + new URL(boot.src).search, boot.src).href }));
 }
 
 /**

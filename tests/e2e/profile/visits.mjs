@@ -1,0 +1,213 @@
+// The visits from which the profile is recorded. A function goes into the first part whose visits execute it. The visits must
+// cover the addresses that `src/browser/parts.rs` assigns to a part, and the controls that `www/scripts/loader/held-input.js` does.
+/* global driver */
+import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
+import { PART } from "../../../www/scripts/loader/names.mjs";
+import { scenarioFile } from "../lib.mjs";
+
+const WWW = new URL("../../../www/", import.meta.url);
+const text = (path) => readFileSync(new URL(path, WWW), "utf8");
+const json = (path) => JSON.parse(text(path));
+const stems = (folder) => readdirSync(new URL(folder, WWW)).filter((name) => name.endsWith(".json")).map((name) => basename(name, ".json"));
+const numbers = (count) => Array.from({ length: count }, (_, index) => index + 1);
+
+const SCENARIOS = stems("scenarios");
+const RARE_SCENARIOS = ["bugs", "outages", "partial"].flatMap((folder) => stems(`scenarios/${folder}`));
+export const PROTOCOLS = [...new Set(SCENARIOS.map((name) => json(`scenarios/${name}.json`).protocol))];
+const LESSONS = json("lessons/collection.json").groups.flatMap((group) => group.lessons);
+const STEPS = LESSONS.flatMap((id) => numbers(json(`lessons/${id}.json`).steps.length).map((step) => `?lesson=${id}&part=${step}`));
+const DECKS = ["decks/consensus.json", ...stems("courses").filter((name) => name !== "index").map((name) => `courses/${name}.json`)];
+const SLIDES = DECKS.flatMap((path) => {
+  const slides = (json(path).decks ?? [json(path)]).flatMap((deck) => deck.scenarios);
+  return numbers(slides.length).map((slide) => `?deck=${path}&slide=${slide}`);
+});
+const scenarioAddresses = (names) => names.map((name) => `?scenario=${name}`);
+
+const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true, colorScheme: "dark" };
+export const PAGES = { "/notes.html": '<!doctype html><iframe name="consensus-playground" src="/playground/?view=embed" width="688" height="640"></iframe>' };
+
+const settle = (page) => page.evaluate(() => driver.settle());
+
+/** Returns an action that opens each address, plays it, and runs `then` in the page. */
+const tour = (addresses, playMs, then) => async (page) => {
+  await settle(page);
+  for (const address of addresses) {
+    await page.evaluate(([address, playMs]) => driver.go(address).then(() => playMs && driver.play(playMs)), [address, playMs]);
+    if (then) await page.evaluate(then);
+  }
+};
+
+/** Runs in the page: the first things that visitors try. */
+async function firstActions() {
+  await driver.fill("form.command input", () => "");
+  await driver.click("form.command button");
+  await driver.play(3000);
+  await driver.fill("form.command input", (field) => field.placeholder);
+  await driver.click("form.command button");
+  for (let count = 0; count < 2; count++) {
+    await driver.click("#suggestion.intervenes");
+    await driver.play(5000);
+  }
+  await driver.click("#scrub");
+  await driver.fill("#scrub", (field) => field.max / 2);
+  await driver.click("#play[aria-label=Pause]");
+  dispatchEvent(new Event("pagehide"));
+}
+
+/** Runs in the page. What follows a first action depends on its moment. */
+async function actAfter({ ms, command }) {
+  await driver.settle();
+  await driver.play(ms);
+  await driver.fill("form.command input", () => command ?? "");
+  await driver.click(command ? "form.command button" : "#suggestion.intervenes");
+  for (let count = 0; count < 10; count++) {
+    await driver.wait(2000);
+    // The page writes its address from a timer, and when it unloads.
+    dispatchEvent(new Event("pagehide"));
+  }
+  await driver.click("#protocol");
+}
+
+/** Runs in the page: answers the question of a lesson, and plays to the verdict. */
+async function answer() {
+  await driver.click(".lesson .choices:not(.offered) .card");
+  await driver.play(8000);
+}
+
+async function chooseEachProtocol(page) {
+  await settle(page);
+  for (const id of PROTOCOLS) {
+    await page.evaluate(async (id) => {
+      await driver.click("#protocol");
+      await driver.click(`#protocol-${id}`);
+      await driver.settle();
+      await driver.play(10_000);
+    }, id);
+    await page.evaluate(firstActions);
+    // The address now has the link of the changed run.
+    await page.evaluate(() => driver.go(location.href));
+  }
+}
+
+/** Causes the events that the loader does not hold back. */
+async function lookAround(page) {
+  await settle(page);
+  await page.evaluate(() => driver.play(10_000));
+  for (const y of [150, 300, 450, 600]) await page.mouse.move(y % 300 ? 600 : 100, y, { steps: 5 });
+  await page.evaluate(() => driver.all("#app :is(a, button, input, select, [tabindex])").forEach((element) => element.focus()));
+  await page.mouse.click(2, 300);
+  for (const key of [" ", "Tab", "Escape"]) await page.keyboard.press(key);
+  await page.evaluate(() => driver.click("#protocol").then(() => driver.click(".panel .icon")).then(() => driver.click("#protocol")));
+  await page.keyboard.press("Escape");
+  await page.setViewportSize({ width: 800, height: 500 });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.evaluate(() => driver.fill("#speed", (menu) => menu.options[3].value).then(() => driver.play(1000)));
+  await page.evaluate(firstActions);
+}
+
+/** Reloads the page after a visit, so that it finds its link and its stored state. */
+async function comeBack(page) {
+  await lookAround(page);
+  await page.collect();
+  await page.reload();
+  await settle(page);
+}
+
+/** Returns an action that opens each source in a frame, as the element does, sends it commands, and runs `then` in it. */
+const embed = (sources, commands, then) => async (page) => {
+  const [, frame] = page.frames();
+  await settle(frame);
+  const send = (command) =>
+    page.evaluate((command) => {
+      frames[0].postMessage(command, "*");
+      return new Promise((resolve) => (onmessage = ({ data }) => data.playground === "reply" && resolve(data.result)));
+    }, command);
+  await page.evaluate(() => addEventListener("message", ({ data }) => data.playground === "place" && (window.place = data.place)));
+  await send({ playground: "configure", theme: "light", lecture: false, fit: true, keep: true, clicker: true });
+  for (const source of sources) {
+    await send({ playground: "open", ...source });
+    await settle(frame);
+    for (const command of commands) await send(command);
+    await frame.evaluate(then);
+    if (!commands.some(({ playground }) => playground === "paper")) continue;
+    // The element renews its figure after a change, and reopens a frame that it has removed.
+    await frame.evaluate(pressEachKey, "c l End");
+    await send({ playground: "paper" });
+    await send({ playground: "open", ...source, place: await page.evaluate(() => window.place) });
+  }
+};
+
+/** Runs in the page. Clicks one control of each kind, including those that appear meanwhile. */
+async function tryEachControl() {
+  const kindOf = (element) => `${element.parentElement.className} ${element.className} ${element.textContent.replace(/\d+/g, "").slice(0, 12)}`;
+  const tried = new Set();
+  while (tried.size < 12) {
+    const controls = driver.all(":is(.embed, .lesson, .stage) :is(button, summary, canvas):not(.offered *, #next-step, #back-to-item)");
+    // Prefer a kind that no earlier screen has offered.
+    const counts = (window.clickCounts ??= new Map());
+    const count = (element) => counts.get(kindOf(element)) ?? 0;
+    const [next] = controls.filter((element) => !tried.has(kindOf(element))).sort((one, other) => count(one) - count(other));
+    if (!next) break;
+    tried.add(kindOf(next));
+    counts.set(kindOf(next), count(next) + 1);
+    await driver.click(next);
+  }
+  await driver.wait(1000);
+  await driver.click("#back-to-item, #next-step");
+}
+
+async function pressEachKey(keys = "ArrowRight ArrowRight PageDown ArrowLeft PageUp . , c l z End Home p p") {
+  for (const key of keys.split(" ")) await driver.press(key);
+}
+
+const every = (step, items) => items.filter((_, index) => index % step === 0);
+const named = (names) => names.split(" ").map((playground) => ({ playground, ms: 500 }));
+const inFrame = (scenarios) => scenarios.map((scenario) => ({ scenario }));
+const intervene = () => driver.click("#suggestion.intervenes").then(() => driver.play(15_000));
+const OLD_LINK = text("../crates/engine/tests/golden/golden.txt").match(/^link (\S+)/m)[1];
+const COURSE = "?lessons=courses/paxos-and-raft.json";
+
+/** The visits for each part. */
+const BY_PART = {
+  first: [
+    { title: "the opening run", act: lookAround },
+    { title: "the opening run on a phone", ...PHONE, reducedMotion: "reduce", act: lookAround },
+    ...[0, 700, 2000, 3300, 8000].flatMap((ms, index) =>
+      [undefined, index % 2 ? "x=7" : "hello"].map((command) => ({
+        title: `${command ? "a command" : "a crash"} after ${ms} ms`,
+        ...(index % 2 ? PHONE : {}),
+        act: (page) => page.evaluate(actAfter, { ms, command }),
+      })),
+    ),
+  ],
+  runs: [
+    { title: "each protocol", act: chooseEachProtocol },
+    { title: "scenarios", act: tour(scenarioAddresses(SCENARIOS), 10_000) },
+    { title: "broken variants and outages", act: tour(scenarioAddresses(RARE_SCENARIOS), 2000) },
+    { title: "each protocol on a phone", ...PHONE, act: tour(PROTOCOLS.map((id) => `?protocol=${id}`), 1000, intervene) },
+    { title: "a plain frame", address: "?view=embed&scenario=raft-election", act: comeBack },
+    { title: "a link", address: "?scenario=zab-epochs", act: comeBack },
+    {
+      title: "embeds",
+      address: "/notes.html",
+      act: embed([...inFrame(every(3, SCENARIOS)), { file: scenarioFile("raft-election"), at: 100, stops: [200] }, { link: OLD_LINK }], named("link pause seek step play"), intervene),
+    },
+  ],
+  lessons: [
+    { title: "lessons", address: `?lesson=${LESSONS[0]}`, act: tour([...STEPS, ...LESSONS.map((id) => `?lesson=${id}`)], 0, answer) },
+    { title: "a lesson in a plain frame", address: "?view=embed&lesson=rounds", ...PHONE, act: comeBack },
+    { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
+    { title: "embedded lessons", address: "/notes.html", act: embed([...every(7, STEPS).map((address) => ({ address })), { file: text("lessons/paxos.json") }], [], answer) },
+    { title: "a lesson of a course", address: `${COURSE}&lesson=paxos&step=2`, act: comeBack },
+    { title: "a slide of a course", address: `${COURSE}&deck=course:2`, act: comeBack },
+  ],
+  embeds: [
+    { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("paper figure next next previous"), tryEachControl) },
+    { title: "the use of embedded lessons", address: "/notes.html", act: embed(STEPS.map((address) => ({ address })), named("paper"), tryEachControl) },
+    { title: "the use of lessons", act: tour(every(5, STEPS), 0, tryEachControl) },
+    { title: "keys", act: tour([...every(5, SLIDES), ...scenarioAddresses(every(5, SCENARIOS)), "?protocol=raft#as=n0"], 0, pressEachKey) },
+  ],
+};
+
+export const VISITS = Object.entries(BY_PART).flatMap(([name, visits]) => visits.map((visit) => ({ part: PART[name], ...visit })));
