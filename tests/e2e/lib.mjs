@@ -409,7 +409,11 @@ function listen(page) {
     if (["error", "warning"].includes(message.type())) complaints.push(message.text());
   });
   page.on("pageerror", (error) => complaints.push(`uncaught: ${error.message}`));
-  page.on("requestfailed", (request) => complaints.push(`failed: ${request.url()}`));
+  page.on("requestfailed", (request) => {
+    // Leaving a page cancels the download of the program's later parts.
+    const isCancelledPart = request.url().includes(".wasm") && request.failure()?.errorText === "net::ERR_ABORTED";
+    if (!isCancelledPart) complaints.push(`failed: ${request.url()}`);
+  });
   page.on("response", (response) => {
     if (response.status() >= 400) complaints.push(`${response.status()}: ${response.url()}`);
   });

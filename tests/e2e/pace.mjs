@@ -12,8 +12,10 @@ export function noteDueTimers() {
     return id;
   };
   window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
-  // A long search never runs out of timers.
   window.catchUp = async () => {
+    const waitsForCode = () => !window.isCodeWithheld && document.querySelector("[data-loading] .still-loading:not(:empty)");
+    while (waitsForCode()) await new Promise((done) => setTimeout(done, 10));
+    // A long search never runs out of timers.
     for (let turn = 0; due.size > 0 && turn < 10; turn += 1) await new Promise((done) => setTimeout(done, 0));
   };
 }

@@ -22,7 +22,7 @@ after(() => stage?.tearDown());
 
 /** Opens the page while a file is held back. `page.release()` lets it arrive, and `page.blocked` counts blocking requests. */
 async function without(t, name, address = "", options = {}) {
-  const page = await open(stage, { url: "about:blank", ...options });
+  const page = await open(stage, { url: "about:blank", first: () => (window.isCodeWithheld = true), ...options });
   t.after(() => page.context().close());
   const released = new Promise((release) => Object.assign(page, { release, blocked: 0 }));
   await page.route(`**/${name}*`, async (route) => {

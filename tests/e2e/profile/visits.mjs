@@ -67,6 +67,7 @@ async function actAfter({ ms, command }) {
     dispatchEvent(new Event("pagehide"));
   }
   await driver.click("#protocol");
+  await driver.play(1000);
 }
 
 /** Runs in the page: answers the question of a lesson, and plays to the verdict. */
@@ -166,6 +167,8 @@ const named = (names) => names.split(" ").map((playground) => ({ playground, ms:
 const inFrame = (scenarios) => scenarios.map((scenario) => ({ scenario }));
 const intervene = () => driver.click("#suggestion.intervenes").then(() => driver.play(15_000));
 const OLD_LINK = text("../crates/engine/tests/golden/golden.txt").match(/^link (\S+)/m)[1];
+/** A lesson whose step has only text, unlike those that are shipped. */
+const READING = JSON.stringify({ version: 1, id: "reading", title: "Reading", steps: [{ text: "A quorum votes. Watch it.", scenario: json("scenarios/raft-election.json") }] });
 const COURSE = "?lessons=courses/paxos-and-raft.json";
 
 /** The visits for each part. */
@@ -198,8 +201,9 @@ const BY_PART = {
     { title: "lessons", address: `?lesson=${LESSONS[0]}`, act: tour([...STEPS, ...LESSONS.map((id) => `?lesson=${id}`)], 0, answer) },
     { title: "a lesson in a plain frame", address: "?view=embed&lesson=rounds", ...PHONE, act: comeBack },
     { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
-    { title: "embedded lessons", address: "/notes.html", act: embed([...every(7, STEPS).map((address) => ({ address })), { file: text("lessons/paxos.json") }], [], answer) },
+    { title: "embedded lessons", address: "/notes.html", act: embed([...every(7, STEPS).map((address) => ({ address })), { file: READING }], [], answer) },
     { title: "a lesson of a course", address: `${COURSE}&lesson=paxos&step=2`, act: comeBack },
+    { title: "a course with exercises", address: "?lessons=courses/lab.json&lesson=rounds", act: comeBack },
     { title: "a slide of a course", address: `${COURSE}&deck=course:2`, act: comeBack },
   ],
   embeds: [

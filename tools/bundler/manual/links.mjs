@@ -39,8 +39,8 @@ export function relink(text) {
     if (address) setAttribute(link, "href", address);
     else if (file.isDirectory()) replace(link, ...link.childNodes);
     else {
-      // The released addresses of the crates' files have no `crates/`.
-      const copy = `source/${path.replace(/^crates\//, "")}.txt`;
+      // The released addresses of the crates' files have no `crates/`, and have the checker inside the engine.
+      const copy = `source/${path.replace(/^crates\//, "").replace(/^checker\//, "engine/")}.txt`;
       copies.set(copy, BYTE_ORDER_MARK + read(path));
       setAttribute(link, "href", copy);
     }

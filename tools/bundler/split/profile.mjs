@@ -47,6 +47,26 @@ export function readProfile(path) {
  */
 const modulesIn = (name) => stableName(name).match(/\bconsensus_\w+(::[a-z_\d]+)*(?=::\w)/g) ?? [];
 
+/**
+ * Returns the component that a function of Yew mounts, updates or removes, if it is such a function.
+ * @param {string} name
+ */
+const componentOf = (name) => stableName(name).match(/^(?:core::ptr::\w+::)?<yew::(?:html::component|virtual_dom::vcomp)[\w:]*<(consensus_[\w:]+)>/)?.[1];
+
+/**
+ * Returns the first part in which each component was shown. A recording need not update or remove it, but a visitor may.
+ * @param {RecordedFunction[]} functions
+ */
+function partsOfComponents(functions) {
+  /** @type {Map<string | undefined, number>} */
+  const parts = new Map();
+  for (const { name, ranIn } of functions) {
+    const component = name.endsWith("::view") ? componentOf(name) : undefined;
+    if (component && ranIn !== undefined) parts.set(component, ranIn);
+  }
+  return parts;
+}
+
 /** @param {RecordedFunction[]} functions */
 function bytesByModule(functions) {
   /** @type {Map<string, number>} */
@@ -64,11 +84,13 @@ function bytesByModule(functions) {
 export function formatProfile(functions) {
   const allBytes = bytesByModule(functions);
   const executedBytes = bytesByModule(functions.filter(({ ranIn }) => ranIn !== undefined));
+  const components = partsOfComponents(functions);
   const isUsed = (/** @type {string} */ module) => (executedBytes.get(module) ?? 0) >= MIN_USED_SHARE * (allBytes.get(module) ?? 0);
   /** @type {Map<string, number>} */
   const parts = new Map();
   for (const { name, ranIn } of functions) {
-    const part = ranIn ?? (modulesIn(name).every(isUsed) ? PART.embeds : PART.rest);
+    const byModule = modulesIn(name).every(isUsed) ? PART.embeds : PART.rest;
+    const part = Math.min(ranIn ?? byModule, components.get(componentOf(name)) ?? PART.rest);
     parts.set(digest(name), Math.min(part, parts.get(digest(name)) ?? part));
   }
   const keys = [...parts.keys()].sort();

@@ -1,5 +1,6 @@
 // The page's side of the service worker.
 import { OFFLINE } from "./course.mjs";
+import { address } from "./deployment.js";
 import { SERVICE_WORKER } from "./names.mjs";
 
 /** The time that the page has to itself before the service worker fetches anything, ms. */
@@ -18,6 +19,19 @@ let takenOver = false;
 export function noteUsed(store) {
   used.add(store);
   if (takenOver) navigator.serviceWorker.controller?.postMessage({ store });
+}
+
+/**
+ * Returns whether a service worker serves this build's version of a file from its store.
+ * @param {string} name
+ */
+export async function isStored(name) {
+  try {
+    return Boolean(navigator.serviceWorker.controller && (await caches.match(address(name, location.href), { ignoreVary: true })));
+  } catch {
+    // A sandboxed frame and a page without HTTPS have no service worker.
+    return false;
+  }
 }
 
 /** A frame has no service worker: offline, the page around it would be missing. */

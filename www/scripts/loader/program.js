@@ -2,7 +2,8 @@ import { withRetries } from "./downloads.js";
 import { lastPartForStart } from "./first-parts.js";
 import { holdInput } from "./held-input.js";
 import { source } from "./hosted.js";
-import { BINDINGS } from "./names.mjs";
+import { BINDINGS, PART, PART_FILES } from "./names.mjs";
+import { isStored } from "./offline.js";
 import { Parts } from "./parts.js";
 
 /**
@@ -25,11 +26,13 @@ export async function startPageProgram() {
   // An embed would otherwise ask for this script only after its start.
   if (top !== self) source.load("frame.js").catch(() => {});
   const { compile } = source.parts;
-  const firstParts = Array.from({ length: lastPartForStart() + 1 }, (_, part) => compile(part));
+  // A blocking request bypasses the service worker, and would fail offline. Stored parts load quickly, so none is left for later.
+  const lastPart = (await isStored(PART_FILES[PART.rest])) ? PART.rest : lastPartForStart();
+  const firstParts = Array.from({ length: lastPart + 1 }, (_, part) => compile(part));
   const [bindings, ...modules] = await Promise.all([source.load(BINDINGS), ...firstParts]);
   const downloads = withRetries(source.parts);
   const parts = new Parts(downloads);
   holdInput(parts);
   await parts.start(bindings, modules);
-  return { complete: downloads.complete };
+  return { complete: parts.has(PART.rest) ? Promise.resolve() : downloads.complete };
 }
