@@ -13,7 +13,7 @@ export function noteDueTimers() {
   };
   window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
   window.catchUp = async () => {
-    const waitsForCode = () => !window.isCodeWithheld && document.querySelector("[data-loading] .still-loading:not(:empty)");
+    const waitsForCode = () => !window.isCodeWithheld && document.querySelector(".still-loading:not(:empty, .not-loaded ~ *)");
     while (waitsForCode()) await new Promise((done) => setTimeout(done, 10));
     // A long search never runs out of timers.
     for (let turn = 0; due.size > 0 && turn < 10; turn += 1) await new Promise((done) => setTimeout(done, 0));

@@ -162,6 +162,30 @@ test("a call into a missing part blocks until it is there, and offers a retry if
   await goesOn(page, await event(page));
 });
 
+test("if the visitor declines that retry, the page links to the run", async (t) => {
+  const page = await without(t, partsAfter("first"));
+  await event(page);
+  page.isOffline = true;
+  await page.evaluate(async () => void setTimeout((await import("./playground.js")).position, 0, "1 | 1 | 1"));
+  assert.match(await page.locator(".crash a").first().getAttribute("href"), /^#v2\./);
+});
+
+test("keys that wait all count, and an embed's command fails instead of waiting for a missing part", async (t) => {
+  const page = await without(t, "embeds.wasm", "", { reducedMotion: "reduce" });
+  const first = await event(page);
+  for (const key of "...") await page.keyboard.press(key);
+  page.release();
+  await goesOn(page, first + 2);
+
+  const reading = await without(t, "embeds.wasm", "run.html");
+  reading.isOffline = true;
+  reading.release();
+  await frameOf(elements(reading));
+  await assert.rejects(call(elements(reading), "next"), /wasm could not be loaded/);
+  reading.isOffline = false;
+  assert.equal(await call(elements(reading), "next"), true);
+});
+
 test("after a failed download the run goes on, and a retry completes the click that waits", async (t) => {
   const page = await without(t, partsAfter("first"));
   await button(page, "Crash the leader").click();
@@ -170,6 +194,8 @@ test("after a failed download the run goes on, and a retry completes the click t
   await refused(page, /runs\.wasm could not be loaded/);
   await goesOn(page, await event(page));
   await button(page, "Events").click();
+  // The click makes an attempt of its own.
+  await page.locator("[data-loading]").waitFor({ state: "detached" });
   page.isOffline = false;
   await button(page, "Try again").click();
   await details(page).waitFor();

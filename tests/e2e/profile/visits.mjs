@@ -144,7 +144,7 @@ async function tryEachControl() {
   const kindOf = (element) => `${element.parentElement.className} ${element.className} ${element.textContent.replace(/\d+/g, "").slice(0, 12)}`;
   const tried = new Set();
   while (tried.size < 12) {
-    const controls = driver.all(":is(.embed, .lesson, .stage) :is(button, summary, canvas):not(.offered *, #next-step, #back-to-item)");
+    const controls = driver.all(".embed :is(button, summary, canvas):not(.offered *, #next-step, #back-to-item)");
     // Prefer a kind that no earlier screen has offered.
     const counts = (window.clickCounts ??= new Map());
     const count = (element) => counts.get(kindOf(element)) ?? 0;
@@ -153,6 +153,10 @@ async function tryEachControl() {
     tried.add(kindOf(next));
     counts.set(kindOf(next), count(next) + 1);
     await driver.click(next);
+    if (!document.querySelector("main select")) continue;
+    // The diagram has a menu of logical clocks.
+    await driver.fill("main select", (menu) => menu.options[tried.size % menu.length].value);
+    await driver.press(",");
   }
   await driver.wait(1000);
   await driver.click("#back-to-item, #next-step");
@@ -176,6 +180,7 @@ const BY_PART = {
   first: [
     { title: "the opening run", act: lookAround },
     { title: "the opening run on a phone", ...PHONE, reducedMotion: "reduce", act: lookAround },
+    { title: "the panel after a failure", act: (page) => page.evaluate(() => driver.settle().then(() => dispatchEvent(new ErrorEvent("error", { error: new Error("wasm") })))) },
     ...[0, 700, 2000, 3300, 8000].flatMap((ms, index) =>
       [undefined, index % 2 ? "x=7" : "hello"].map((command) => ({
         title: `${command ? "a command" : "a crash"} after ${ms} ms`,
@@ -209,7 +214,6 @@ const BY_PART = {
   embeds: [
     { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("paper figure next next previous"), tryEachControl) },
     { title: "the use of embedded lessons", address: "/notes.html", act: embed(STEPS.map((address) => ({ address })), named("paper"), tryEachControl) },
-    { title: "the use of lessons", act: tour(every(5, STEPS), 0, tryEachControl) },
     { title: "keys", act: tour([...every(5, SLIDES), ...scenarioAddresses(every(5, SCENARIOS)), "?protocol=raft#as=n0"], 0, pressEachKey) },
   ],
 };

@@ -287,7 +287,7 @@ export class PlaygroundElement extends HTMLElement {
 
   /** @param {Showing} showing */
   async #renewPaper(showing) {
-    // It fails only if the frame is removed meanwhile.
+    // It fails if the frame is removed meanwhile, or if the code for figures cannot be loaded.
     const paper = await showing.connection?.send("paper").catch(() => undefined);
     if (paper && showing === this.#showing) this.#view.paper(paper);
   }

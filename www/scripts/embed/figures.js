@@ -39,7 +39,8 @@ export function compute(content, isWanted, place) {
   const job = queue.last.then(async () => {
     if (!isWanted()) return undefined;
     await queue.connection.open(content, { address: content.inAddress ? search + hash : undefined, place });
-    return queue.connection.send("paper");
+    // The element can still play if the code for figures cannot be loaded.
+    return queue.connection.send("paper").catch(() => undefined);
   });
   const last = job
     .catch(() => {})

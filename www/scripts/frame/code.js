@@ -15,7 +15,7 @@ const LATER_COMMANDS = ["next", "previous", "figure", "paper"];
 export async function loadCodeFor(remote, command) {
   /** @type {Parts | undefined} The single file has the whole program. */
   const parts = Reflect.get(globalThis, "playgroundParts");
-  await parts?.load(requiredPart(remote, command));
+  await parts?.tryLoad(requiredPart(remote, command));
 }
 
 /**

@@ -57,7 +57,8 @@ export function connect(remote) {
   addEventListener("message", async ({ source, data }) => {
     if (source !== parent || typeof data?.playground !== "string") return;
     // An element asks for this as it starts. Other commands must not wait in the queue while its code is downloaded.
-    if (data.playground === "paper") await loadCodeFor(remote, data);
+    // `obey` reports a failure.
+    if (data.playground === "paper") await loadCodeFor(remote, data).catch(() => {});
     queue = queue.then(() => obey(data));
   });
   addEventListener("playground-result", (event) => {

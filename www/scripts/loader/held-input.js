@@ -9,13 +9,22 @@ const CLICKS = /** @type {const} */ ([
   [PART.runs, ".card[id^=protocol-][aria-pressed]"],
   [PART.rest, "a[href], .choices.offered"],
   [PART.lessons, ".lesson .choices .card"],
-  [PART.embeds, ".embed, .lesson"],
+  [PART.embeds, ".embed"],
 ]);
 /** A click elsewhere does nothing, or only closes a popover. */
 const CLICKABLE = "#app [data-event] :is(a, button, input, label, summary, canvas, [role=button], .stage)";
 
-/** The keys that open the search and a dialog, and those that move or change the run. */
-const [TOOL_KEYS, RUN_KEYS] = [/^[/?]$/, /^(Arrow(Left|Right)|Page(Up|Down)|Home|End|[.,clzp])$/];
+/** The keys that move or change the run. */
+const RUN_KEYS = /^(Arrow(Left|Right)|Page(Up|Down)|Home|End|[.,clzp])$/;
+
+/** @param {Event} event */
+const isClickOnControl = ({ type, target }) => type === "click" && target instanceof Element && target.closest(CLICKABLE) !== null;
+
+/**
+ * Returns the key of an event, or "" if it has none or is a shortcut of the browser.
+ * @param {Event} event
+ */
+const plainKey = (event) => (event instanceof KeyboardEvent && !event.ctrlKey && !event.altKey && !event.metaKey ? event.key : "");
 
 /**
  * Returns the part that handles an event.
@@ -23,15 +32,15 @@ const [TOOL_KEYS, RUN_KEYS] = [/^[/?]$/, /^(Arrow(Left|Right)|Page(Up|Down)|Home
  */
 function requiredPart(event) {
   const { target } = event;
-  // The browser's history can lead to any screen.
-  if (!(target instanceof Element)) return PART.rest;
-  if (event instanceof KeyboardEvent) {
-    if (event.ctrlKey || event.altKey || event.metaKey || target.closest("form.command, select")) return PART.first;
-    if (TOOL_KEYS.test(event.key)) return PART.rest;
-    return RUN_KEYS.test(event.key) ? PART.embeds : PART.first;
-  }
-  if (!target.closest(CLICKABLE)) return PART.first;
-  return CLICKS.find(([, selector]) => target.closest(selector))?.[0] ?? PART.rest;
+  const isEmbed = document.querySelector(".embed") !== null;
+  const anyScreen = isEmbed ? PART.embeds : PART.rest;
+  if (event.type === "popstate" || !(target instanceof Element)) return anyScreen;
+  if (isClickOnControl(event)) return CLICKS.find(([, selector]) => target.closest(selector))?.[0] ?? PART.rest;
+  const key = target.closest("form.command, select") ? "" : plainKey(event);
+  if (key === "?" || (key === "/" && !isEmbed)) return PART.rest;
+  if (!RUN_KEYS.test(key)) return PART.first;
+  // After the last step of a lesson comes the list of lessons.
+  return document.querySelector(".lesson") ? anyScreen : PART.embeds;
 }
 
 /**
@@ -51,40 +60,53 @@ function replayOf(event) {
 }
 
 /**
- * Holds back each request whose part is missing, and says so. A later click replaces the request that waits.
- * @param {import("./parts.js").Parts} parts
+ * Holds back each request whose part is missing, and says so. Keys wait in order, and a click replaces any click that waits.
+ * @param {import("./downloads.js").PageParts} parts
  */
 export function holdInput(parts) {
-  /** @type {Event | undefined} */
-  let held;
+  /** @type {Event[]} */
+  let held = [];
   const status = Object.assign(document.createElement("p"), { className: "still-loading" });
   status.setAttribute("aria-live", "polite");
   document.querySelector("#app")?.after(status);
 
-  /** @param {Event | undefined} event */
-  function setHeld(event) {
-    held = event;
-    status.textContent = held ? "Still loading …" : "";
+  /** @param {Event[]} events */
+  function setHeld(events) {
+    held = events;
+    status.textContent = held.length > 0 ? "Still loading …" : "";
+  }
+
+  /**
+   * Returns whether an event only continues one that waits: the second half of a double click, or text for the search.
+   * @param {Event} event
+   */
+  function continuesHeld(event) {
+    if (event instanceof MouseEvent) return event.detail > 1 && held.some(({ target }) => target === event.target);
+    return plainKey(event).length === 1 && held.some((earlier) => plainKey(earlier) === "/");
   }
 
   /** @param {Event} event */
   async function intercept(event) {
+    if (continuesHeld(event)) return stop(event);
+    if (held.length > 0 && isClickOnControl(event)) setHeld(held.filter(({ type }) => type !== "click"));
     const part = requiredPart(event);
-    if (parts.has(part) && !(held && event.type === "keydown" && part > PART.first)) {
-      if (held && event.type === "click" && event.target instanceof Element && event.target.closest(CLICKABLE)) setHeld(undefined);
-      return;
-    }
-    event.stopImmediatePropagation();
-    event.preventDefault();
-    // The letters that follow "/" are meant for the search, and are no shortcuts.
-    if (held && event.type === "keydown") return;
+    if (parts.has(part)) return;
+    stop(event);
     const replay = replayOf(event);
-    setHeld(event);
+    setHeld([...held, event]);
     await parts.load(part);
-    if (held !== event) return;
-    setHeld(undefined);
+    // The page renders between two requests.
+    await new Promise((resolve) => setTimeout(resolve));
+    if (!held.includes(event)) return;
+    setHeld(held.filter((other) => other !== event));
     replay();
   }
 
   for (const type of ["click", "keydown", "popstate"]) addEventListener(type, intercept, { capture: true });
+}
+
+/** @param {Event} event */
+function stop(event) {
+  event.stopImmediatePropagation();
+  event.preventDefault();
 }

@@ -12,8 +12,7 @@ export async function startPage() {
     if (missingFeature()) throw new Error("The browser lacks a feature.");
     await checkStyles();
     await emulateHasSelector();
-    const { complete } = await startPageProgram();
-    complete.then(startFiles().length > 0 ? keepOffline : keepCourseOffline);
+    await startPageProgram(startFiles().length > 0 ? keepOffline : keepCourseOffline);
   } catch (error) {
     if (error instanceof Outdated && (await reloadOnce())) return false;
     console.error(error);

@@ -8,8 +8,8 @@ import { PART } from "./names.mjs";
  * @property {(part: number) => WebAssembly.Module} compileBlocking
  */
 
-/** A running program. `src/browser/parts.rs` calls its methods. */
-export class Parts {
+/** A running program. `src/browser/parts.rs` calls its methods. It sends the event `added` for each part. */
+export class Parts extends EventTarget {
   #source;
   /** @type {WebAssembly.Module[]} The parts that have been added, in their order. */
   #modules = [];
@@ -20,6 +20,7 @@ export class Parts {
 
   /** @param {PartSource} source */
   constructor(source) {
+    super();
     this.#source = source;
   }
 
@@ -45,18 +46,19 @@ export class Parts {
 
   /**
    * Adds a part and the earlier ones. They are downloaded in turn, so that an earlier one gets the whole bandwidth.
+   * Rejects if a download fails; the next call tries again.
    * @param {number} part
    */
-  async load(part) {
+  async tryLoad(part) {
     while (!this.has(part)) {
       const next = this.#modules.length;
-      const module = await (this.#downloads[next] ??= this.#source.compile(next));
+      const module = await (this.#downloads[next] ??= this.#source.compile(next).finally(() => delete this.#downloads[next]));
       if (!this.has(next)) this.#add(module);
     }
   }
 
   /**
-   * Does the same as `load`, for a function that is called before its part has arrived.
+   * Does the same as `tryLoad`, for a function that is called before its part has arrived.
    * @param {number} part
    */
   loadBlocking(part) {
@@ -74,5 +76,6 @@ export class Parts {
     // The instance writes its functions into the first part's table.
     Object.assign(this.#exports, new WebAssembly.Instance(module, { earlier: this.#exports }).exports);
     this.#modules.push(module);
+    this.dispatchEvent(new Event("added"));
   }
 }

@@ -1,4 +1,4 @@
-import { withRetries } from "./downloads.js";
+import { PageParts } from "./downloads.js";
 import { lastPartForStart } from "./first-parts.js";
 import { holdInput } from "./held-input.js";
 import { source } from "./hosted.js";
@@ -19,10 +19,10 @@ export async function startProgram(program = source.program()) {
 
 /**
  * Starts the program of the page with its first parts. The program asks for the other parts itself.
- * @returns {Promise<{complete: Promise<void>}>} `complete` resolves once the last part has been downloaded, if it ever is.
+ * @param {() => void} onComplete Is called once the whole program is there.
  */
-export async function startPageProgram() {
-  if (!source.parts) return startProgram().then(() => ({ complete: Promise.resolve() }));
+export async function startPageProgram(onComplete) {
+  if (!source.parts) return startProgram().then(onComplete);
   // An embed would otherwise ask for this script only after its start.
   if (top !== self) source.load("frame.js").catch(() => {});
   const { compile } = source.parts;
@@ -30,9 +30,8 @@ export async function startPageProgram() {
   const lastPart = (await isStored(PART_FILES[PART.rest])) ? PART.rest : lastPartForStart();
   const firstParts = Array.from({ length: lastPart + 1 }, (_, part) => compile(part));
   const [bindings, ...modules] = await Promise.all([source.load(BINDINGS), ...firstParts]);
-  const downloads = withRetries(source.parts);
-  const parts = new Parts(downloads);
+  const parts = new PageParts(source.parts);
+  parts.addEventListener("added", () => parts.has(PART.rest) && onComplete());
   holdInput(parts);
   await parts.start(bindings, modules);
-  return { complete: parts.has(PART.rest) ? Promise.resolve() : downloads.complete };
 }
