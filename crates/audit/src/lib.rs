@@ -5,7 +5,7 @@
 //!
 //! [`Reader`] takes the files, and the modules work in this order:
 //!
-//! - `reader` finds the `json` in the lines of files and the `damage` among them, and `record` finds the events in that JSON;
+//! - `reader` splits files into lines, `json` parses them, `damage` recognises broken ones, and `record` extracts events;
 //! - `unread` recognises the events that cannot be interpreted, and `accounting` counts the used and the unused lines;
 //! - `names`, `synonyms`, `fields`, `class` and `message` say what a message means in Raft, and `conventions` how its program counts;
 //! - `runs` separates the runs of clusters, and `pairing` and `order` put the events of each into a causal order;

@@ -1,5 +1,8 @@
 //! What the consensus playground shows and says about a run, as plain data. The crate needs no browser.
 //!
+//! It re-exports `consensus-stage` and `consensus-figures`. Its own code is for teaching: start in `teaching/` for courses,
+//! practice questions and marking.
+//!
 //! ```
 //! use consensus_engine::{scenario::Scenario, session::Session};
 //! use consensus_presentation::beats;
@@ -25,7 +28,7 @@
 //! | module | what it offers |
 //! |---|---|
 //! | [`beats`] | A run as a sequence of key moments, each with a sentence. |
-//! | [`figure`] | A run as SVG or Mermaid: the nodes at one moment, or a space–time diagram. |
+//! | [`figure`] | A run as SVG or Mermaid: the nodes at one moment, a space–time diagram or a storyboard. |
 //! | [`player`] | Playback: play, pause, step, seek and intervene. |
 //! | [`view`] | Everything that the page shows at one moment. |
 //! | [`glossary`] | The terms of the field, with their definitions. |

@@ -1,7 +1,7 @@
-//! Raft, Paxos, Zab, Viewstamped Replication and other protocols, each written as pure event handlers.
+//! Raft, Paxos, Zab, Viewstamped Replication and other protocols, each written as event handlers.
 //!
-//! A handler changes the state of its node and returns an ordered list of effects, such as a message to send or a write to
-//! the disk. This crate has no network and no clock: the simulation and the checker carry out the effects.
+//! A handler changes the state of its node and adds effects to an ordered list, such as a message to send or a write
+//! to the disk. This crate has no network and no clock: the simulation and the checker carry out the effects.
 //!
 //! # Where to start
 //!
