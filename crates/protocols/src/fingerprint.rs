@@ -4,15 +4,15 @@
 //! The search regards two states with the same fingerprint as one, and does not continue from the second. Among *n*
 //! states with random fingerprints, a collision has a probability of at most *n*(*n* − 1) / 2⁶⁵ (the birthday bound):
 //! below 3 in 10⁸ for a million states, below 3 in 10⁶ for ten million, below 3 in 10⁴ for a hundred million. With
-//! symmetry, the search uses the least of *k* fingerprints, and the probability is at most *k* / 2 times as high. A
+//! symmetry, the search uses the minimum of *k* fingerprints, and the probability is at most *k* / 2 times as high. A
 //! counterexample is always correct, because it is replayed before it is shown. Only the answer "no violation" depends
 //! on this probability. If a whole state fits into one word, [`scramble`] maps it one to one, and there are no
 //! collisions.
 
 use std::hash::{Hash, Hasher};
 
-/// A permutation of the words of 64 bits in which every bit of the result depends on every bit of `word`: Stafford's
-/// variant 13 of the finalizer of MurmurHash3.
+/// Mixes the bits of `word` bijectively, so that every output bit depends on every input bit. This is Stafford's
+/// variant 13 of the MurmurHash3 finalizer.
 #[inline]
 pub fn scramble(word: u64) -> u64 {
     let word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -27,7 +27,7 @@ pub fn of(value: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-/// The methods of a [`Hasher`] that hand all input to its `write_u64`, in the same way on every machine.
+/// Implements the write methods of a [`Hasher`] in terms of `write_u64`, in the same way on every platform.
 macro_rules! write_as_words {
     () => {
         fn write(&mut self, bytes: &[u8]) {
@@ -60,8 +60,8 @@ macro_rules! write_as_words {
     };
 }
 
-/// The hasher behind [`of`]: one round of [`scramble`] for each word, so that patterns in two words do not cancel each
-/// other. Lengths and discriminants count as 64 bits on every machine.
+/// The hasher that [`of`] uses. It runs one round of [`scramble`] for each word, so that patterns in two words do not
+/// cancel each other. Lengths and discriminants count as 64 bits on every machine.
 #[derive(Clone, Debug)]
 pub struct Fingerprinter(u64);
 
@@ -77,15 +77,15 @@ impl Hasher for Fingerprinter {
     }
 
     fn write_u64(&mut self, n: u64) {
-        // Add, so that repeated equal words do not lead back to an earlier value.
+        // Adding a constant keeps repeated equal words from leading back to an earlier state.
         self.0 = scramble(self.0 ^ n).wrapping_add(0x9e37_79b9_7f4a_7c15);
     }
 
     write_as_words!();
 }
 
-/// The hasher behind the hash of a trace and the digest of a message, the same on 32- and 64-bit machines. Faster and
-/// weaker than [`Fingerprinter`]: no result depends on two digests being different.
+/// The hasher for trace hashes and message digests. Its output is identical on 32- and 64-bit machines. It is faster
+/// and weaker than [`Fingerprinter`]: no result depends on two digests being different.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Digest(u64);
 
@@ -97,7 +97,7 @@ impl Digest {
         digest.finish()
     }
 
-    /// Mixes a word in.
+    /// Mixes `word` into the digest.
     pub fn mix(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         self.0 = mixed ^ (mixed >> 29);
@@ -106,9 +106,9 @@ impl Digest {
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        let mut end = *self;
-        end.mix(0x5bd1_e995);
-        end.0
+        let mut finalized = *self;
+        finalized.mix(0x5bd1_e995);
+        finalized.0
     }
 
     fn write_u64(&mut self, n: u64) {

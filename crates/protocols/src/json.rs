@@ -4,7 +4,7 @@ use crate::protocol::{Command, FieldValue, Fields, SettingValue, Value};
 use serde_json::{Value as Json, json};
 
 impl SettingValue {
-    /// Returns the value as a scenario file gives it.
+    /// Returns the value in the format of a scenario file.
     pub fn to_json(self) -> Json {
         match self {
             SettingValue::Flag(flag) => json!(flag),

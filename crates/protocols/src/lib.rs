@@ -12,9 +12,10 @@
 //!
 //! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so their wasm32 binary is
+// empty.
 #![cfg(not(all(test, target_arch = "wasm32")))]
-// One recording must give one trace on every machine.
+// A recording must produce the same trace on every machine.
 #![deny(clippy::float_arithmetic)]
 
 pub mod erased;

@@ -4,12 +4,12 @@ use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The greatest number of entries in a chunk.
+/// The maximum number of entries in a chunk.
 const SIZE: usize = 64;
 
 type Chunk<K, V> = Arc<Vec<(K, V)>>;
 
-/// An ordered map in sorted chunks. Clones share chunks, and a write copies one.
+/// An ordered map in sorted chunks. Clones share chunks, and a write copies only the chunk that it changes.
 ///
 /// Measured by the engine's benchmark: with `imbl::OrdMap` in its place, Multi-Paxos runs at about 70 % of the speed; with
 /// `BTreeMap`, a run of a million events needs 328 MB instead of 115 MB.
@@ -33,22 +33,23 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Returns the chunk and the index at which `key` is or belongs, and whether it is there.
     fn find(&self, key: &K) -> (usize, usize, bool) {
-        let Some(last) = self.chunks.len().checked_sub(1) else { return (0, 0, false) };
-        // Most keys are new, and higher than all others, or the newest one.
-        let newest = self.chunks[last].len() - 1;
-        match self.chunks[last][newest].0.cmp(key) {
-            Ordering::Less => return (last, newest + 1, false),
-            Ordering::Equal => return (last, newest, true),
+        let Some(last_chunk) = self.chunks.len().checked_sub(1) else { return (0, 0, false) };
+        // Fast path: most keys are greater than or equal to the current maximum.
+        let last_index = self.chunks[last_chunk].len() - 1;
+        match self.chunks[last_chunk][last_index].0.cmp(key) {
+            Ordering::Less => return (last_chunk, last_index + 1, false),
+            Ordering::Equal => return (last_chunk, last_index, true),
             Ordering::Greater => {}
         }
-        // Others are recent: the range to search begins as the last chunk, and moves back in growing steps.
-        let (mut from, mut until, mut step) = (last, last + 1, 1);
-        while from > 0 && self.chunks[from][0].0 > *key {
-            until = from;
-            from = from.saturating_sub(step);
+        // Other keys are usually near the end, so run an exponential search backwards from the last chunk.
+        let (mut start, mut end) = (last_chunk, last_chunk + 1);
+        let mut step = 1;
+        while start > 0 && self.chunks[start][0].0 > *key {
+            end = start;
+            start = start.saturating_sub(step);
             step *= 2;
         }
-        let chunk = from + self.chunks[from..until].partition_point(|chunk| chunk[0].0 <= *key).saturating_sub(1);
+        let chunk = start + self.chunks[start..end].partition_point(|chunk| chunk[0].0 <= *key).saturating_sub(1);
         match self.chunks[chunk].binary_search_by(|(other, _)| other.cmp(key)) {
             Ok(index) => (chunk, index, true),
             Err(index) => (chunk, index, false),
@@ -61,7 +62,7 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         found.then(|| &self.chunks[chunk][index].1)
     }
 
-    /// Returns the value of `key` for a change.
+    /// Returns a mutable reference to the value of `key`.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let (chunk, index, found) = self.find(key);
         found.then(|| &mut Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[chunk])[index].1)
@@ -72,7 +73,8 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         self.find(key).2
     }
 
-    /// Returns the value of `key` for a change, after inserting `value` if there was none; and whether there was one.
+    /// Inserts `value` if `key` is absent. Returns a mutable reference to the stored value, and whether the key was
+    /// already present.
     pub fn entry(&mut self, key: K, value: V) -> (&mut V, bool) {
         let (mut chunk, mut index, found) = self.find(&key);
         let chunks = Arc::make_mut(&mut self.chunks);
@@ -80,13 +82,15 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
             chunks.push(Arc::default());
         }
         if !found && chunks[chunk].len() == SIZE {
-            // Keys that come in ascending order leave full chunks behind.
-            let is_last = chunk + 1 == chunks.len() && index == SIZE;
-            let middle = if is_last { SIZE } else { SIZE / 2 };
-            let upper = Arc::make_mut(&mut chunks[chunk]).split_off(middle);
+            // Split the full chunk in half. When appending, start a new chunk instead, so that ascending keys fill
+            // their chunks completely.
+            let is_append = chunk + 1 == chunks.len() && index == SIZE;
+            let split_at = if is_append { SIZE } else { SIZE / 2 };
+            let upper = Arc::make_mut(&mut chunks[chunk]).split_off(split_at);
             chunks.insert(chunk + 1, Arc::new(upper));
-            if index >= middle {
-                (chunk, index) = (chunk + 1, index - middle);
+            if index >= split_at {
+                chunk += 1;
+                index -= split_at;
             }
         }
         let entries = Arc::make_mut(&mut chunks[chunk]);
@@ -96,7 +100,7 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         (&mut entries[index].1, found)
     }
 
-    /// Sets the value of `key` and returns the former one.
+    /// Sets the value of `key` and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let (slot, found) = self.entry(key, value.clone());
         found.then(|| std::mem::replace(slot, value))
@@ -179,12 +183,12 @@ mod tests {
                 all[0].0.insert(key, 0);
                 all[0].1.insert(key, 0);
             }
-            for (index, (key, value, which, what)) in steps.into_iter().enumerate() {
-                let which = which % all.len();
-                let (sorted, map) = &mut all[which];
-                if what < 2 {
+            for (index, (key, value, version, operation)) in steps.into_iter().enumerate() {
+                let version = version % all.len();
+                let (sorted, map) = &mut all[version];
+                if operation < 2 {
                     prop_assert_eq!(sorted.insert(key, value), map.insert(key, value));
-                } else if what < 4 {
+                } else if operation < 4 {
                     prop_assert_eq!(sorted.remove(&key), map.remove(&key));
                 } else {
                     let known = map.contains_key(&key);
@@ -192,7 +196,7 @@ mod tests {
                 }
                 prop_assert!(sorted.chunks.iter().all(|chunk| (1..=super::SIZE).contains(&chunk.len())));
                 if index % 400 == 100 {
-                    let copy = all[which].clone();
+                    let copy = all[version].clone();
                     all.push(copy);
                 }
             }

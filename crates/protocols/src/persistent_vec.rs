@@ -4,7 +4,7 @@ use std::ops::{Index, IndexMut};
 use std::sync::Arc;
 
 /// The number of items in a chunk.
-const SIZE: usize = 256;
+const CHUNK_SIZE: usize = 256;
 
 /// A list that grows at its end. Clones share all full chunks.
 ///
@@ -29,7 +29,7 @@ impl<T> PersistentVec<T> {
     /// Returns the number of items.
     #[inline]
     pub fn len(&self) -> usize {
-        self.full.len() * SIZE + self.tail.len()
+        self.full.len() * CHUNK_SIZE + self.tail.len()
     }
 
     /// Returns whether the list is empty.
@@ -40,9 +40,9 @@ impl<T> PersistentVec<T> {
     /// Returns the item at `index`.
     #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
-        match self.full.get(index / SIZE) {
-            Some(chunk) => chunk.get(index % SIZE),
-            None => self.tail.get(index - self.full.len() * SIZE),
+        match self.full.get(index / CHUNK_SIZE) {
+            Some(chunk) => chunk.get(index % CHUNK_SIZE),
+            None => self.tail.get(index - self.full.len() * CHUNK_SIZE),
         }
     }
 
@@ -61,7 +61,8 @@ impl<T> PersistentVec<T> {
         (first..self.len()).map(|index| &self[index])
     }
 
-    /// Returns the number of items for which `is_before` holds. As in a slice, they come before all others.
+    /// Returns the number of items for which `is_before` holds. As with [`slice::partition_point`], these items must
+    /// precede all others.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len());
         while low < high {
@@ -77,43 +78,43 @@ impl<T: Clone> PersistentVec<T> {
     #[inline]
     pub fn push(&mut self, item: T) {
         self.tail.push(item);
-        if self.tail.len() == SIZE {
-            self.seal();
+        if self.tail.len() == CHUNK_SIZE {
+            self.seal_tail();
         }
     }
 
     #[cold]
-    fn seal(&mut self) {
-        let chunk = std::mem::replace(&mut self.tail, Vec::with_capacity(SIZE));
+    fn seal_tail(&mut self) {
+        let chunk = std::mem::replace(&mut self.tail, Vec::with_capacity(CHUNK_SIZE));
         Arc::make_mut(&mut self.full).push(Arc::new(chunk));
     }
 
-    /// Returns the item at `index` for a change. A chunk that a clone shares is copied first.
+    /// Returns a mutable reference to the item at `index`. A chunk that a clone shares is copied first.
     #[inline]
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        let full = self.full.len() * SIZE;
-        if index >= full {
-            return self.tail.get_mut(index - full);
+        let tail_start = self.full.len() * CHUNK_SIZE;
+        if index >= tail_start {
+            return self.tail.get_mut(index - tail_start);
         }
-        let chunk = &mut Arc::make_mut(&mut self.full)[index / SIZE];
-        Arc::make_mut(chunk).get_mut(index % SIZE)
+        let chunk = &mut Arc::make_mut(&mut self.full)[index / CHUNK_SIZE];
+        Arc::make_mut(chunk).get_mut(index % CHUNK_SIZE)
     }
 
-    /// Returns the last item for a change.
+    /// Returns a mutable reference to the last item.
     pub fn last_mut(&mut self) -> Option<&mut T> {
         self.len().checked_sub(1).and_then(|last| self.get_mut(last))
     }
 
     /// Removes all items from `len` on.
     pub fn truncate(&mut self, len: usize) {
-        let chunk = len / SIZE;
+        let chunk = len / CHUNK_SIZE;
         if chunk < self.full.len() {
             let full = Arc::make_mut(&mut self.full);
             self.tail.clear();
-            self.tail.extend_from_slice(&full[chunk][..len % SIZE]);
+            self.tail.extend_from_slice(&full[chunk][..len % CHUNK_SIZE]);
             full.truncate(chunk);
         } else {
-            self.tail.truncate(len - self.full.len() * SIZE);
+            self.tail.truncate(len - self.full.len() * CHUNK_SIZE);
         }
     }
 }
@@ -159,22 +160,25 @@ mod tests {
     proptest! {
         #[test]
         fn clones_are_lists_of_their_own(
-            before in 0u32..2000,
+            initial_len in 0u32..2000,
             steps in prop::collection::vec((0usize..4, any::<usize>(), any::<u32>()), 0..400),
         ) {
-            let mut all = vec![((0..before).collect::<PersistentVec<u32>>(), (0..before).collect::<Vec<u32>>())];
-            for (what, which, item) in steps {
-                let choice = which % all.len();
+            let mut all = vec![((0..initial_len).collect::<PersistentVec<u32>>(), (0..initial_len).collect::<Vec<u32>>())];
+            for (operation, selector, item) in steps {
+                let choice = selector % all.len();
                 let (growing, list) = &mut all[choice];
-                match what {
-                    0 => (growing.push(item), list.push(item)).0,
+                match operation {
+                    0 => {
+                        growing.push(item);
+                        list.push(item);
+                    }
                     1 if !list.is_empty() => {
-                        let index = which % list.len();
+                        let index = selector % list.len();
                         growing[index] = item;
                         list[index] = item;
                     }
                     2 if item % 4 == 0 => {
-                        let len = which % (list.len() + 2);
+                        let len = selector % (list.len() + 2);
                         growing.truncate(len);
                         list.truncate(len);
                     }
@@ -192,7 +196,7 @@ mod tests {
                 prop_assert_eq!(growing.get(list.len()), None);
                 let first = list.len() / 3;
                 prop_assert!(growing.from(first).eq(&list[first..]) && growing.from(list.len() + 1).len() == 0);
-                // A list equals a new one with the same items, whatever happened to it.
+                // Equality and the hash depend only on the items, not on the operations that built the list.
                 let fresh = list.iter().copied().collect::<PersistentVec<u32>>();
                 prop_assert_eq!((growing, hash(growing)), (&fresh, hash(&fresh)));
             }

@@ -1,4 +1,4 @@
-//! The cluster of a simulated run, without the type of its protocol: the simulator is compiled once for all protocols.
+//! The type-erased cluster of a simulated run, so that the simulator is compiled once for all protocols.
 
 use crate::fingerprint::Digest;
 use crate::protocol::acceptance::Acceptances;
@@ -15,9 +15,9 @@ pub enum Input {
     Message { from: NodeId, slot: u32 },
     /// A timer fires.
     Timer(u8),
-    /// A client asks.
+    /// A client submits a command.
     Request(Command),
-    /// A client asks for something that only reads.
+    /// A client submits a read-only command.
     Read(Command),
 }
 
@@ -64,7 +64,7 @@ pub trait Cluster {
     fn message_data(&self, _slot: u32) -> Fields {
         Vec::new()
     }
-    /// Returns the face of a liar that has sent the message in `slot`, 0 or 1.
+    /// Returns which twin of a Byzantine node sent the message in `slot`, 0 or 1.
     fn message_face(&self, _slot: u32) -> u8 {
         0
     }
@@ -88,17 +88,17 @@ pub trait Cluster {
     }
     /// See [`Inspect::log_entry`].
     fn log_entry(&self, node: NodeId, position: u64) -> Option<LogEntry>;
-    /// Makes a [liar](liars) begin to lie, if it is up and has not begun.
+    /// Makes a [Byzantine node](liars) start equivocating, if it is up and has not started yet.
     fn begin_to_lie(&mut self, _node: NodeId) {}
-    /// Returns the summary and the role of a liar's second face.
+    /// Returns the summary and the role of a Byzantine node's second twin.
     fn second_summary(&self, _node: NodeId) -> Option<(NodeSummary, NodeRole)> {
         None
     }
-    /// Returns an entry of the log of a liar's second face.
+    /// Returns an entry of the log of a Byzantine node's second twin.
     fn second_log_entry(&self, _node: NodeId, _position: u64) -> Option<LogEntry> {
         None
     }
-    /// Returns the entries after `position` that a crashed node has on its disk. It will know them when it restarts.
+    /// Returns the entries after `position` that a crashed node has on its disk. It recovers them when it restarts.
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry>;
     /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also the [retained](Inspect::retained_entries) ones
     /// and those after an empty slot or a snapshot.
@@ -157,7 +157,7 @@ pub trait Cluster {
     }
     /// Returns a copy, which shares memory with the original.
     fn boxed(&self) -> Box<dyn Cluster>;
-    /// Returns the [`Nodes`], for a caller that knows the protocol.
+    /// Returns `self`, so that a caller that knows the protocol can downcast it to [`Nodes`].
     fn any(&self) -> &dyn std::any::Any;
 }
 
@@ -182,10 +182,11 @@ pub struct Nodes<P: Inspect> {
     pub members: Vec<Member<P>>,
     messages: Messages<P>,
     /// Whether the [invariants](Inspect::check_invariants) must hold: the protocol is correct, and no disk was lost.
-    pub(super) keeps_invariants: bool,
+    pub(super) checks_invariants: bool,
 }
 
-/// Creates a cluster of `setup.nodes` nodes, none of them started. An error is the protocol's own sentence.
+/// Creates a cluster of `setup.nodes` nodes, none of them started. Fails with the protocol's error message if a setting
+/// is invalid.
 pub fn build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
     assert!((1..=MAX_NODES).contains(&setup.nodes), "1 to {MAX_NODES} nodes");
     let config = P::configure(setup)?;
@@ -194,14 +195,14 @@ pub fn build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> 
         config,
         members,
         messages: Messages::<P>::new(),
-        keeps_invariants: setup.variant == "correct",
+        checks_invariants: setup.variant == "correct",
     }))
 }
 
-/// Chooses the first possibility: for a state that only shows what is on a disk.
-struct NoChance;
+/// Always chooses 0. Used to start a temporary node whose only purpose is to inspect a disk.
+struct FirstChoice;
 
-impl Chooser for NoChance {
+impl Chooser for FirstChoice {
     fn choose(&mut self, _bound: u32) -> u32 {
         0
     }
@@ -212,7 +213,7 @@ impl<P: Inspect> Nodes<P> {
     fn restarted(&self, node: NodeId) -> P {
         let (effects, messages, writes) = &mut Default::default();
         let disk = &self.members[node.index()].disk;
-        P::start(&self.config, node, disk, &mut Context::new(effects, messages, writes, &mut NoChance, 0))
+        P::start(&self.config, node, disk, &mut Context::new(effects, messages, writes, &mut FirstChoice, 0))
     }
 
     /// Returns the state of `node`, or `None` while it is down.
@@ -237,7 +238,7 @@ impl<P: Inspect> Nodes<P> {
         out: &mut Vec<Effect>,
         applied: Option<&mut Vec<AppliedRule>>,
     ) {
-        let Nodes { config, members, messages, keeps_invariants } = self;
+        let Nodes { config, members, messages, checks_invariants } = self;
         let Member { state, disk, writes } = &mut members[node.index()];
         assert!(state.is_some() || writes.is_empty(), "a node that is down has no pending write");
         let mut ctx = Context::new(out, messages, writes, chooser, now);
@@ -255,8 +256,11 @@ impl<P: Inspect> Nodes<P> {
             (Some(state), Input::Request(command)) => state.on_request(config, command, &mut ctx),
             (Some(state), Input::Read(command)) => state.on_read(config, command, &mut ctx),
         }
-        if cfg!(debug_assertions) && *keeps_invariants {
-            state.iter().for_each(|state| state.check_invariants(config));
+        if cfg!(debug_assertions)
+            && *checks_invariants
+            && let Some(state) = state
+        {
+            state.check_invariants(config);
         }
     }
 }
@@ -294,7 +298,7 @@ impl<P: Inspect> Cluster for Nodes<P> {
     fn wipe(&mut self, node: NodeId) {
         let disk = &mut self.members[node.index()].disk;
         *disk = disk.replacement_disk();
-        self.keeps_invariants = false;
+        self.checks_invariants = false;
     }
 
     fn duplicate(&mut self, slot: u32) -> u32 {
@@ -355,7 +359,9 @@ impl<P: Inspect> Cluster for Nodes<P> {
     }
 
     fn begin_to_lie(&mut self, node: NodeId) {
-        self.members[node.index()].state.iter_mut().for_each(P::begin_to_lie);
+        if let Some(state) = &mut self.members[node.index()].state {
+            state.begin_to_lie();
+        }
     }
 
     fn second_summary(&self, node: NodeId) -> Option<(NodeSummary, NodeRole)> {

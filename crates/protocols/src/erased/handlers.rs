@@ -1,4 +1,4 @@
-//! The handlers of a protocol without its type, for the checker: states, disks and messages are numbers, so that the
+//! Type-erased protocol handlers for the checker. States, disks and messages are interned as integer ids, so that the
 //! checker is compiled once for all protocols.
 
 use super::cluster::{Cluster, Member, Nodes as RunningNodes};
@@ -16,14 +16,14 @@ pub enum Input {
     Message { from: NodeId, message: u32 },
     /// A timer fires.
     Timer(u8),
-    /// A client asks.
+    /// A client submits a command.
     Request(Command),
 }
 
-/// An effect of a handler, with the checker's numbers for disks and messages.
+/// An effect of a handler, with interned ids for disks and messages.
 #[derive(Clone, Copy, Debug)]
 pub enum NumberedEffect {
-    /// A write. This is the number of the disk after it.
+    /// A write, with the id of the resulting disk.
     Persist(u32),
     /// Send a message.
     Send { to: NodeId, message: u32 },
@@ -34,7 +34,7 @@ pub enum NumberedEffect {
 /// The reductions that are applied while a handler runs.
 #[derive(Clone, Copy, Debug)]
 pub struct HandlerOptions {
-    /// Messages are sent without what serves learning only; see [`Reductions::without_learning`].
+    /// Messages are sent without the parts that only announce decisions; see [`Reductions::without_learning`].
     pub omit_learning: bool,
     /// States are canonicalized; see [`Reductions::canonicalize`].
     pub canonicalize: bool,
@@ -43,23 +43,24 @@ pub struct HandlerOptions {
 }
 
 /// Returns the fingerprint of an item of `table`, after a permutation if one is given.
-fn print<T: Clone + Hash>(
+fn permuted_fingerprint<T: Clone + Hash>(
     table: &Table<T>,
     item: u32,
-    names: Option<&NodePermutation>,
+    permutation: Option<&NodePermutation>,
     permute: Option<fn(&mut T, &NodePermutation)>,
 ) -> u64 {
-    let (Some(names), Some(permute)) = (names, permute) else { return table.print(item) };
+    let (Some(permutation), Some(permute)) = (permutation, permute) else { return table.print(item) };
     let mut item = table.get(item).clone();
-    permute(&mut item, names);
+    permute(&mut item, permutation);
     fingerprint::of(&item)
 }
 
-/// The handlers of a protocol over numbered states, disks and messages.
+/// The handlers of a protocol over interned states, disks and messages.
 pub trait ErasedProtocol: Send + Sync {
     /// Returns the description of the protocol.
     fn info(&self) -> &'static ProtocolInfo;
-    /// Runs a handler of `node` on `state` (ignored for [`Input::Start`]) and `disk`. Returns the number of the state after it.
+    /// Runs a handler of `node` on `state` (ignored for [`Input::Start`]) and `disk`. Returns the id of the resulting
+    /// state.
     #[allow(clippy::too_many_arguments)]
     fn handle(
         &mut self,
@@ -71,7 +72,7 @@ pub trait ErasedProtocol: Send + Sync {
         chooser: &mut dyn Chooser,
         out: &mut Vec<NumberedEffect>,
     ) -> u32;
-    /// Returns whether `node` is a [liar](liars).
+    /// Returns whether `node` is [Byzantine](liars).
     fn lies(&self, _node: NodeId) -> bool {
         false
     }
@@ -83,20 +84,20 @@ pub trait ErasedProtocol: Send + Sync {
     fn has_failed(&self, _state: u32) -> bool {
         false
     }
-    /// Returns the number of the empty disk.
+    /// Returns the id of the empty disk.
     fn empty_disk(&mut self) -> u32;
-    /// Returns the number of a disk that [replaces a lost one](Stable::lost).
+    /// Returns the id of a disk that [replaces a lost one](Stable::lost).
     fn lost_disk(&mut self) -> u32;
-    /// Returns the number of the disk that [replaces](Stable::replacement_disk) a particular lost one.
+    /// Returns the id of the disk that [replaces](Stable::replacement_disk) a particular lost one.
     fn replacement_disk(&mut self, _lost: u32) -> u32 {
         self.lost_disk()
     }
     /// Returns the fingerprint of a state, after a permutation if one is given.
-    fn state_print(&self, state: u32, names: Option<&NodePermutation>) -> u64;
+    fn state_print(&self, state: u32, permutation: Option<&NodePermutation>) -> u64;
     /// Returns the fingerprint of a disk, after a permutation if one is given.
-    fn disk_print(&self, disk: u32, names: Option<&NodePermutation>) -> u64;
+    fn disk_print(&self, disk: u32, permutation: Option<&NodePermutation>) -> u64;
     /// Returns the fingerprint of a message, after a permutation if one is given.
-    fn message_print(&self, message: u32, names: Option<&NodePermutation>) -> u64;
+    fn message_print(&self, message: u32, permutation: Option<&NodePermutation>) -> u64;
     /// Returns the nodes that are interchangeable, if there are any.
     fn symmetry(&self) -> Option<Interchangeable>;
     /// Returns the [digest](Cluster::digest) of a message, and that of the message
@@ -116,7 +117,8 @@ pub trait ErasedProtocol: Send + Sync {
     fn supersedes(&self, later: u32, earlier: u32) -> bool;
     /// See [`Inspect::summary`].
     fn summary(&self, state: u32) -> NodeSummary;
-    /// Returns the commit index of a state. That of a program can lie beyond its log, where its summary stops.
+    /// Returns the commit index of a state. A program's commit index can lie beyond the end of its log, whereas its
+    /// summary is clamped to the log.
     fn commit_index(&self, state: u32) -> u64 {
         self.summary(state).committed
     }
@@ -134,17 +136,17 @@ pub trait ErasedProtocol: Send + Sync {
     }
     /// Returns the number of states, disks and messages.
     fn sizes(&self) -> [usize; 3];
-    /// Takes over the states, the disks and the messages in `slots` of a running cluster. `canonicalize` is as in
+    /// Interns the states, the disks and the messages in `slots` of a running cluster. `canonicalize` is as in
     /// [`HandlerOptions`]. `None` if `cluster` runs another protocol.
     fn adopt(&mut self, cluster: &dyn Cluster, slots: &[u32], canonicalize: bool) -> Option<Adopted>;
 }
 
-/// What [`ErasedProtocol::adopt`] has taken over, as numbers.
+/// The ids that [`ErasedProtocol::adopt`] has assigned.
 #[derive(Clone, Debug, Default)]
 pub struct Adopted {
     /// The state of each node, and its disk after all pending writes.
     pub nodes: Vec<(Option<u32>, u32)>,
-    /// The messages.
+    /// The message in each of the requested slots.
     pub messages: Vec<u32>,
 }
 
@@ -152,21 +154,21 @@ struct Handlers<P: Protocol> {
     config: P::Config,
     liars: NodeSet,
     /// Whether the [invariants](Inspect::check_invariants) must hold: the protocol is correct, and no disk was lost.
-    keeps_invariants: bool,
+    checks_invariants: bool,
     symmetry: Option<Symmetry<P>>,
     states: Table<P>,
     disks: Table<P::Stable>,
     messages: Table<P::Message>,
 }
 
-/// Creates the handlers of `P`. An error is the protocol's own sentence.
+/// Creates the handlers of `P`. Fails with the protocol's error message if a setting is invalid.
 pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
     let config = P::configure(setup)?;
     Ok(Box::new(Handlers::<P> {
         symmetry: P::symmetry(&config),
         config,
         liars: liars::Liars::read(setup)?.nodes,
-        keeps_invariants: setup.variant == "correct",
+        checks_invariants: setup.variant == "correct",
         states: Table::default(),
         disks: Table::default(),
         messages: Table::default(),
@@ -192,37 +194,38 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         chooser: &mut dyn Chooser,
         out: &mut Vec<NumberedEffect>,
     ) -> u32 {
-        let Handlers { config, states, disks, messages, keeps_invariants, .. } = self;
+        let Handlers { config, states, disks, messages, checks_invariants, .. } = self;
         let (effects, sent, writes) = &mut Default::default();
-        // A clock says nothing here: timers are steps.
+        // The checker has no clock: a timer firing is an ordinary step. So local time is always 0.
         let mut ctx = Context::new(effects, sent, writes, chooser, 0);
-        let mut after = match input {
+        let mut next_state = match input {
             Input::Start => P::start(config, node, disks.get(disk), &mut ctx),
             _ => states.get(state).clone(),
         };
         match input {
             Input::Start => {}
-            Input::Message { from, message } => after.on_message(config, from, messages.get(message).clone(), &mut ctx),
-            Input::Timer(timer) => after.on_timer(config, P::Timer::ALL[usize::from(timer)].0, &mut ctx),
-            Input::Request(command) => after.on_request(config, command, &mut ctx),
+            Input::Message { from, message } => {
+                next_state.on_message(config, from, messages.get(message).clone(), &mut ctx)
+            }
+            Input::Timer(timer) => next_state.on_timer(config, P::Timer::ALL[usize::from(timer)].0, &mut ctx),
+            Input::Request(command) => next_state.on_request(config, command, &mut ctx),
         }
-        if cfg!(debug_assertions) && *keeps_invariants {
-            after.check_invariants(config);
+        if cfg!(debug_assertions) && *checks_invariants {
+            next_state.check_invariants(config);
         }
-        let mut durable = None;
+        let mut current_disk = disk;
         for &effect in effects.iter() {
             out.push(match effect {
                 Effect::Persist => {
-                    let mut written = disks.get(durable.unwrap_or(disk)).clone();
+                    let mut written = disks.get(current_disk).clone();
                     written.apply(&writes.pop_front().expect("a write under way"));
-                    let id = disks.put(written);
-                    durable = Some(id);
-                    NumberedEffect::Persist(id)
+                    current_disk = disks.put(written);
+                    NumberedEffect::Persist(current_disk)
                 }
                 Effect::Send { to, slot, .. } => {
                     let message = sent.remove(slot as usize);
-                    let shortcut = || P::delivery_effect(config, &message) == DeliveryEffect::Shortcut;
-                    if !options.send_shortcuts && to != node && shortcut() {
+                    let is_shortcut = || P::delivery_effect(config, &message) == DeliveryEffect::Shortcut;
+                    if !options.send_shortcuts && to != node && is_shortcut() {
                         continue;
                     }
                     let message = if options.omit_learning { P::without_learning(message) } else { Some(message) };
@@ -233,9 +236,9 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
             });
         }
         if options.canonicalize {
-            after.canonicalize(config);
+            next_state.canonicalize(config);
         }
-        states.put(after)
+        states.put(next_state)
     }
 
     fn empty_disk(&mut self) -> u32 {
@@ -243,26 +246,31 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
     }
 
     fn lost_disk(&mut self) -> u32 {
-        self.keeps_invariants = false;
+        self.checks_invariants = false;
         self.disks.put(P::Stable::lost())
     }
 
     fn replacement_disk(&mut self, lost: u32) -> u32 {
-        self.keeps_invariants = false;
+        self.checks_invariants = false;
         let replacement = self.disks.get(lost).replacement_disk();
         self.disks.put(replacement)
     }
 
-    fn state_print(&self, state: u32, names: Option<&NodePermutation>) -> u64 {
-        print(&self.states, state, names, self.symmetry.as_ref().map(|symmetry| symmetry.state))
+    fn state_print(&self, state: u32, permutation: Option<&NodePermutation>) -> u64 {
+        permuted_fingerprint(&self.states, state, permutation, self.symmetry.as_ref().map(|symmetry| symmetry.state))
     }
 
-    fn disk_print(&self, disk: u32, names: Option<&NodePermutation>) -> u64 {
-        print(&self.disks, disk, names, self.symmetry.as_ref().map(|symmetry| symmetry.disk))
+    fn disk_print(&self, disk: u32, permutation: Option<&NodePermutation>) -> u64 {
+        permuted_fingerprint(&self.disks, disk, permutation, self.symmetry.as_ref().map(|symmetry| symmetry.disk))
     }
 
-    fn message_print(&self, message: u32, names: Option<&NodePermutation>) -> u64 {
-        print(&self.messages, message, names, self.symmetry.as_ref().map(|symmetry| symmetry.message))
+    fn message_print(&self, message: u32, permutation: Option<&NodePermutation>) -> u64 {
+        permuted_fingerprint(
+            &self.messages,
+            message,
+            permutation,
+            self.symmetry.as_ref().map(|symmetry| symmetry.message),
+        )
     }
 
     fn symmetry(&self) -> Option<Interchangeable> {
@@ -325,7 +333,7 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
 
     fn adopt(&mut self, cluster: &dyn Cluster, slots: &[u32], canonicalize: bool) -> Option<Adopted> {
         let nodes = cluster.any().downcast_ref::<RunningNodes<P>>()?;
-        self.keeps_invariants &= nodes.keeps_invariants;
+        self.checks_invariants &= nodes.checks_invariants;
         let mut adopted = Adopted::default();
         for Member { state, mut disk, writes } in nodes.members.iter().cloned() {
             writes.iter().for_each(|write| disk.apply(write));

@@ -1,8 +1,8 @@
-//! Protocols without their types, so that simulator, checker and page are compiled once for all of them.
+//! Type-erased protocols, so that the simulator, the checker and the page are compiled once for all of them.
 //!
-//! - [`AnyProtocol`]: any protocol, also one from outside this crate.
+//! - [`AnyProtocol`]: any protocol, including one from outside this crate.
 //! - `cluster`: its nodes in a simulated run.
-//! - `handlers`: its handlers for the checker, over the numbers that `table` gives.
+//! - `handlers`: its handlers for the checker, which operate on ids interned by `table`.
 //! - [`program`]: protocols that are read from a source text.
 
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
@@ -22,10 +22,10 @@ use program::{Program, Source};
 use std::fmt::{self, Debug};
 use std::ops::Deref;
 
-/// Any protocol: what a scenario names, and what simulator, swarm and checker run.
+/// A type-erased protocol. A scenario names one, and the simulator, swarm testing and the checker run it.
 ///
-/// `AnyProtocol::of::<Mine>()` is all that a protocol needs to be run, also from outside this crate. Its fields are
-/// those of its [`ProtocolInfo`].
+/// `AnyProtocol::of::<Mine>()` makes a protocol runnable, even one from outside this crate. The type dereferences to
+/// its [`ProtocolInfo`].
 pub struct AnyProtocol {
     info: &'static ProtocolInfo,
     model: ProtocolModel,
@@ -39,7 +39,7 @@ enum Implementation {
     Program(&'static dyn Program),
 }
 
-/// The functions of a protocol in Rust.
+/// The entry points of a protocol written in Rust.
 struct Compiled {
     timers: fn() -> Vec<&'static str>,
     configure: fn(&Setup<'_>) -> Result<(), String>,
@@ -47,7 +47,8 @@ struct Compiled {
     handlers: fn(&Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String>,
 }
 
-/// Creates the cluster of `P`. The constant condition keeps protocols that allow no liars from being compiled twice.
+/// Creates the cluster of `P`. The constant condition keeps protocols without support for Byzantine nodes from being
+/// compiled twice.
 fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
     if const { P::INFO.allows_liars() } && setup.has_liars() {
         return cluster::build::<TwoFaced<P>>(setup);
@@ -92,32 +93,32 @@ impl AnyProtocol {
         AnyProtocol { info, model, pseudocode: None, message_kinds, implementation: Implementation::Program(program) }
     }
 
-    /// Returns what kind of protocol it is.
+    /// Returns the protocol's design characteristics.
     pub fn model(&self) -> &ProtocolModel {
         &self.model
     }
 
-    /// Returns whether it keeps its promises while fewer than a third of the nodes lie.
+    /// Returns whether the protocol's properties hold while fewer than a third of the nodes are Byzantine.
     pub fn tolerates_liars(&self) -> bool {
         self.model.faults == FaultModel::Byzantine
     }
 
-    /// Returns how many liars it tolerates among `nodes` nodes.
+    /// Returns how many Byzantine nodes the protocol tolerates among `nodes` nodes.
     pub fn tolerated_liars(&self, nodes: usize) -> usize {
         if self.tolerates_liars() { liars::tolerable(nodes) } else { 0 }
     }
 
-    /// Returns whether it keeps a log without a leader.
+    /// Returns whether the protocol replicates a log without a leader.
     pub fn is_leaderless_log(&self) -> bool {
         self.problem == Problem::Replication && self.model.leadership == LeaderModel::None
     }
 
     /// Returns how many of `nodes` nodes may fail; see [`ProtocolInfo::faults`].
     pub fn faults(&self, nodes: usize, given: &[(&'static str, SettingValue)]) -> Option<usize> {
-        self.info.spare_nodes(self.tolerates_liars(), nodes, given)
+        self.info.max_faults(self.tolerates_liars(), nodes, given)
     }
 
-    /// Returns how many of `members` nodes it needs for a decision, or `None` if it counts no answers.
+    /// Returns the quorum size among `members` nodes, or `None` if the protocol uses no quorums.
     pub fn quorum(&self, members: usize, given: &[(&'static str, SettingValue)]) -> Option<usize> {
         match self.liveness_condition {
             LivenessCondition::AllNodes => Some(members),
@@ -153,7 +154,7 @@ impl AnyProtocol {
         self.pseudocode
     }
 
-    /// Checks the settings. An error is the protocol's own sentence.
+    /// Checks the settings. Fails with the protocol's error message if a setting is invalid.
     pub fn configure(&self, setup: &Setup<'_>) -> Result<(), String> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.configure)(setup),
@@ -161,7 +162,8 @@ impl AnyProtocol {
         }
     }
 
-    /// Returns a cluster for a simulated run, none of its nodes started. An error is the protocol's own sentence.
+    /// Returns a cluster for a simulated run, none of its nodes started. Fails with the protocol's error message if a
+    /// setting is invalid.
     pub fn cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.cluster)(setup),
@@ -169,7 +171,7 @@ impl AnyProtocol {
         }
     }
 
-    /// Returns the handlers for the checker. An error is the protocol's own sentence.
+    /// Returns the handlers for the checker. Fails with the protocol's error message if a setting is invalid.
     pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.handlers)(setup),

@@ -1,4 +1,4 @@
-//! Protocols that are programs: their source text is read while the playground runs, and their handlers can fail.
+//! Interpreted protocols, called *programs*. Their source is loaded at run time, and their handlers can fail.
 //!
 //! The engine has no interpreter. The crate `consensus-workbench` implements [`Program`] for JavaScript.
 
@@ -10,10 +10,10 @@ use std::panic::RefUnwindSafe;
 /// The id of every protocol that is a program.
 pub const JAVASCRIPT: &str = "javascript";
 
-/// Stands for a failure of a program where reports name a violated property.
+/// The property name that reports give as violated when a program fails.
 pub const NO_FAILURE: &str = "No failure";
 
-/// What defines a program in a scenario.
+/// The definition of a program in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Source {
@@ -24,15 +24,13 @@ pub struct Source {
 }
 
 impl Source {
-    /// Creates a source.
     pub fn new(code: String, contract: Option<serde_json::Value>) -> Source {
         Source { code, contract }
     }
 }
 
-/// A protocol that is a program. It has neither settings nor variants.
+/// An interpreted protocol. It has neither settings nor variants.
 pub trait Program: Sync + RefUnwindSafe {
-    /// Returns the source.
     fn source(&self) -> &Source;
     /// Returns the names of the timers.
     fn timers(&self) -> Vec<&'static str>;

@@ -1,4 +1,4 @@
-//! What a node has accepted, in the form that decides when a log entry is chosen.
+//! A node's acceptances, from which the simulation determines when a log entry is chosen.
 //!
 //! An entry is *chosen* once enough nodes have accepted it in one epoch. No node can see that moment, so the simulation collects
 //! the acceptances for the views. They never influence a run.
@@ -26,6 +26,6 @@ pub struct Acceptances {
 pub enum AcceptanceScope {
     /// The node has accepted a prefix of the log of this epoch's leader, including its entries of earlier epochs.
     Prefix { epoch: u64 },
-    /// The node has accepted each entry by itself, in the epoch of that entry.
+    /// The node has accepted each entry individually, in the epoch of that entry.
     Slot,
 }

@@ -1,41 +1,40 @@
-//! What a message is for and what it carries, in words that all protocols share. The page draws messages by it.
+//! The purpose and payload of a message in protocol-independent terms, which the page uses to draw it.
 
 use super::Command;
 
 /// The purpose of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Purpose {
-    /// "Write this down": the message carries commands that its receiver has to store.
+    /// Carries commands for the receiver to store.
     Store,
-    /// "I have it."
+    /// Acknowledges that commands are stored.
     Stored,
-    /// "May I lead?" Also a call for another leader.
+    /// Requests support for the sender as leader, or calls for a change of leader.
     AskToLead,
-    /// "Yes": a vote for a leader, or for the value that the message carries.
+    /// Votes for a leader, or for the value that the message carries.
     Support,
-    /// "No."
+    /// Rejects a request.
     Refuse,
-    /// "It is confirmed." The message exists for this news.
+    /// Serves only to announce that commands are committed.
     Confirm,
-    /// "I am here": a heartbeat or its answer. [`Contents::confirmed`] may still be news to the receiver.
+    /// A heartbeat or its response. [`Contents::confirmed`] may still advance the receiver's commit index.
     Alive,
-    /// State for a node that has missed something, the request for it, and the answer to it.
+    /// A state transfer to a lagging node, including its request and its acknowledgement.
     CatchUp,
 }
 
-/// The contents of a message. A message that carries a whole log has as many commands, so call
+/// The contents of a message. They can be as large as a whole log, so call
 /// [`Message::contents`](super::Message::contents) once for each message and not once for each frame.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contents {
-    /// What the message is for.
     pub purpose: Purpose,
-    /// The epoch (term, ballot, view, round) in which it was sent; 0 if it does not name it.
+    /// The epoch (term, ballot, view, round) in which the message was sent, or 0 if it carries none.
     pub epoch: u64,
-    /// The commands that it carries, each with its position; position 0 if the message does not name it.
+    /// The commands in the message, each with its log index, or with 0 if the message gives none.
     pub commands: Vec<(u64, Command)>,
-    /// The last position that its sender says it has stored; 0 if it says nothing about that.
+    /// The last index that the sender reports as stored, or 0 if it reports none.
     pub stored: u64,
-    /// The position up to which its sender says that commands are confirmed; 0 if it says nothing about that.
+    /// The last index that the sender reports as committed, or 0 if it reports none.
     pub confirmed: u64,
 }
 

@@ -10,15 +10,13 @@ pub enum Datum {
     Unset,
     /// An epoch, a position or a count.
     Number(u64),
-    /// A node.
     Node(NodeId),
-    /// A set of nodes.
     Nodes(NodeSet),
     /// A value that a client has proposed.
     Value(Value),
     /// A set of such values. Ben-Or's proposal "?" is the empty set.
     Values(Vec<Value>),
-    /// A position for each of some nodes.
+    /// A log index per node, such as Raft's matchIndex.
     Positions(Vec<(NodeId, u64)>),
     /// The log. [`Inspect::log_entry`](super::Inspect::log_entry) returns its entries.
     Log,

@@ -15,13 +15,12 @@ pub enum FieldValue {
     Flag(bool),
     /// An epoch, a position or a count.
     Number(u64),
-    /// A node.
     Node(NodeId),
     /// A value without its client.
     Value(Value),
     /// A command, or the no-op.
     Command(Command),
-    /// A word.
+    /// A short text.
     Text(String),
     /// Items whose order matters.
     List(Vec<FieldValue>),
@@ -29,12 +28,12 @@ pub enum FieldValue {
     Set(Vec<FieldValue>),
     /// A number with several parts, such as a zxid.
     Tuple(Vec<u64>),
-    /// Several fields, the most telling one first.
+    /// Several fields, the most important one first.
     Record(Fields),
 }
 
-/// The number of items of a list that its text names.
-const SHOWN: usize = 8;
+/// The number of list items to print before the rest is abbreviated.
+const MAX_SHOWN_ITEMS: usize = 8;
 
 impl FieldValue {
     /// Returns a list of these items.
@@ -47,9 +46,9 @@ impl FieldValue {
         FieldValue::Set(items.into_iter().map(Into::into).collect())
     }
 
-    /// Returns the value in a few words, as in "[red (term 1), no-op (term 2)]". `value` returns the text of a value.
+    /// Formats the value briefly, as in "[red (term 1), no-op (term 2)]". `value` returns the text of a value.
     pub fn show(&self, value: &dyn Fn(Value) -> String) -> String {
-        let shown = |items: &[FieldValue]| joined(items.iter().map(|item| item.show(value)));
+        let show_items = |items: &[FieldValue]| joined(items.iter().map(|item| item.show(value)));
         match self {
             FieldValue::None => "none".to_owned(),
             FieldValue::Flag(flag) => flag.to_string(),
@@ -59,20 +58,20 @@ impl FieldValue {
             FieldValue::Command(command) if command.is_noop() => "no-op".to_owned(),
             FieldValue::Command(command) => value(command.value),
             FieldValue::Text(text) => text.clone(),
-            // A vector clock is always whole.
-            FieldValue::List(items) if items.len() > SHOWN && !matches!(items[0], FieldValue::Number(_)) => {
-                format!("[{}, and {} more]", shown(&items[..SHOWN]), items.len() - SHOWN)
+            // A list of numbers, such as a vector clock, is never abbreviated.
+            FieldValue::List(items) if items.len() > MAX_SHOWN_ITEMS && !matches!(items[0], FieldValue::Number(_)) => {
+                format!("[{}, and {} more]", show_items(&items[..MAX_SHOWN_ITEMS]), items.len() - MAX_SHOWN_ITEMS)
             }
-            FieldValue::List(items) => format!("[{}]", shown(items)),
-            FieldValue::Set(items) => format!("{{{}}}", shown(items)),
+            FieldValue::List(items) => format!("[{}]", show_items(items)),
+            FieldValue::Set(items) => format!("{{{}}}", show_items(items)),
             FieldValue::Tuple(parts) => format!("⟨{}⟩", parts.iter().map(u64::to_string).collect::<Vec<_>>().join(",")),
             FieldValue::Record(fields) => {
-                let named = |(name, field): &(&str, FieldValue)| match field {
+                let show_field = |(name, field): &(&str, FieldValue)| match field {
                     FieldValue::List(items) => format!("{} {name}", items.len()),
                     _ => format!("{name} {}", field.show(value)),
                 };
                 let Some(((_, first), others)) = fields.split_first() else { return String::new() };
-                format!("{} ({})", first.show(value), joined(others.iter().map(named)))
+                format!("{} ({})", first.show(value), joined(others.iter().map(show_field)))
             }
         }
     }

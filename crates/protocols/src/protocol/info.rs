@@ -1,4 +1,4 @@
-//! The description of a protocol: what registry, page, swarm and properties know without running it.
+//! Static protocol metadata, used by the registry, the page, swarm testing and the property checks.
 
 use super::{MAX_NODES, NodeId};
 use std::fmt::Debug;
@@ -13,7 +13,8 @@ pub struct Setting {
     pub kind: SettingKind,
     /// What the setting does, in one or two sentences.
     pub about: &'static str,
-    /// Whether a quorum needs this flag to make progress while other nodes reach some of its members and not others.
+    /// Whether liveness requires this flag under a partial partition, in which nodes outside a quorum reach only some
+    /// of its members.
     pub partial_cuts: bool,
 }
 
@@ -35,12 +36,12 @@ impl Setting {
         Setting { name, kind: SettingKind::Timeout { default, min, max }, about: "", partial_cuts: false }
     }
 
-    /// Adds what the setting does, in one or two sentences.
+    /// Sets the description, in one or two sentences.
     pub const fn about(self, about: &'static str) -> Self {
         Setting { about, ..self }
     }
 
-    /// Declares that a quorum needs this flag under [partial cuts](Setting::partial_cuts).
+    /// Declares that liveness requires this flag under [partial partitions](Setting::partial_cuts).
     pub const fn for_partial_cuts(self) -> Self {
         Setting { partial_cuts: true, ..self }
     }
@@ -70,9 +71,7 @@ pub enum SettingKind {
 /// The value of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SettingValue {
-    /// A flag.
     Flag(bool),
-    /// An integer.
     Integer(u64),
     /// The range of a timeout, in milliseconds.
     Range(u64, u64),
@@ -87,7 +86,7 @@ pub struct Setup<'a> {
     pub variant: &'a str,
     /// The settings that the scenario gives, within their bounds. The others have their defaults.
     pub given: &'a [(&'static str, SettingValue)],
-    /// The declared settings.
+    /// All settings that the protocol declares.
     pub declared: &'static [Setting],
     /// The longest delay of a message, in microseconds. Known in the synchronous model only.
     pub delta: Option<u64>,
@@ -95,7 +94,7 @@ pub struct Setup<'a> {
 
 impl Setup<'_> {
     pub(super) fn value(&self, name: &str) -> SettingValue {
-        if let Some((_, value)) = self.given.iter().find(|(n, _)| *n == name) {
+        if let Some((_, value)) = self.given.iter().find(|(key, _)| *key == name) {
             return *value;
         }
         let setting = self.declared.iter().find(|setting| setting.name == name);
@@ -128,7 +127,7 @@ impl Setup<'_> {
         items.collect()
     }
 
-    /// Returns the integer `name`, given in milliseconds, in microseconds.
+    /// Returns the integer setting `name`, converted from milliseconds to microseconds.
     pub fn us(&self, name: &str) -> u64 {
         self.integer(name) * 1000
     }
@@ -141,8 +140,8 @@ impl Setup<'_> {
         }
     }
 
-    /// Returns `interval` in microseconds. It must be shorter than the shortest `timeout`; the error says that otherwise
-    /// `harm` happens.
+    /// Returns the setting `interval` in microseconds, or an error unless it is below the lower bound of the setting
+    /// `timeout`. `harm` describes the consequence for the error message.
     pub fn shorter_us(&self, interval: &str, timeout: &str, harm: &str) -> Result<u64, String> {
         let us = self.us(interval);
         if us < self.timeout_us(timeout).0 {
@@ -156,11 +155,11 @@ impl Setup<'_> {
         if self.variant == "correct" {
             return Ok(None);
         }
-        let found = variants.iter().find(|variant| variant.id == self.variant);
-        found.map(|variant| Some(variant.broken)).ok_or_else(|| {
-            let ids: Vec<&str> = variants.iter().map(|variant| variant.id).collect();
-            format!("variant must be correct, {}, not {:?}", ids.join(", "), self.variant)
-        })
+        if let Some(variant) = variants.iter().find(|variant| variant.id == self.variant) {
+            return Ok(Some(variant.broken));
+        }
+        let ids: Vec<&str> = variants.iter().map(|variant| variant.id).collect();
+        Err(format!("variant must be correct, {}, not {:?}", ids.join(", "), self.variant))
     }
 }
 
@@ -185,7 +184,8 @@ pub enum LivenessCondition {
     Majority,
     /// All nodes but f, which the setting `f` gives.
     AllButF,
-    /// A majority of the nodes without those that have restarted and are still [recovering](super::Inspect::recovering).
+    /// A majority of the nodes, not counting those that have restarted and are still
+    /// [recovering](super::Inspect::recovering).
     RecoveredMajority,
     /// The sender and the receiver of a message.
     SenderAndReceiver,
@@ -200,11 +200,11 @@ impl LivenessCondition {
     }
 }
 
-/// The timing model that a protocol is made for. In other models its promises are the same: the run shows which of them
-/// break, and the report lists the assumptions that did not hold.
+/// The timing model that a protocol is designed for. The same properties are checked in other models: the run shows
+/// which of them are violated, and the report lists the assumptions that did not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TimingModel {
-    /// Safety rests on a known bound on delays and on perfect clocks.
+    /// Safety depends on a known bound on delays and on perfect clocks.
     Synchronous,
     /// Safe in every model; live once delays are bounded.
     PartiallySynchronous,
@@ -215,24 +215,24 @@ pub enum TimingModel {
 /// A broken variant: the protocol without one of its rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Variant<Broken = ()> {
-    /// What the protocol's code calls the variant. Only the table of the protocol itself has it.
+    /// The protocol's own enum value for the variant. It is `()` everywhere but in the protocol's own table.
     pub broken: Broken,
     /// The name in a scenario's `variant`: lower case with dashes.
     pub id: &'static str,
-    /// The number in `docs/broken-variants.md`: capital letters for the protocol and a count, such as `R1`. A small letter
-    /// tells apart variants that leave out parts of one rule, such as `P5a` and `P5b`.
+    /// The number in `docs/broken-variants.md`: capital letters for the protocol and a number, such as `R1`. A
+    /// lower-case suffix distinguishes variants that leave out parts of one rule, such as `P5a` and `P5b`.
     pub code: &'static str,
-    /// The title.
+    /// The display name.
     pub title: &'static str,
     /// The rule that is missing, in one sentence.
     pub rule: &'static str,
-    /// Where the rule is written.
+    /// The publication and section that state the rule.
     pub source: &'static str,
     /// The promised property that fails.
     pub breaks: &'static str,
 }
 
-/// Returns the variants of a protocol's table as [`ProtocolInfo::variants`] takes them.
+/// Erases the protocol-specific type from a table of variants, for [`ProtocolInfo::variants`].
 pub const fn descriptions<B: Copy, const N: usize>(variants: &[Variant<B>; N]) -> [Variant; N] {
     let mut descriptions = [Variant { broken: (), id: "", code: "", title: "", rule: "", source: "", breaks: "" }; N];
     let mut i = 0;
@@ -249,13 +249,13 @@ pub const fn descriptions<B: Copy, const N: usize>(variants: &[Variant<B>; N]) -
 pub struct ProtocolInfo {
     /// The name in a scenario's `protocol`: lower case with dashes.
     pub id: &'static str,
-    /// The title.
+    /// The display name.
     pub title: &'static str,
     /// What the protocol does, in one or two sentences.
     pub about: &'static str,
     /// The problem that it solves.
     pub problem: Problem,
-    /// The timing model that it is made for.
+    /// The timing model that it is designed for.
     pub timing: TimingModel,
     /// The values that may be proposed; empty if any value may be.
     pub values: &'static [&'static str],
@@ -273,13 +273,13 @@ pub struct ProtocolInfo {
     pub promises: &'static [&'static str],
     /// The broken variants.
     pub variants: &'static [Variant],
-    /// The settings.
+    /// The settings that a scenario may override.
     pub settings: &'static [Setting],
-    /// Whether a node may restart after a crash and keep all promises.
+    /// Whether a node may restart after a crash without violating a promised property.
     pub restarts: bool,
-    /// How long a request may take once the network is calm and [`ProtocolInfo::liveness_condition`] holds:
-    /// `(milliseconds, delays)` is that many milliseconds plus that many times the longest delay of a message. A run that
-    /// takes longer violates liveness.
+    /// How long a request may take once the network is stable and [`ProtocolInfo::liveness_condition`] holds:
+    /// `(milliseconds, delays)` is that many milliseconds plus that many times the longest delay of a message. A run
+    /// that takes longer violates liveness.
     pub liveness_bound: (u64, u64),
 }
 
@@ -306,23 +306,20 @@ impl ProtocolInfo {
         self.values.is_empty() || self.values.contains(&value)
     }
 
-    /// Returns how many of `nodes` nodes may fail, for a protocol with the setting `f`. By default it is the largest number
-    /// below half of the nodes, or in a synchronous log all nodes but one. A protocol that tolerates liars has no such setting,
-    /// and can spare the nodes that its quorum leaves out.
+    /// Returns how many of `nodes` nodes may fail, for a protocol with the setting `f`. By default it is the largest
+    /// number below half of the nodes, or in a synchronous log all nodes but one. A Byzantine fault-tolerant protocol
+    /// has no such setting; its result is `nodes` minus the quorum size.
     pub fn faults(&self, nodes: usize, given: &[(&'static str, SettingValue)]) -> Option<usize> {
-        self.spare_nodes(self.tolerates_liars(), nodes, given)
+        self.max_faults(self.tolerates_liars(), nodes, given)
     }
 
-    pub(crate) fn spare_nodes(
-        &self,
-        is_byzantine: bool,
-        nodes: usize,
-        given: &[(&str, SettingValue)],
-    ) -> Option<usize> {
+    pub(crate) fn max_faults(&self, is_byzantine: bool, nodes: usize, given: &[(&str, SettingValue)]) -> Option<usize> {
         if is_byzantine {
             return Some(nodes.saturating_sub(super::liars::quorum(nodes)));
         }
-        self.settings.iter().find(|setting| setting.name == "f")?;
+        if !self.settings.iter().any(|setting| setting.name == "f") {
+            return None;
+        }
         match given.iter().find(|(name, _)| *name == "f") {
             Some((_, SettingValue::Integer(f @ 1..))) => Some(*f as usize),
             _ if (self.timing, self.problem) == (TimingModel::Synchronous, Problem::Replication) => {

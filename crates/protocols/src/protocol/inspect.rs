@@ -1,5 +1,5 @@
-//! What a protocol shows of its state: to the inspector on the page, the report and the diagnosis of a run that makes no
-//! progress. None of it ever influences a run.
+//! Read-only views of a node's state, for the page's inspector, the report and the stall diagnosis. They never
+//! influence a run.
 
 use super::acceptance::Acceptances;
 use super::{Command, Contents, Datum, Message, NodeId, NodeRole, NodeSet, Protocol, TimerPurpose, Value};
@@ -10,7 +10,7 @@ pub trait Inspect: Protocol {
     fn summary(&self, _config: &Self::Config) -> NodeSummary {
         NodeSummary { role: "node", first: 1, ..NodeSummary::default() }
     }
-    /// Returns what the node does. The default tells only a leader, its followers and a recovering node apart.
+    /// Returns the node's role. The default distinguishes only leaders, followers and recovering nodes.
     fn role(&self, config: &Self::Config) -> NodeRole {
         match self.summary(config) {
             _ if self.recovering() => NodeRole::Recovering,
@@ -19,7 +19,7 @@ pub trait Inspect: Protocol {
             _ => NodeRole::Peer,
         }
     }
-    /// Returns what the node would do if `timer` fired in its present state.
+    /// Returns what the node would do if `timer` fired in its current state.
     fn timer_purpose(&self, _config: &Self::Config, _timer: Self::Timer) -> TimerPurpose {
         TimerPurpose::Other
     }
@@ -27,12 +27,12 @@ pub trait Inspect: Protocol {
     fn log_entry(&self, _position: u64) -> Option<LogEntry> {
         None
     }
-    /// Returns the summary and the role of a [liar](super::liars)'s second face.
+    /// Returns the summary and the role of a [Byzantine node](super::liars)'s second twin.
     #[doc(hidden)]
     fn second_summary(&self, _config: &Self::Config) -> Option<(NodeSummary, NodeRole)> {
         None
     }
-    /// Returns the entry at `position` of the log of that face.
+    /// Returns the entry at `position` in the second twin's log.
     #[doc(hidden)]
     fn second_log_entry(&self, _position: u64) -> Option<LogEntry> {
         None
@@ -46,11 +46,12 @@ pub trait Inspect: Protocol {
     fn data(&self) -> Vec<(&'static str, Datum)> {
         Vec::new()
     }
-    /// Returns the candidate that has the node's one vote in its present epoch.
+    /// Returns the candidate that the node voted for in its current epoch.
     fn voted_for(&self) -> Option<NodeId> {
         None
     }
-    /// Returns the end of the node's last lease by its own clock, µs, if it leads and has had one.
+    /// Returns when the leader's latest lease expires, in microseconds of local time. Returns `None` if the node is not
+    /// the leader or has had no lease.
     fn lease_until(&self) -> Option<u64> {
         None
     }
@@ -62,20 +63,20 @@ pub trait Inspect: Protocol {
     fn waits(&self, _config: &Self::Config) -> Vec<Wait> {
         Vec::new()
     }
-    /// Returns which nodes have the command at `position`, as far as this leader knows, and how many it needs to confirm
-    /// the command. `None` if the node does not lead, or if nothing at `position` waits for confirmation.
+    /// Returns which nodes have the command at `position`, as far as this leader knows, and how many it needs to commit
+    /// the command. Returns `None` if the node is not the leader, or has no uncommitted entry at `position`.
     ///
-    /// [`Inspect::waits`] has the same numbers for a node that wants to lead: who has voted for it, or promised.
+    /// [`Inspect::waits`] reports the same for the votes or promises of a candidate.
     fn holders(&self, _config: &Self::Config, _position: u64) -> Option<Quorum> {
         None
     }
-    /// Returns the index whose holders this leader counts to commit the entry at `index`.
+    /// Returns the index whose replicas this leader counts to commit the entry at `index`.
     #[doc(hidden)]
     fn counted_index(&self, _config: &Self::Config, index: u64) -> u64 {
         index
     }
-    /// Returns what the node has accepted, by the condition for "chosen" of the protocol's paper. An acceptance that must survive
-    /// a crash counts only once it is on the `disk`.
+    /// Returns what the node has accepted, according to the definition of "chosen" in the protocol's paper. An
+    /// acceptance that must survive a crash counts only once it is on the `disk`.
     #[doc(hidden)]
     fn acceptances(&self, _config: &Self::Config, _disk: &Self::Stable) -> Option<Acceptances> {
         None
@@ -85,8 +86,8 @@ pub trait Inspect: Protocol {
     fn accepted_entry(&self, _disk: &Self::Stable, index: u64) -> Option<LogEntry> {
         self.log_entry(index)
     }
-    /// Returns the entries that the node keeps although its log does not reach them, each with its index. Of two with the same
-    /// index, the later one counts.
+    /// Returns the entries that the node stores outside its current log, with their indexes. If two have the same
+    /// index, the later one takes precedence.
     #[doc(hidden)]
     fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
         Vec::new()
@@ -96,19 +97,19 @@ pub trait Inspect: Protocol {
     fn contents_of(&self, message: &Self::Message) -> Contents {
         message.contents()
     }
-    /// Returns whether the node has restarted and does not yet know again what it knew before its crash. It counts as
-    /// crashed until then.
+    /// Returns whether the node has restarted and has not yet recovered the state that it had before its crash. It
+    /// counts as crashed until then.
     fn recovering(&self) -> bool {
         false
     }
-    /// Asserts the invariants of the node's state. In a build with debug assertions, the engine calls it at the end of every
-    /// handler, unless a broken variant, a lost disk or too many liars can rightly break them. It must be quick, and must
-    /// accept a [canonical](super::Reductions::canonicalize) state.
+    /// Asserts the invariants of the node's state. In a build with debug assertions, the engine calls it at the end of
+    /// every handler, unless a broken variant, a lost disk or too many Byzantine nodes can legitimately break them. It
+    /// must be quick, and must accept a [canonical](super::Reductions::canonicalize) state.
     #[doc(hidden)]
     fn check_invariants(&self, _config: &Self::Config) {}
 }
 
-/// The state of a node in the words that all protocols share.
+/// The state of a node in protocol-independent terms.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeSummary {
     /// The paper's word for the role: "leader", "acceptor", …
@@ -132,7 +133,6 @@ pub struct NodeSummary {
 pub struct LogEntry {
     /// The epoch in which the entry was proposed.
     pub epoch: u64,
-    /// The command.
     pub command: Command,
 }
 
@@ -159,26 +159,26 @@ impl Variable {
     }
 }
 
-/// The nodes that a leader needs to confirm a command.
+/// A leader's progress towards the quorum that commits a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// The nodes that have the command, as far as the leader knows. It counts itself, too.
+    /// The nodes that have the command, as far as the leader knows, including the leader.
     pub have: NodeSet,
     /// How many nodes must have it.
     pub need: usize,
-    /// Whether that is enough. A leader in Raft confirms the commands of earlier terms only together with one of its own, which
-    /// it may not have yet.
+    /// Whether reaching `need` nodes commits the command. A Raft leader commits entries of earlier terms only together
+    /// with an entry of its own term, which it may not have yet.
     pub suffices: bool,
 }
 
-/// What a [`Wait::Quorum`] waits for if each node gives it to one candidate of an epoch. Such votes can be split.
+/// The `what` of a [`Wait::Quorum`] in an election with one vote per node and epoch, where a split vote is possible.
 #[doc(hidden)]
 pub const VOTES: &str = "votes";
 
 /// What a node waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// Answers of `need` nodes, its own included. The nodes in `have` have answered.
+    /// Responses from `need` nodes, including this one. The nodes in `have` have responded.
     Quorum { what: &'static str, epoch: u64, have: NodeSet, need: usize },
     /// An answer that only `node` can give.
     Node { what: &'static str, node: NodeId },

@@ -1,5 +1,5 @@
-//! The settings that change what the simulation assumes of a protocol. Any protocol opts in by declaring a setting with one
-//! of these names. The simulation asks the protocol's description for their meaning.
+//! The settings that change what the simulation assumes of a protocol. Any protocol opts in by declaring a setting with
+//! one of these names. The simulation queries them through the methods of [`ProtocolInfo`] below.
 
 use super::{ProtocolInfo, SettingKind, SettingValue};
 
@@ -17,24 +17,24 @@ pub(crate) const CLOCK_DRIFT_PPM: &str = "clock_drift_ppm";
 /// The number of members at the start. A protocol with this setting can change its membership.
 #[doc(hidden)]
 pub const INITIAL_MEMBERS: &str = "initial_members";
-/// A flag: nodes send lost messages again.
+/// A flag: nodes retransmit lost messages.
 pub(crate) const RETRANSMIT: &str = "retransmit";
 /// The upper limit of a timeout that doubles, in ms.
 #[doc(hidden)]
 pub const BACKOFF_MAX_MS: &str = "backoff_max_ms";
 
-type Given = [(&'static str, SettingValue)];
+type GivenSettings = [(&'static str, SettingValue)];
 
 impl ProtocolInfo {
     /// Returns whether a node outside the cluster raises its epoch at each timeout, and so deposes the leader that adds it.
     #[doc(hidden)]
-    pub fn has_disruptive_outsiders(&self, given: &Given) -> bool {
+    pub fn has_disruptive_outsiders(&self, given: &GivenSettings) -> bool {
         value(given, PRE_VOTE) == Some(SettingValue::Flag(false))
     }
 
     /// Returns whether the protocol makes progress only if its links lose nothing.
     #[doc(hidden)]
-    pub fn needs_reliable_links(&self, given: &Given) -> bool {
+    pub fn needs_reliable_links(&self, given: &GivenSettings) -> bool {
         given.contains(&(RETRANSMIT, SettingValue::Flag(false)))
     }
 
@@ -46,25 +46,25 @@ impl ProtocolInfo {
 
     /// Returns how many of `nodes` nodes are members at the start.
     #[doc(hidden)]
-    pub fn initial_members(&self, nodes: usize, given: &Given) -> usize {
+    pub fn initial_members(&self, nodes: usize, given: &GivenSettings) -> usize {
         integer(given, INITIAL_MEMBERS).map_or(nodes, |members| nodes.min(members as usize))
     }
 
     /// Returns the clock drift that leases tolerate, in parts per million, or `None` if leases are not in use.
     #[doc(hidden)]
-    pub fn lease_drift(&self, given: &Given) -> Option<u32> {
-        let leases = value(given, LEASE_READS) == Some(SettingValue::Flag(true));
+    pub fn lease_drift(&self, given: &GivenSettings) -> Option<u32> {
+        let uses_leases = value(given, LEASE_READS) == Some(SettingValue::Flag(true));
         let declared = self.settings.iter().find(|setting| setting.name == CLOCK_DRIFT_PPM)?;
         let SettingKind::Integer { default, .. } = declared.kind else { return None };
-        leases.then(|| integer(given, CLOCK_DRIFT_PPM).unwrap_or(default) as u32)
+        uses_leases.then(|| integer(given, CLOCK_DRIFT_PPM).unwrap_or(default) as u32)
     }
 }
 
-fn value(given: &Given, name: &str) -> Option<SettingValue> {
-    given.iter().find(|(given, _)| *given == name).map(|(_, value)| *value)
+fn value(given: &GivenSettings, name: &str) -> Option<SettingValue> {
+    given.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
 }
 
-fn integer(given: &Given, name: &str) -> Option<u64> {
+fn integer(given: &GivenSettings, name: &str) -> Option<u64> {
     match value(given, name)? {
         SettingValue::Integer(number) => Some(number),
         _ => None,

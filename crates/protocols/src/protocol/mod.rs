@@ -1,14 +1,14 @@
-//! What a protocol is, and the words that all protocols share with the engine.
+//! The [`Protocol`] trait, and the types that all protocols share with the engine.
 //!
-//! A protocol is a deterministic state machine ([`Protocol`]). A handler runs at one instant and asks for an **ordered
-//! list of effects** ([`Effect`]) through its [`Context`]. Nothing here reads a clock, asks for entropy or uses a hash map,
-//! so that one recording gives one trace on every platform.
+//! A protocol is a deterministic state machine ([`Protocol`]). A handler runs at one instant and emits an **ordered
+//! list of effects** ([`Effect`]) through its [`Context`]. Nothing here reads a clock, asks for entropy or uses a hash
+//! map, so that a recording produces the same trace on every platform.
 //!
 //! `docs/adding-a-protocol.md` builds a protocol step by step.
 //!
-//! The author of a protocol needs this module only. Nodes, values and commands are in `types.rs`, the description of a
-//! protocol is in `info.rs` and `model.rs`, what it shows is in `inspect.rs`, `roles.rs` and `datum.rs`, what its messages carry is in
-//! `contents.rs` and `fields.rs`, its pseudocode is in `pseudocode.rs`, and what makes searches smaller is in `reductions.rs`.
+//! Protocol authors need only this module. Nodes, values and commands are in `types.rs`; protocol metadata is in
+//! `info.rs` and `model.rs`; state inspection is in `inspect.rs`, `roles.rs` and `datum.rs`; message inspection is in
+//! `contents.rs` and `fields.rs`; pseudocode is in `pseudocode.rs`; and state-space reductions are in `reductions.rs`.
 
 #[doc(hidden)]
 pub mod acceptance;
@@ -45,8 +45,9 @@ use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// Something that a protocol tells the properties, because they cannot see it from outside (a history variable in the
-/// sense of TLA+). Facts never influence what nodes do. `docs/adding-a-protocol.md` lists the facts that each property needs.
+/// An internal event that a protocol reports to the property checks, which cannot observe it from outside (a history
+/// variable in the sense of TLA+). Facts never influence what nodes do. `docs/adding-a-protocol.md` lists the facts
+/// that each property needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fact {
     /// The node believes from now on that it leads `epoch`. Shown in the timeline.
@@ -79,19 +80,20 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// Returns whether a run needs it even if nobody looks at its properties: a script can name the leader.
+    /// Returns whether the fact is a change of leadership. A run needs these facts even if no property is checked,
+    /// because a script can refer to the current leader.
     pub fn is_about_leader(&self) -> bool {
         matches!(self, Fact::Leads { .. } | Fact::StepsDown)
     }
 }
 
-/// Something that a handler asks for. Effects happen in the order in which they were asked for. A crash may end the list
-/// before any [`Effect::Persist`]. The methods of [`Context`] describe the effects.
+/// A side effect that a handler requests. Effects are executed in order. A crash may cut the list short before any
+/// [`Effect::Persist`]. The methods of [`Context`] describe each effect.
 ///
 /// An effect only refers to its message or its write, so that the effects of all protocols have the same type.
 #[derive(Clone, Copy, Debug)]
 pub enum Effect {
-    /// See [`Context::persist`]. It stands for the next one of the node's [`Writes`].
+    /// See [`Context::persist`]. The data is the next item in the node's [`Writes`].
     Persist,
     /// See [`Context::send`]. `slot` is the index of the message in [`Messages`].
     Send { to: NodeId, slot: u32, kind: u8 },
@@ -117,31 +119,33 @@ pub enum Effect {
     Observe(Fact),
 }
 
-/// The messages that were sent and have not arrived, by slot.
+/// The messages in flight, indexed by slot.
 pub type Messages<P> = Slab<<P as Protocol>::Message>;
 
 /// The writes of one node that are not durable yet, the oldest first.
 pub type Writes<P> = VecDeque<<<P as Protocol>::Stable as Stable>::Write>;
 
-/// Answers the random choices of a protocol: the simulator with a seeded generator, the checker with every answer in turn.
+/// The source of a protocol's random choices. The simulator uses a seeded generator, and the checker enumerates every
+/// outcome.
 pub trait Chooser {
     /// Returns a number in `0..bound`. `bound` is at least 1.
     fn choose(&mut self, bound: u32) -> u32;
 }
 
-/// What a handler can do besides changing its own state. Collects the effects in their order.
+/// A handler's interface to its environment. Collects the handler's effects in order.
 pub struct Context<'a, P: Protocol> {
     effects: &'a mut Vec<Effect>,
     messages: &'a mut Messages<P>,
     writes: &'a mut Writes<P>,
     chooser: &'a mut dyn Chooser,
     local_now: u64,
-    /// Where reported rules go, if anybody wants them.
+    /// Collects the reported rules, or `None` if reporting is off.
     applied: Option<&'a mut Vec<AppliedRule>>,
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
-    /// Creates a context that adds to `effects`, `messages` and `writes`. `local_now` is the node's own clock, µs.
+    /// Creates a context that adds to `effects`, `messages` and `writes`. `local_now` is the node's local time in
+    /// microseconds.
     pub fn new(
         effects: &'a mut Vec<Effect>,
         messages: &'a mut Messages<P>,
@@ -157,8 +161,9 @@ impl<'a, P: Protocol> Context<'a, P> {
         Context { applied: Some(applied), ..self }
     }
 
-    /// Reports that the handler applies `rule` of its [pseudocode](Protocol::PSEUDOCODE), with the values that decided. A report
-    /// is no effect and never changes a run. Unless the event is being explained, it costs one comparison.
+    /// Reports that the handler applies `rule` of its [pseudocode](Protocol::PSEUDOCODE), with the values that its
+    /// decision was based on. A report is not an effect and never changes a run. Unless the event is being explained,
+    /// it costs one comparison.
     #[inline]
     pub fn report<const N: usize>(&mut self, rule: TypedRule<N>, operands: impl Operands<N>) {
         if let Some(applied) = &mut self.applied {
@@ -166,7 +171,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         }
     }
 
-    /// Returns whether reports are kept. Use it only to skip work that a report alone needs.
+    /// Returns whether reports are kept. Use it only to skip work that is needed solely for a report.
     #[inline]
     pub fn is_reporting(&self) -> bool {
         self.applied.is_some()
@@ -215,12 +220,12 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.effects.push(Effect::Deliver { position, command });
     }
 
-    /// Delivers `command` to an application that does not notice repeated commands. Only for broken variants.
+    /// Delivers `command` to an application that does not deduplicate commands. Only for broken variants.
     pub fn deliver_unchecked(&mut self, position: u64, command: Command) {
         self.effects.push(Effect::DeliverUnchecked { position, command });
     }
 
-    /// Sends the client of `command` to another node: to `to`, if the node knows the leader.
+    /// Redirects the client of `command` to another node. `to` is the leader, if this node knows it.
     pub fn redirect(&mut self, command: Command, to: Option<NodeId>) {
         self.effects.push(Effect::Redirect { command, to });
     }
@@ -231,7 +236,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.effects.push(Effect::Reply(command));
     }
 
-    /// Answers a command that only reads, from the present state of the application and without a position.
+    /// Answers a read-only command from the current state of the application, without a log entry.
     pub fn answer(&mut self, command: Command) {
         self.effects.push(Effect::Answer(command));
     }
@@ -242,12 +247,12 @@ impl<'a, P: Protocol> Context<'a, P> {
         SnapshotRef { taken_by: me, position }
     }
 
-    /// Replaces the state of the application by a snapshot. The node goes on delivering after its position.
+    /// Replaces the state of the application by a snapshot. Delivery continues after the snapshot's position.
     pub fn install_snapshot(&mut self, snapshot: SnapshotRef) {
         self.effects.push(Effect::InstallSnapshot(snapshot));
     }
 
-    /// Tells the properties what has just happened.
+    /// Reports `fact` to the property checks.
     pub fn observe(&mut self, fact: Fact) {
         self.effects.push(Effect::Observe(fact));
     }
@@ -264,20 +269,20 @@ impl<'a, P: Protocol> Context<'a, P> {
     }
 }
 
-/// What survives a crash, and how it is written. A write describes a change, so that appending to a long log costs one
-/// entry.
+/// A node's stable storage, which survives a crash. A write describes a change, so that appending to a long log costs
+/// one entry.
 pub trait Stable: Clone + Default + Eq + Hash + Debug + Send + Sync + 'static {
-    /// One write. It becomes durable as a whole or not at all.
+    /// An atomic write.
     type Write: Clone + Debug + Send + Sync;
     /// Applies a write to the disk.
     fn apply(&mut self, write: &Self::Write);
-    /// Returns what a node finds after it has lost its disk: by default an empty one. A protocol can mark the new disk
-    /// instead, as an operator would who replaces it.
+    /// Returns the storage of a node that has lost its disk, which is empty by default. A protocol can instead mark the
+    /// disk as a replacement, as an operator would.
     fn lost() -> Self {
         Self::default()
     }
-    /// Returns the disk that replaces this one when it is lost: by default [`Stable::lost`]. A protocol can carry over what
-    /// it keeps on the disk only to model something else, such as the identity of TCP connections.
+    /// Returns the disk that replaces this one when it is lost: by default [`Stable::lost`]. A protocol can carry over
+    /// data that it keeps on the disk only to model something else, such as the identity of TCP connections.
     fn replacement_disk(&self) -> Self {
         Self::lost()
     }
@@ -289,7 +294,7 @@ pub trait Message: Clone + Ord + Hash + Debug + Send + Sync + 'static {
     const KINDS: &'static [MessageKind];
     /// Returns the index of the message's kind in [`Message::KINDS`].
     fn kind(&self) -> u8;
-    /// Returns all fields under the paper's names. Without them, a trace has the texts of [`Message::fields`].
+    /// Returns all fields under the paper's names. If there are none, a trace falls back to [`Message::fields`].
     fn data(&self) -> Fields {
         Vec::new()
     }
@@ -297,20 +302,20 @@ pub trait Message: Clone + Ord + Hash + Debug + Send + Sync + 'static {
     fn fields(&self, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {
         self.data().iter().map(|(name, field)| (*name, field.show(value))).collect()
     }
-    /// Returns what the message is for and what it carries, in the words that all protocols share.
+    /// Returns the message's purpose and payload in protocol-independent terms.
     fn contents(&self) -> Contents;
-    /// Returns `false` for an answer that refuses something. The page draws it with a minus.
+    /// Returns `false` for a rejection, which the page draws with a minus sign.
     fn positive(&self) -> bool {
         true
     }
-    /// Returns the face of a [liar](liars) that has sent the message, 0 or 1.
+    /// Returns which twin of a [Byzantine node](liars) sent the message, 0 or 1.
     #[doc(hidden)]
     fn face(&self) -> u8 {
         0
     }
 }
 
-/// Implements [`Message::KINDS`] and [`Message::kind`] for an enum, from one list of its cases.
+/// Implements [`Message::KINDS`] and [`Message::kind`] for an enum, from one list of its variants.
 macro_rules! message_kinds {
     ($($case:ident => $kind:expr),+ $(,)?) => {
         const KINDS: &'static [MessageKind] = &[$($kind),+];
@@ -332,26 +337,27 @@ pub(crate) use message_kinds;
 pub struct MessageKind {
     /// The paper's name, which scenarios use too.
     pub name: &'static str,
-    /// An abbreviation of up to four letters.
+    /// An abbreviation of up to four characters.
     pub short: &'static str,
-    /// Whether it answers another message.
+    /// Whether this is a response to another message.
     pub reply: bool,
-    /// Whether it is repeated even if there is nothing new to say. The diagnosis does not wait for such messages.
+    /// Whether the message is sent periodically even without new information. The stall diagnosis does not wait for
+    /// such messages.
     pub heartbeat: bool,
 }
 
 impl MessageKind {
-    /// Creates a kind that is neither an answer nor a heartbeat.
+    /// Creates a kind that is neither a response nor a heartbeat.
     pub const fn new(name: &'static str, short: &'static str) -> Self {
         MessageKind { name, short, reply: false, heartbeat: false }
     }
 
-    /// Marks the kind as the answer to another message.
+    /// Marks the kind as a response to another message.
     pub const fn reply(self) -> Self {
         MessageKind { reply: true, ..self }
     }
 
-    /// Marks the kind as repeated even if there is nothing new to say.
+    /// Marks the kind as a heartbeat, which is sent periodically even without new information.
     pub const fn heartbeat(self) -> Self {
         MessageKind { heartbeat: true, ..self }
     }
@@ -369,8 +375,8 @@ pub trait Timer: Copy + Ord + Hash + Debug + Send + Sync + 'static {
 
 /// A protocol: a deterministic state machine, one instance for each node.
 ///
-/// This trait is all that an author writes to have the protocol run. [`Inspect`] shows its state on the page, and
-/// [`Reductions`] makes exhaustive searches smaller; an empty `impl` of each is enough to begin with.
+/// Implementing this trait is enough to run a protocol. [`Inspect`] shows its state on the page, and [`Reductions`]
+/// makes exhaustive searches smaller; an empty `impl` of each is enough to begin with.
 pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     /// The settings as the handlers read them: cluster size, quorums, timeouts, variant.
     type Config: Clone + Debug + Send + Sync + 'static;
@@ -378,19 +384,19 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     type Message: Message;
     /// The kinds of timers.
     type Timer: Timer;
-    /// What survives a crash.
+    /// The state that survives a crash.
     type Stable: Stable;
 
     /// The description of the protocol.
     const INFO: &'static ProtocolInfo;
-    /// Its fault model, its leadership, its phases and what its timeouts must outlast.
+    /// The fault model, leader model, phases and timing requirements.
     const MODEL: ProtocolModel = ProtocolModel::implied_by(Self::INFO);
     /// The pseudocode that the page shows beside a run. The handlers [report](Context::report) its rules.
     const PSEUDOCODE: Option<&'static Pseudocode> = None;
 
-    /// Reads the settings. An error is a sentence that names the setting ("quorum must be …").
+    /// Reads the settings. The error message names the invalid setting ("quorum must be …").
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String>;
-    /// Starts a node, for the first time or after a crash, from its disk and from nothing else.
+    /// Starts a node, for the first time or after a crash, using only the state on its disk.
     ///
     /// The application is empty after a restart: the node delivers its commands again, from position 1.
     fn start(config: &Self::Config, me: NodeId, stable: &Self::Stable, ctx: &mut Context<Self>) -> Self;
@@ -400,11 +406,12 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     fn on_timer(&mut self, config: &Self::Config, timer: Self::Timer, ctx: &mut Context<Self>);
     /// Handles a client's command.
     fn on_request(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>);
-    /// Handles a client's command that only reads. By default it is ordered like any other command.
+    /// Handles a client's read-only command. By default it is ordered like any other command.
     fn on_read(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>) {
         self.on_request(config, command, ctx);
     }
-    /// Makes a [liar](liars) begin to lie. The engine implements it for every protocol that allows liars.
+    /// Makes a [Byzantine node](liars) start equivocating. The engine implements this for every protocol that supports
+    /// Byzantine nodes.
     #[doc(hidden)]
     fn begin_to_lie(&mut self) {}
 }

@@ -1,4 +1,4 @@
-//! What kind of protocol something is. Code that serves all protocols asks for this, and never for a protocol's name.
+//! The design characteristics of a protocol. Shared code branches on these, and never on a protocol's name.
 
 use super::{LivenessCondition, Problem, ProtocolInfo, Setting, SettingValue, TimingModel};
 
@@ -6,26 +6,29 @@ use super::{LivenessCondition, Problem, ProtocolInfo, Setting, SettingValue, Tim
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ProtocolModel {
-    /// The faults that it tolerates.
+    /// The faults that the protocol tolerates.
     pub faults: FaultModel,
-    /// How a node becomes its leader.
+    /// How a node becomes the leader.
     pub leadership: LeaderModel,
-    /// Whether its progress rests on coins. Random timeouts do not count.
+    /// Whether liveness depends on coin tosses. Random timeouts do not count.
     pub randomised: bool,
     /// Whether the nodes of a quorum must hear each other. Otherwise it is enough that one node reaches them.
     pub all_to_all: bool,
-    /// What its timeouts must outlast. If none is given and it needs a majority, each timeout must outlast a round trip.
+    /// Lower bounds on the timeouts. If there are none and the protocol needs a majority, each timeout must exceed a
+    /// round trip.
     pub deadlines: &'static [Deadline],
-    /// Its phases, in the order of the paper. An answer that none of them lists belongs to the phase of its request.
+    /// The phases, in the order of the paper. A response that no phase lists belongs to the phase of its request.
     pub phases: &'static [MessagePhase],
-    /// Its named choices of settings.
+    /// Named combinations of settings.
     pub presets: &'static [Preset],
-    /// Its settings that are lists of integers, each declared as one of its items. A scenario has one entry in its settings
-    /// for each item, after all other entries. A list is empty by default, and a swarm does not draw it.
+    /// The settings whose value is a list of integers. Each [`Setting`] describes a single item. A scenario's settings
+    /// have one entry per item, after all other entries. A list is empty by default, and swarm testing does not
+    /// randomise it.
     pub lists: &'static [Setting],
-    /// A sentence that says why a leader that hears nothing stays in office, if the design allows that.
+    /// Explains why a leader that receives no messages does not step down, if the design allows that.
     pub deaf_leader: Option<&'static str>,
-    /// Whether it commits as Raft does: only a leader counts copies, and only those of an entry of its own epoch.
+    /// Whether the protocol uses Raft's commit rule: only the leader counts replicas, and only for entries of its own
+    /// epoch.
     #[doc(hidden)]
     pub commits_own_epoch: bool,
 }
@@ -38,7 +41,7 @@ pub enum FaultModel {
     CrashStop,
     /// A node may restart with what it has on its disk.
     CrashRecovery,
-    /// Besides, fewer than a third of the nodes may [lie](super::liars).
+    /// In addition to crashes, fewer than a third of the nodes may [equivocate](super::liars).
     Byzantine,
 }
 
@@ -54,7 +57,7 @@ pub enum LeaderModel {
     Fixed,
     /// No node leads.
     None,
-    /// The protocol is a program, which does not say.
+    /// The protocol is a user's program, which declares no leader model.
     Unknown,
 }
 
@@ -75,10 +78,10 @@ impl ProtocolModel {
         }
     }
 
-    /// Returns the model of a protocol that states none, as far as its description implies one.
+    /// Infers a model from `info`, for a protocol that declares none.
     pub const fn implied_by(info: &ProtocolInfo) -> Self {
-        let spares_f = matches!(info.liveness_condition, LivenessCondition::AllButF);
-        let faults = match (spares_f && info.allows_liars(), info.restarts) {
+        let needs_all_but_f = matches!(info.liveness_condition, LivenessCondition::AllButF);
+        let faults = match (needs_all_but_f && info.allows_liars(), info.restarts) {
             (true, _) => FaultModel::Byzantine,
             (false, true) => FaultModel::CrashRecovery,
             (false, false) => FaultModel::CrashStop,
@@ -92,8 +95,8 @@ impl ProtocolModel {
         // Paterson 1985).
         let randomised = matches!(info.timing, TimingModel::Asynchronous)
             && !matches!(info.problem, Problem::Broadcast)
-            && (spares_f || info.liveness_condition.majority());
-        ProtocolModel { randomised, all_to_all: spares_f, ..ProtocolModel::new(faults, leadership) }
+            && (needs_all_but_f || info.liveness_condition.majority());
+        ProtocolModel { randomised, all_to_all: needs_all_but_f, ..ProtocolModel::new(faults, leadership) }
     }
 
     /// Sets [`ProtocolModel::randomised`].
@@ -136,7 +139,8 @@ impl ProtocolModel {
         ProtocolModel { deaf_leader: Some(sentence), ..self }
     }
 
-    /// Declares that it commits as Raft does, so that walks judge it by Raft's rules of commits.
+    /// Declares that the protocol uses Raft's commit rule, so that the checker's random walks check it against that
+    /// rule.
     pub(crate) const fn with_commits_of_own_epoch(self) -> Self {
         ProtocolModel { commits_own_epoch: true, ..self }
     }
@@ -150,68 +154,71 @@ impl ProtocolModel {
 /// The name of a phase in the paper, and the names of its kinds of message.
 pub type MessagePhase = (&'static str, &'static [&'static str]);
 
-/// A time that a setting must allow for: "broadcastTime ≪ electionTimeout" (Ongaro and Ousterhout 2014, §5.6), where
-/// broadcastTime includes the writes to the disk.
+/// A lower bound on a timeout setting, as in "broadcastTime ≪ electionTimeout" (Ongaro and Ousterhout 2014, §5.6),
+/// where broadcastTime includes the writes to the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deadline {
-    /// The setting, in ms.
+    /// The name of the setting, whose unit is milliseconds.
     #[doc(hidden)]
     pub setting: &'static str,
-    /// Whether the width of the setting's range counts, and not its least value.
+    /// Whether the bound applies to the width of the setting's range instead of its minimum.
     #[doc(hidden)]
     pub is_spread: bool,
-    /// What must fit into it, as the subject of "can take".
+    /// The operation that must finish in time. Diagnostics use this text as the subject of "can take".
     #[doc(hidden)]
     pub what: &'static str,
-    /// The number of message delays, and of writes, that follow each other in that time.
+    /// The number of sequential message delays in the operation.
     #[doc(hidden)]
     pub messages: u64,
+    /// The number of sequential disk writes in the operation.
     #[doc(hidden)]
     pub writes: u64,
-    /// The setting of an interval that comes on top.
+    /// The name of an interval setting whose value is added to the bound.
     #[doc(hidden)]
     pub interval: Option<&'static str>,
 }
 
 impl Deadline {
-    /// Declares that `setting` must outlast `what`, which takes this many message delays and writes in a row.
+    /// Declares that `setting` must exceed the duration of `what`, which takes this many sequential message delays and
+    /// disk writes.
     pub const fn new(setting: &'static str, what: &'static str, messages: u64, writes: u64) -> Deadline {
         Deadline { setting, is_spread: false, what, messages, writes, interval: None }
     }
 
-    /// Declares that `setting` must outlast a message and its answer.
+    /// Declares that `setting` must exceed a round trip.
     pub const fn round_trip(setting: &'static str) -> Deadline {
         Deadline::new(setting, "a message and its answer", 2, 2)
     }
 
-    /// Declares that `setting` must outlast the wait for a leader that sends once in each `interval`.
+    /// Declares that `setting` must exceed the gap between two messages from a leader that sends once per `interval`.
     pub const fn heartbeat(setting: &'static str, interval: &'static str) -> Deadline {
         Deadline::new(setting, "the next message of a leader", 1, 2).after(interval)
     }
 
-    /// Declares that the range of `setting` must be wide enough for one candidate to be the first.
+    /// Declares that the range of `setting` must be wide enough for one candidate to reach the other nodes before they
+    /// time out.
     pub const fn spread(setting: &'static str) -> Deadline {
         Deadline { is_spread: true, ..Deadline::new(setting, "the news of a candidate", 1, 1) }
     }
 
-    /// Adds the time of the setting `interval`.
+    /// Adds the value of the setting `interval` to the bound.
     pub const fn after(self, interval: &'static str) -> Deadline {
         Deadline { interval: Some(interval), ..self }
     }
 }
 
-/// A choice of settings with a name.
+/// A named combination of settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Preset {
     /// The id of its protocol.
     pub protocol: &'static str,
-    /// Its name in a scenario file.
+    /// The name in a scenario file.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub title: &'static str,
-    /// What it does, in a sentence or two.
+    /// A description in one or two sentences.
     pub about: &'static str,
-    /// The settings that it stands for.
+    /// The values that the preset assigns.
     pub settings: &'static [(&'static str, SettingValue)],
 }

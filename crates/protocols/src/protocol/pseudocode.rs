@@ -1,10 +1,10 @@
 //! The pseudocode of a protocol, and the rules that its handlers report. All of it is optional, and none of it influences a
 //! run.
 //!
-//! [`Pseudocode`] consists of [`Block`]s, one for each kind of event, and a block of [`Line`]s. A line has one [`Rule`] for
-//! each way in which a node can take it. A handler names the rule that it applies, with the values that decided
-//! ([`Context::report`](super::Context::report)). [`Declaration`]s precede the blocks: the assumptions, the state and the
-//! messages. The macro [`pseudocode!`](crate::pseudocode) declares all of this.
+//! [`Pseudocode`] consists of [`Block`]s, one for each kind of event, and each block consists of [`Line`]s. A line has
+//! one [`Rule`] for each of its possible outcomes. A handler names the rule that it applies, with the values that its
+//! decision was based on ([`Context::report`](super::Context::report)). [`Declaration`]s precede the blocks: the
+//! assumptions, the state and the messages. The macro [`pseudocode!`](crate::pseudocode) declares all of this.
 
 mod declarations;
 
@@ -21,8 +21,7 @@ pub struct Pseudocode {
     pub source: &'static str,
     /// The layers on which the protocol builds. Their blocks come first.
     pub uses: &'static [&'static Pseudocode],
-    /// The protocol's own blocks, in the order in which they are read. The first ones hold its
-    /// [declarations](Pseudocode::declarations).
+    /// The protocol's own blocks, in reading order. The first ones hold its [declarations](Pseudocode::declarations).
     pub blocks: &'static [Block],
 }
 
@@ -47,24 +46,23 @@ impl Pseudocode {
 /// What a node does on one kind of event.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Block {
-    /// Whether the block belongs to the core.
+    /// Whether the block is part of the core, an extension or an implementation detail.
     pub part: Part,
     /// The event: "On RequestVote from candidate c".
     pub heading: &'static str,
     /// Where the source states it: "§5.2". Empty if the source does not; the page then marks the block as an addition.
     pub section: &'static str,
-    /// The lines.
     pub lines: &'static [Line],
 }
 
 /// The part of an algorithm to which a block belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// What a textbook prints.
+    /// The algorithm as a textbook presents it.
     Core,
     /// An extension, which exists while the setting of this name is true or above 0.
     Extension(&'static str),
-    /// What a running system needs besides: restarts, retransmission, late messages.
+    /// Implementation details: restarts, retransmission, late messages.
     Detail,
 }
 
@@ -72,16 +70,16 @@ pub enum Part {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Line {
     /// The text. Two leading spaces indent a row by one level, and the first row by at most one. A line break separates
-    /// statements that a node takes together. A comment begins with ` // `.
+    /// statements that a node executes together. A comment begins with ` // `.
     pub text: &'static str,
     /// The setting on which the line depends, if there is one.
     pub switch: Option<Switch>,
-    /// The ways in which a node can take the line; at least one.
+    /// The possible outcomes of executing the line; at least one.
     pub rules: &'static [&'static Rule],
 }
 
 impl Line {
-    /// Returns a name that no other line of the protocol has: that of its first rule.
+    /// Returns the line's unique id, which is the name of its first rule.
     pub fn id(&self) -> &'static str {
         self.rules[0].name
     }
@@ -96,15 +94,15 @@ impl Line {
         self.rules.iter().filter_map(|rule| rule.variant)
     }
 
-    /// Returns whether the line, which is one of `block`, exists under `setup`. A variant can override a setting, so a line that it
-    /// leaves out exists whatever its switch says.
+    /// Returns whether the line, which belongs to `block`, exists under `setup`. A variant can override a setting, so a
+    /// line that it leaves out exists regardless of its switch.
     pub fn exists(&self, block: &Block, setup: &Setup<'_>) -> bool {
-        let extension = match block.part {
+        let block_enabled = match block.part {
             Part::Extension(setting) => Switch::With(setting).holds(setup),
             Part::Core | Part::Detail => true,
         };
         let left_out = self.variants().any(|variant| variant == setup.variant);
-        extension && (left_out || self.switch.is_none_or(|switch| switch.holds(setup)))
+        block_enabled && (left_out || self.switch.is_none_or(|switch| switch.holds(setup)))
     }
 }
 
@@ -119,26 +117,26 @@ pub enum Switch {
 
 impl Switch {
     fn holds(self, setup: &Setup<'_>) -> bool {
-        let off = |name| matches!(setup.value(name), SettingValue::Flag(false) | SettingValue::Integer(0));
+        let is_off = |name| matches!(setup.value(name), SettingValue::Flag(false) | SettingValue::Integer(0));
         match self {
-            Switch::With(name) => !off(name),
-            Switch::Without(name) => off(name),
+            Switch::With(name) => !is_off(name),
+            Switch::Without(name) => is_off(name),
         }
     }
 }
 
-/// One way in which a node can take a line.
+/// One possible outcome of executing a line.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Rule {
     /// The name of the constant.
     pub name: &'static str,
-    /// What the node does and why, in its own voice. `{0}` to `{9}` stand for the operands.
+    /// What the node does and why, in the first person. `{0}` to `{9}` are placeholders for the operands.
     pub sentence: &'static str,
     /// The broken variant in which the node departs from the line in this way; `None` if the node obeys the line.
     pub variant: Option<&'static str>,
 }
 
-/// A rule whose sentence takes `N` operands, so that the compiler compares a report with its sentence.
+/// A rule whose sentence takes `N` operands, so that the compiler checks the number of operands in each report.
 #[derive(Clone, Copy, Debug)]
 pub struct TypedRule<const N: usize>(pub &'static Rule);
 
@@ -152,28 +150,28 @@ impl<const N: usize> Deref for TypedRule<N> {
 
 /// Returns how many operands `sentence` takes.
 pub const fn operand_count(sentence: &str) -> usize {
-    let (bytes, mut at, mut count) = (sentence.as_bytes(), 0, 0);
-    while at + 2 < bytes.len() {
-        if let (b'{', digit @ b'0'..=b'9', b'}') = (bytes[at], bytes[at + 1], bytes[at + 2])
+    let bytes = sentence.as_bytes();
+    let mut offset = 0;
+    let mut count = 0;
+    while offset + 2 < bytes.len() {
+        if let (b'{', digit @ b'0'..=b'9', b'}') = (bytes[offset], bytes[offset + 1], bytes[offset + 2])
             && (digit - b'0') as usize >= count
         {
             count = (digit - b'0') as usize + 1;
         }
-        at += 1;
+        offset += 1;
     }
     count
 }
 
-/// A value that decided what a node did.
+/// A value that a node's decision was based on. It fills a placeholder in a rule's sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operand {
     /// An absent value: "none".
     None,
     /// A term, an index, a count.
     Number(u64),
-    /// A node.
     Node(NodeId),
-    /// A set of nodes.
     Nodes(NodeSet),
     /// A value that a client has proposed.
     Value(Value),
@@ -193,7 +191,7 @@ impl Operand {
             Operand::Nodes(nodes) => braced(nodes.iter()),
             Operand::Value(proposed) if *proposed == Command::NOOP.value => "no-op".to_owned(),
             Operand::Value(proposed) => format!("“{}”", value(*proposed)),
-            Operand::Values(all) => braced(all.iter().map(|one| Operand::Value(*one).show(value))),
+            Operand::Values(items) => braced(items.iter().map(|item| Operand::Value(*item).show(value))),
             Operand::Text(text) => text.clone(),
         }
     }
@@ -251,9 +249,8 @@ tuples_of_operands! {
 /// A rule that a handler has applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AppliedRule {
-    /// The rule.
     pub rule: &'static Rule,
-    /// The values that decided.
+    /// The values for the placeholders in the rule's sentence.
     pub operands: Vec<Operand>,
 }
 
@@ -276,7 +273,7 @@ impl AppliedRule {
     }
 }
 
-/// Adds a rule to `applied`. It is a function of its own to keep the conversions out of the handlers' code.
+/// Adds a rule to `applied`. It is never inlined, to keep the conversions out of the handlers' code.
 #[cold]
 #[inline(never)]
 pub(super) fn record<const N: usize>(applied: &mut Vec<AppliedRule>, rule: TypedRule<N>, operands: impl Operands<N>) {
@@ -309,16 +306,16 @@ pub(super) fn record<const N: usize>(applied: &mut Vec<AppliedRule>, rule: Typed
 /// | syntax | meaning |
 /// |---|---|
 /// | `source: "…";` | The publication; it comes first. `source: "…", uses: [OTHER];` puts the pseudocode of a lower layer in front. |
-/// | `[Assumption]`, `[Durable]`, `[Volatile]`, `[Message]` | Declarations, before the blocks: `"name = first value": "meaning";` or `"Name(field, field)": "meaning";`. A variable of one role has no first value. |
-/// | `Core` | What a textbook prints: at most 45 lines. |
+/// | `[Assumption]`, `[Durable]`, `[Volatile]`, `[Message]` | Declarations, before the blocks: `"name = initial value": "meaning";` or `"Name(field, field)": "meaning";`. A variable of one role has no initial value. |
+/// | `Core` | The textbook algorithm: at most 45 lines. |
 /// | `Extension("setting")` | Shown while that setting is true or above 0. |
 /// | `Detail` | Restarts, retries and late messages; folded on the page. |
 /// | `"  text"` | An indented line. Its further rows can be up to three levels deep. |
 /// | `"text // ours"` | A comment. This one marks an addition to the paper; an empty section marks a whole block. |
-/// | `"row" "row"` | One line in several rows, for statements that a node takes together. A row has at most 56 characters. |
+/// | `"row" "row"` | One line in several rows, for statements that a node executes together. A row has at most 56 characters. |
 /// | `"text" [With("setting")]` | A line or a declaration that depends on a setting; `Without` is the opposite. |
 /// | `NAME in "variant"` | How that broken variant departs from the line. The page offers to strike the line out. |
-/// | `{0}` to `{5}` | The values that decided: numbers, nodes, sets of nodes, commands, `Option`s of them, or a type with `impl From<Mine> for Operand`. |
+/// | `{0}` to `{5}` | Placeholders for the operands: numbers, nodes, sets of nodes, commands, `Option`s of them, or a type with `impl From<Mine> for Operand`. |
 #[macro_export]
 macro_rules! pseudocode {
     (@optional) => { None };

@@ -1,4 +1,4 @@
-//! What makes an exhaustive search of a protocol smaller. Optional: the checker searches a protocol without reductions
+//! State-space reductions for the model checker. They are optional: the checker searches a protocol without reductions
 //! completely, but visits more states.
 
 use super::{NodeId, NodeSet, Protocol};
@@ -28,13 +28,13 @@ pub trait Reductions: Protocol {
 
     /// Resets the parts of the state that no handler will read again, or that only influence the speed.
     ///
-    /// States that differ in nothing else then become one. Example: a Raft leader without the quorum check never reads
+    /// States that differ in nothing else are then merged. Example: a Raft leader without the quorum check never reads
     /// which followers it has heard from.
     fn canonicalize(&mut self, _config: &Self::Config) {}
 
-    /// Returns what the delivery of `message` can bring about.
+    /// Returns whether delivering `message` enables behaviour that is otherwise unreachable.
     ///
-    /// Example: a refusal in Paxos is a [`DeliveryEffect::Shortcut`] to a higher ballot.
+    /// Example: a rejection in Paxos is a [`DeliveryEffect::Shortcut`] to a higher ballot.
     fn delivery_effect(_config: &Self::Config, _message: &Self::Message) -> DeliveryEffect {
         DeliveryEffect::Essential
     }
@@ -55,13 +55,13 @@ pub trait Reductions: Protocol {
 
     /// Returns which nodes are interchangeable, or `None` if the protocol compares node ids.
     ///
-    /// Example: `Some(Symmetry::new(Interchangeable::Unasked))` in Raft, whose followers differ only in their names.
+    /// Example: `Some(Symmetry::new(Interchangeable::Unasked))` in Raft, whose followers differ only in their ids.
     fn symmetry(_config: &Self::Config) -> Option<Symmetry<Self>> {
         None
     }
 }
 
-/// What the delivery of a message can bring about.
+/// The behaviour that delivering a message enables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeliveryEffect {
     /// Behaviour that does not exist without the message.
@@ -74,20 +74,20 @@ pub enum DeliveryEffect {
     AnsweredByShortcut,
 }
 
-/// Gives nodes other names. Implemented for the state, the disk and the messages of a protocol with a [`Symmetry`].
+/// Permutes node ids. Implemented for the state, the disk and the messages of a protocol with a [`Symmetry`].
 pub trait Permute {
-    /// Replaces every node id in the value by its new name, and moves what is kept by node to its new index.
+    /// Replaces every node id in the value by its new id, and reorders the lists that are indexed by node.
     fn permute(&mut self, names: &NodePermutation);
 }
 
-/// The nodes that a run can exchange without becoming another run.
+/// The nodes whose ids can be swapped to give an equivalent run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Interchangeable {
-    /// Nodes that never begin anything: no client asks them, and none of their timers fires.
+    /// Purely reactive nodes: they receive no client requests, and none of their timers fires.
     Silent,
-    /// Nodes that no client asks.
+    /// Nodes that receive no client requests.
     Unasked,
-    /// Nodes that clients ask for the same values.
+    /// Nodes that receive requests for the same values.
     SameValues,
 }
 
@@ -122,17 +122,17 @@ impl<P: Protocol> Debug for Symmetry<P> {
     }
 }
 
-/// A permutation of the nodes: the new name of each node.
+/// A permutation of the nodes: the new id of each node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodePermutation(pub Vec<NodeId>);
 
 impl NodePermutation {
-    /// Returns the new name of `node`.
+    /// Returns the new id of `node`.
     pub fn node(&self, node: NodeId) -> NodeId {
         self.0.get(node.index()).copied().unwrap_or(node)
     }
 
-    /// Returns the set of the new names.
+    /// Returns the set of the new ids.
     pub fn set(&self, nodes: NodeSet) -> NodeSet {
         nodes.iter().map(|node| self.node(node)).collect()
     }

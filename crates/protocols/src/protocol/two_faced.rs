@@ -1,44 +1,44 @@
-//! Any protocol, with some nodes that [lie](super::liars).
+//! A wrapper that adds [Byzantine nodes](super::liars) to any protocol.
 //!
-//! A liar runs the protocol twice. Each face exchanges messages with its own audience, and with the same face of the other
-//! liars. Every second client talks to the second face. The faces share the node's timers, and only the first one writes to its
-//! disk. Neither delivers or answers a client: the properties speak of honest nodes.
+//! A Byzantine node runs two copies of the protocol, its twins (*faces* in public names). Each twin exchanges messages
+//! with its own subset of the honest nodes, and with the corresponding twin of the other Byzantine nodes. Clients with
+//! odd ids talk to the second twin. The twins share the node's timers, and only the first one writes to the disk.
+//! Neither delivers commands or answers clients, because the properties apply only to honest nodes.
 
 use super::acceptance::Acceptances;
 use super::liars::Liars;
 use super::*;
 use std::hash::Hasher;
 
-/// One node, honest or not.
+/// A node of protocol `P`, either honest or Byzantine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TwoFaced<P> {
     first: P,
     /// `None` while the node is honest.
     second: Option<P>,
-    /// For each face, the timers that it has armed: a bit for each one.
+    /// For each twin, a bit mask of the timers that it has armed.
     armed: [u8; 2],
-    is_liar: bool,
+    is_byzantine: bool,
 }
 
-/// The settings of the protocol, and the liars.
+/// The configuration of the wrapped protocol and of the Byzantine nodes.
 #[derive(Clone, Debug)]
 pub struct Config<C> {
     inner: C,
     liars: Liars,
-    /// Whether the protocol keeps its promises with this many liars.
+    /// Whether the protocol tolerates this many Byzantine nodes.
     is_tolerated: bool,
 }
 
-/// A message, and the face that has sent it.
+/// A message tagged with the twin that sent it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Faced<M> {
-    /// The message.
     pub message: M,
-    /// 0 or 1.
+    /// The sending twin, 0 or 1.
     pub face: u8,
 }
 
-/// Until a node lies, the trace is the same as without liars.
+/// The tag of twin 0 is not hashed, so that the trace matches that of an honest run until a node equivocates.
 impl<M: Hash> Hash for Faced<M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.message.hash(hasher);
@@ -76,7 +76,7 @@ impl<M: Message> Message for Faced<M> {
     }
 }
 
-/// What a handler of one face has asked for.
+/// The output of one twin's handler.
 struct Output<P: Protocol> {
     effects: Vec<Effect>,
     messages: Messages<P>,
@@ -84,64 +84,75 @@ struct Output<P: Protocol> {
 }
 
 impl<P: Protocol> TwoFaced<P> {
-    /// Returns the state of a face, 0 or 1. An honest node has one state.
+    /// Returns the state of a twin, 0 or 1. An honest node has one state.
     pub fn face(&self, face: u8) -> &P {
         if face > 0 { self.second.as_ref().unwrap_or(&self.first) } else { &self.first }
     }
 
-    /// Returns the face that gets a message.
-    fn receiver(&self, liars: &Liars, from: NodeId, message: &Faced<P::Message>) -> u8 {
-        let face = if liars.nodes.contains(from) { message.face } else { liars.audiences[1].contains(from).into() };
-        if self.second.is_some() { face } else { 0 }
+    /// Returns the twin that receives a message.
+    fn twin_for_message(&self, liars: &Liars, from: NodeId, message: &Faced<P::Message>) -> u8 {
+        if self.second.is_none() {
+            return 0;
+        }
+        if liars.nodes.contains(from) { message.face } else { liars.audiences[1].contains(from).into() }
     }
 
-    /// Runs a handler of a face.
-    fn run(&mut self, liars: &Liars, face: u8, ctx: &mut Context<Self>, handler: impl FnOnce(&mut P, &mut Context<P>)) {
-        let state = if face > 0 { self.second.as_mut().unwrap_or(&mut self.first) } else { &mut self.first };
-        let ((), output) = collect(ctx, |inner| handler(state, inner));
-        self.pass_on(liars, face, output, ctx);
+    /// Runs a handler on one twin, and forwards its effects.
+    fn run(&mut self, liars: &Liars, twin: u8, ctx: &mut Context<Self>, handler: impl FnOnce(&mut P, &mut Context<P>)) {
+        let state = if twin > 0 { self.second.as_mut().unwrap_or(&mut self.first) } else { &mut self.first };
+        let ((), output) = capture_output(ctx, |inner| handler(state, inner));
+        self.forward_effects(liars, twin, output, ctx);
     }
 
-    fn pass_on(&mut self, liars: &Liars, face: u8, output: Output<P>, ctx: &mut Context<Self>) {
+    /// Forwards a twin's effects to the node's context, dropping those that an equivocating node suppresses.
+    fn forward_effects(&mut self, liars: &Liars, twin: u8, output: Output<P>, ctx: &mut Context<Self>) {
         let Output { effects, mut messages, mut writes } = output;
-        let (lies, own) = (self.second.is_some(), usize::from(face));
+        let equivocates = self.second.is_some();
+        let own = usize::from(twin);
+        let other = 1 - own;
         for effect in effects {
             match effect {
-                Effect::Persist if face > 0 => {}
+                Effect::Persist if twin > 0 => {}
                 Effect::Persist => ctx.persist(writes.pop_front().expect("a write for each effect")),
-                Effect::Send { to, .. } if lies && liars.audiences[1 - own].contains(to) => {}
-                Effect::Send { to, slot, .. } => ctx.send(to, Faced { message: messages.remove(slot as usize), face }),
+                Effect::Send { to, .. } if equivocates && liars.audiences[other].contains(to) => {}
+                Effect::Send { to, slot, .. } => {
+                    ctx.send(to, Faced { message: messages.remove(slot as usize), face: twin })
+                }
                 Effect::SetTimer { timer, .. } => {
                     self.armed[own] |= 1 << timer;
                     ctx.effects.push(effect);
                 }
                 Effect::CancelTimer(timer) => {
                     self.armed[own] &= !(1 << timer);
-                    ctx.effects.extend((self.armed[1 - own] & 1 << timer == 0).then_some(effect));
+                    // The shared timer keeps running while the other twin needs it.
+                    if self.armed[other] & (1 << timer) == 0 {
+                        ctx.effects.push(effect);
+                    }
                 }
                 Effect::Redirect { .. } => ctx.effects.push(effect),
-                Effect::Observe(fact) if face == 0 && fact.is_about_leader() => ctx.effects.push(effect),
-                _ if lies => {}
+                Effect::Observe(fact) if twin == 0 && fact.is_about_leader() => ctx.effects.push(effect),
+                _ if equivocates => {}
                 _ => ctx.effects.push(effect),
             }
         }
     }
 
-    /// Returns the face that gets a client's command.
-    fn addressee(&self, command: Command) -> u8 {
+    /// Returns the twin that receives a client's command.
+    fn twin_for_command(&self, command: Command) -> u8 {
         if self.second.is_some() { liars::face_for(command) } else { 0 }
     }
 }
 
-/// Runs a handler of the inner protocol, and returns what it has asked for.
-fn collect<P: Protocol, T>(
+/// Runs a handler of the inner protocol, and returns its result and its buffered effects.
+fn capture_output<P: Protocol, T>(
     ctx: &mut Context<TwoFaced<P>>,
     handler: impl FnOnce(&mut Context<P>) -> T,
 ) -> (T, Output<P>) {
     let (mut effects, mut messages, mut writes) = Default::default();
     let mut inner = Context::new(&mut effects, &mut messages, &mut writes, &mut *ctx.chooser, ctx.local_now);
     inner.applied = ctx.applied.as_deref_mut();
-    (handler(&mut inner), Output { effects, messages, writes })
+    let result = handler(&mut inner);
+    (result, Output { effects, messages, writes })
 }
 
 impl<P: Protocol> Protocol for TwoFaced<P> {
@@ -155,20 +166,21 @@ impl<P: Protocol> Protocol for TwoFaced<P> {
     const PSEUDOCODE: Option<&'static Pseudocode> = P::PSEUDOCODE;
 
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String> {
-        let (inner, liars) = (P::configure(setup)?, Liars::read(setup)?);
+        let inner = P::configure(setup)?;
+        let liars = Liars::read(setup)?;
         let is_tolerated =
             P::MODEL.faults == FaultModel::Byzantine && liars.nodes.len() <= liars::tolerable(setup.nodes);
         Ok(Config { inner, liars, is_tolerated })
     }
 
     fn start(config: &Self::Config, me: NodeId, stable: &P::Stable, ctx: &mut Context<Self>) -> Self {
-        let (first, mut output) = collect(ctx, |inner| P::start(&config.inner, me, stable, inner));
-        let mut node = TwoFaced { first, second: None, armed: [0; 2], is_liar: config.liars.nodes.contains(me) };
-        if node.is_liar && config.liars.from_us == 0 {
-            // It would deliver again what its first face has on the disk.
+        let (first, mut output) = capture_output(ctx, |inner| P::start(&config.inner, me, stable, inner));
+        let mut node = TwoFaced { first, second: None, armed: [0; 2], is_byzantine: config.liars.nodes.contains(me) };
+        if node.is_byzantine && config.liars.from_us == 0 {
+            // A Byzantine node delivers nothing, so drop the commands that the first twin replays from its disk.
             output.effects.retain(|effect| !matches!(effect, Effect::Deliver { .. } | Effect::DeliverUnchecked { .. }));
         }
-        node.pass_on(&config.liars, 0, output, ctx);
+        node.forward_effects(&config.liars, 0, output, ctx);
         if config.liars.from_us == 0 {
             node.begin_to_lie();
         }
@@ -176,44 +188,49 @@ impl<P: Protocol> Protocol for TwoFaced<P> {
     }
 
     fn begin_to_lie(&mut self) {
-        if self.is_liar && self.second.is_none() {
-            (self.second, self.armed[1]) = (Some(self.first.clone()), self.armed[0]);
+        if self.is_byzantine && self.second.is_none() {
+            self.second = Some(self.first.clone());
+            self.armed[1] = self.armed[0];
         }
     }
 
     fn on_message(&mut self, config: &Self::Config, from: NodeId, message: Self::Message, ctx: &mut Context<Self>) {
-        let face = self.receiver(&config.liars, from, &message);
-        self.run(&config.liars, face, ctx, |state, ctx| state.on_message(&config.inner, from, message.message, ctx));
+        let twin = self.twin_for_message(&config.liars, from, &message);
+        self.run(&config.liars, twin, ctx, |state, ctx| state.on_message(&config.inner, from, message.message, ctx));
     }
 
     fn on_timer(&mut self, config: &Self::Config, timer: P::Timer, ctx: &mut Context<Self>) {
         let bit = 1 << timer.index();
-        let is_due = [self.armed[0] & bit != 0 || self.armed[1] & bit == 0, self.armed[1] & bit != 0];
+        let [first_armed, second_armed] = self.armed.map(|armed| armed & bit != 0);
+        // A timer that neither twin has armed goes to the first twin.
+        let is_due = [first_armed || !second_armed, second_armed];
         self.armed = self.armed.map(|armed| armed & !bit);
-        for face in (0..2).filter(|face| is_due[usize::from(*face)]) {
-            self.run(&config.liars, face, ctx, |state, ctx| state.on_timer(&config.inner, timer, ctx));
+        for twin in (0..2).filter(|twin| is_due[usize::from(*twin)]) {
+            self.run(&config.liars, twin, ctx, |state, ctx| state.on_timer(&config.inner, timer, ctx));
         }
     }
 
     fn on_request(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>) {
-        self.run(&config.liars, self.addressee(command), ctx, |state, ctx| {
+        self.run(&config.liars, self.twin_for_command(command), ctx, |state, ctx| {
             state.on_request(&config.inner, command, ctx)
         });
     }
 
     fn on_read(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>) {
-        self.run(&config.liars, self.addressee(command), ctx, |state, ctx| state.on_read(&config.inner, command, ctx));
+        self.run(&config.liars, self.twin_for_command(command), ctx, |state, ctx| {
+            state.on_read(&config.inner, command, ctx)
+        });
     }
 }
 
-/// A liar shows its first face.
+/// A Byzantine node reports the state of its first twin.
 impl<P: Inspect> Inspect for TwoFaced<P> {
     fn summary(&self, config: &Self::Config) -> NodeSummary {
         self.first.summary(&config.inner)
     }
 
     fn second_summary(&self, config: &Self::Config) -> Option<(NodeSummary, NodeRole)> {
-        self.second.as_ref().map(|face| (face.summary(&config.inner), face.role(&config.inner)))
+        self.second.as_ref().map(|twin| (twin.summary(&config.inner), twin.role(&config.inner)))
     }
 
     fn second_log_entry(&self, position: u64) -> Option<LogEntry> {
@@ -225,8 +242,8 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
     }
 
     fn timer_purpose(&self, config: &Self::Config, timer: P::Timer) -> TimerPurpose {
-        let is_own = self.armed[0] & 1 << timer.index() != 0;
-        if is_own { self.first.timer_purpose(&config.inner, timer) } else { TimerPurpose::Other }
+        let first_armed = self.armed[0] & (1 << timer.index()) != 0;
+        if first_armed { self.first.timer_purpose(&config.inner, timer) } else { TimerPurpose::Other }
     }
 
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
@@ -265,9 +282,9 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
         self.first.counted_index(&config.inner, index)
     }
 
-    /// The acceptances of a liar never count, because it can deny them later.
+    /// Returns `None` for a Byzantine node, because it can deny its acceptances later.
     fn acceptances(&self, config: &Self::Config, disk: &Self::Stable) -> Option<Acceptances> {
-        if self.is_liar { None } else { self.first.acceptances(&config.inner, disk) }
+        if self.is_byzantine { None } else { self.first.acceptances(&config.inner, disk) }
     }
 
     fn accepted_entry(&self, disk: &Self::Stable, index: u64) -> Option<LogEntry> {
@@ -287,20 +304,22 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
     }
 
     fn check_invariants(&self, config: &Self::Config) {
-        if config.is_tolerated && !self.is_liar {
+        if config.is_tolerated && !self.is_byzantine {
             self.first.check_invariants(&config.inner);
         }
     }
 }
 
-/// Only the reductions that rest on a node's own state carry over. The others assume that all nodes are honest.
+/// Only the reductions that depend on a node's own state carry over. The others assume that all nodes are honest.
 impl<P: Reductions> Reductions for TwoFaced<P> {
     fn canonicalize(&mut self, config: &Self::Config) {
         self.first.canonicalize(&config.inner);
-        self.second.iter_mut().for_each(|second| second.canonicalize(&config.inner));
+        if let Some(second) = &mut self.second {
+            second.canonicalize(&config.inner);
+        }
     }
 
     fn is_obsolete(&self, config: &Self::Config, from: NodeId, message: &Self::Message) -> bool {
-        self.second.is_none() && !self.is_liar && self.first.is_obsolete(&config.inner, from, &message.message)
+        self.second.is_none() && !self.is_byzantine && self.first.is_obsolete(&config.inner, from, &message.message)
     }
 }

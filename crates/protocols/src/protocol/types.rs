@@ -1,4 +1,4 @@
-//! Nodes, values and commands: the words that protocols share with the engine.
+//! Nodes, values and commands: the basic types that protocols share with the engine.
 
 use serde::{Deserialize, Serialize};
 use std::fmt::Debug;
@@ -113,11 +113,13 @@ impl NodeSet {
     pub fn iter(self) -> impl Iterator<Item = NodeId> + Clone {
         let mut rest = self.0;
         std::iter::from_fn(move || {
-            let node = rest.trailing_zeros() as u8;
-            (rest != 0).then(|| {
-                rest &= rest - 1;
-                NodeId(node)
-            })
+            if rest == 0 {
+                return None;
+            }
+            let node = NodeId(rest.trailing_zeros() as u8);
+            // Clear the lowest set bit.
+            rest &= rest - 1;
+            Some(node)
         })
     }
 }
@@ -144,7 +146,7 @@ impl Debug for NodeSet {
     }
 }
 
-/// Returns how many of `n` nodes are a majority. Any two majorities have a node in common.
+/// Returns the size of a majority of `n` nodes. Any two majorities intersect.
 pub fn majority(n: usize) -> usize {
     n / 2 + 1
 }
@@ -161,8 +163,8 @@ pub fn reached_by_majority<T: Copy + Default + Ord>(numbers: impl Iterator<Item 
     sorted[count - majority(count)]
 }
 
-/// A value that clients propose, by number; the simulator keeps its text. Values are numbered in the order in which they first
-/// appear in the run. Protocols only copy and compare them.
+/// A value that clients propose, interned as a number; the simulator stores its text. Values are numbered in the order
+/// in which they first appear in the run. Protocols only copy and compare them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Value(pub u32);
 
@@ -187,37 +189,39 @@ impl Membership {
     }
 }
 
-/// The numbers of membership changes: two for each node, below the no-op's.
-const MEMBERSHIP: u32 = u32::MAX - 2 * MAX_NODES as u32;
+/// The first value that encodes a membership change. Each node has two such values, add and remove, and all lie just
+/// below the no-op's value.
+const MEMBERSHIP_BASE: u32 = u32::MAX - 2 * MAX_NODES as u32;
 
 impl From<Membership> for Value {
     fn from(change: Membership) -> Value {
         match change {
-            Membership::Add(node) => Value(MEMBERSHIP + 2 * u32::from(node.0)),
-            Membership::Remove(node) => Value(MEMBERSHIP + 2 * u32::from(node.0) + 1),
+            Membership::Add(node) => Value(MEMBERSHIP_BASE + 2 * u32::from(node.0)),
+            Membership::Remove(node) => Value(MEMBERSHIP_BASE + 2 * u32::from(node.0) + 1),
         }
     }
 }
 
 impl Value {
-    /// Returns the membership change that the value stands for, if it is one.
+    /// Returns the membership change that the value encodes, if any.
     pub fn membership(self) -> Option<Membership> {
-        let number = self.0.checked_sub(MEMBERSHIP).filter(|number| *number < 2 * MAX_NODES as u32)?;
-        let node = NodeId((number / 2) as u8);
-        Some(if number % 2 == 0 { Membership::Add(node) } else { Membership::Remove(node) })
+        let offset = self.0.checked_sub(MEMBERSHIP_BASE).filter(|offset| *offset < 2 * MAX_NODES as u32)?;
+        let node = NodeId((offset / 2) as u8);
+        Some(if offset % 2 == 0 { Membership::Add(node) } else { Membership::Remove(node) })
     }
 }
 
-/// A client: one of the workload, or one that a `propose` step creates.
+/// Identifies a client, which belongs to the workload or was created by a `propose` step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
 
-/// A command of a client. (`client`, `serial`) names the operation, so a repeated request contains an equal command.
+/// A command of a client. (`client`, `serial`) identifies the operation, so a repeated request contains an equal
+/// command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Command {
-    /// The client.
+    /// The client that submitted the command.
     pub client: ClientId,
-    /// The client's number for the operation, from 1.
+    /// The client's sequence number for the operation, from 1.
     pub serial: u32,
     /// What the client proposes, or what the state machine should do.
     pub value: Value,

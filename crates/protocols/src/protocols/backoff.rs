@@ -6,14 +6,14 @@ use crate::protocol::known_settings::BACKOFF_MAX_MS;
 /// The range from which a wait is drawn. It doubles after each attempt, up to a bound.
 #[derive(Clone, Copy, Debug)]
 pub struct Backoff {
-    /// The first range, in microseconds.
+    /// The initial range, in microseconds.
     pub first: (u64, u64),
     /// The longest wait, in microseconds.
     longest: u64,
 }
 
 impl Backoff {
-    /// Reads the declared range `first`, and the bound in `backoff_max_ms`.
+    /// Reads the initial range from the setting named `first`, and the upper bound from `backoff_max_ms`.
     pub fn read(setup: &Setup<'_>, first: &str) -> Result<Backoff, String> {
         let backoff = Backoff { first: setup.timeout_us(first), longest: setup.us(BACKOFF_MAX_MS) };
         if backoff.longest < backoff.first.1 {
@@ -28,7 +28,9 @@ impl Backoff {
         let factor = 1u64 << doublings.min(20);
         let high = self.first.1.saturating_mul(factor).min(self.longest);
         // After a doubling, the lower end is at most half the upper one, so that the wait stays random.
-        (self.first.0.saturating_mul(factor).min((high / 2).max(self.first.0)), high)
+        let max_low = (high / 2).max(self.first.0);
+        let low = self.first.0.saturating_mul(factor).min(max_low);
+        (low, high)
     }
 }
 

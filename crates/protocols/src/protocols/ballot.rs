@@ -25,8 +25,8 @@ impl Ballot {
         self.0 / u64::from(n)
     }
 
-    /// Returns the lowest ballot of `owner` that is higher than this one, in a cluster of `n` nodes, or `None` if no
-    /// `u64` is left.
+    /// Returns the lowest ballot of `owner` that is higher than this one, in a cluster of `n` nodes, or `None` on
+    /// overflow.
     pub fn next_of(self, owner: NodeId, n: u8) -> Option<Ballot> {
         let in_round = |round: u64| round.checked_mul(u64::from(n))?.checked_add(u64::from(owner.0)).map(Ballot);
         let round = self.round(n).max(1);

@@ -4,7 +4,7 @@ use super::dissemination::Clients;
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{Command, Context, LogEntry, NodeSummary, Protocol, Value, braced};
 
-/// The delivered commands, each one once.
+/// The delivered commands, without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct EpochLog {
     entries: PersistentVec<LogEntry>,
@@ -22,7 +22,8 @@ impl EpochLog {
     }
 
     pub fn entry(&self, position: u64) -> Option<LogEntry> {
-        self.entries.get(usize::try_from(position.checked_sub(1)?).ok()?).copied()
+        let offset = usize::try_from(position.checked_sub(1)?).ok()?;
+        self.entries.get(offset).copied()
     }
 
     /// Returns the entries after `position`.
@@ -38,7 +39,7 @@ impl EpochLog {
         }
     }
 
-    /// Returns the summary of a node without a leader whose whole log is committed.
+    /// Returns the node's summary. There is no leader, and the whole log is committed.
     pub fn summary(&self, role: &'static str, epoch: u64) -> NodeSummary {
         NodeSummary { role, leads: false, epoch, first: 1, last: self.len(), committed: self.len(), leader: None }
     }

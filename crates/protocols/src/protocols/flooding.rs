@@ -1,27 +1,27 @@
 //! The rounds of the synchronous model, which FloodSet and its log share.
 //!
-//! Rounds are counted by timers alone, from the start of the node. Before the first one, a node waits for as long as a round
-//! lasts. A node that restarts takes no further part, if its disk shows that it has run before. No restart is
-//! within the model.
+//! Rounds are counted by timers alone, from the start of the node. A node is idle during an initial round 0. A node
+//! that restarts takes no further part, if its disk shows that it has run before. Restarts are outside the fault model.
 
 use crate::protocol::pseudocode::Operand;
 use crate::protocol::{Command, Context, NodeId, NodeSet, Protocol, Setting, Setup, Stable, Timer};
 
-/// The setting `round_ms`.
+/// The length of a round, if it is not derived from Δ.
 pub const ROUND_MS: Setting = Setting::integer("round_ms", 100, 1..=60_000)
     .about("Length of a round if Δ is unknown. In the synchronous model, a round lasts 2Δ unless this is set.");
 
-/// Returns the length of a round, µs.
+/// Returns the length of a round in microseconds.
 pub fn round_us(setup: &Setup<'_>) -> u64 {
-    let given = setup.given.iter().any(|(name, _)| *name == ROUND_MS.name);
+    let is_explicit = setup.given.iter().any(|(name, _)| *name == ROUND_MS.name);
     match setup.delta {
-        // A step takes at most Δ, a message at most Δ, and the last one comes before the end.
-        Some(delta) if !given => 2 * delta + 1,
+        // A step and a message each take at most Δ. The extra microsecond lets the last message arrive before the round
+        // ends.
+        Some(delta) if !is_explicit => 2 * delta + 1,
         _ => setup.us(ROUND_MS.name),
     }
 }
 
-/// The set W as the operand of a report.
+/// FloodSet's set W of known values, as the operand of a reported rule.
 pub(super) struct Set<'a>(pub &'a [Command]);
 
 impl From<Set<'_>> for Operand {
@@ -41,7 +41,7 @@ impl Timer for Round {
 /// The data that survives a crash. In the crash-stop model, a restarted node only learns that it must not take part.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The number of rounds that the node has begun, including the one before the first. 0: it was never up.
+    /// The number of rounds that the node has begun, including the idle round 0. It is 0 if the node has never run.
     pub begun: u32,
 }
 
@@ -57,19 +57,19 @@ impl Stable for Disk {
     }
 }
 
-/// Where a node stands in the rounds.
+/// A node's progress through the rounds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Rounds {
     pub me: NodeId,
-    /// Nodes in the cluster.
+    /// The cluster size.
     pub n: u8,
-    /// The number of rounds that it has begun, including the one before the first.
+    /// The number of rounds that the node has begun, including the idle round 0.
     pub begun: u32,
     /// Whether the node has restarted. It then takes no part.
     pub stopped: bool,
-    /// Which run of f + 1 rounds, from 0.
+    /// The current consensus instance, from 0. Each instance takes f + 1 rounds.
     pub instance: u32,
-    /// 1 to f + 1; 0 before the first.
+    /// The round within the instance, from 1 to f + 1, or 0 before the first round.
     pub round: u32,
     /// The nodes whose set of this round has arrived.
     pub heard: NodeSet,
@@ -89,7 +89,7 @@ impl Rounds {
         Rounds { me, n, begun: disk.begun.max(1), stopped, instance: 0, round: 0, heard: NodeSet::default() }
     }
 
-    /// Begins the next round. Its timer comes before any write, so the round ends on time however long the disk takes.
+    /// Begins the next round. The timer is set before any write, so the round ends on time however long the disk takes.
     pub fn begin<P: Protocol<Timer = Round>>(&mut self, round_us: u64, ctx: &mut Context<P>) {
         self.round += 1;
         self.begun += 1;
@@ -99,7 +99,8 @@ impl Rounds {
 
     /// Makes the next round the first one of the next instance.
     pub fn end_instance(&mut self) {
-        (self.instance, self.round) = (self.instance + 1, 0);
+        self.instance += 1;
+        self.round = 0;
     }
 
     /// Returns whether this round of this instance is over.

@@ -3,11 +3,11 @@
 //! Cachin, Guerraoui, Rodrigues, 2nd ed., §2.4: *reliable delivery* by retransmission (Algorithm 2.1, "Retransmit
 //! Forever") and *no duplication* by a filter (Algorithm 2.2, "Eliminate Duplicates"). Named deviations:
 //!
-//! - A message is repeated until its receiver acknowledges it, so that a run can end. The book's stubborn links never
-//!   stop repeating.
-//! - The pauses between repeats to a silent node grow up to [`LONGEST_SILENCE_US`]. The repeats never end, so that a
-//!   restarted node receives everything. At most [`WINDOW`] messages, the oldest first, are repeated to one node at a
-//!   time.
+//! - A message is retransmitted until its receiver acknowledges it, so that a run can end. The book's stubborn links
+//!   never stop retransmitting.
+//! - The interval between retransmissions to an unresponsive node grows up to [`LONGEST_SILENCE_US`]. The sender never
+//!   gives up, so that a restarted node receives everything. At most [`WINDOW`] messages, the oldest first, are
+//!   retransmitted to one node at a time.
 //! - The receiver recognises duplicates by the identity of the broadcast message (origin and number, or position). It
 //!   acknowledges them again, because the first acknowledgement may be lost.
 //!
@@ -28,23 +28,23 @@ use pseudocode as rule;
 use std::collections::VecDeque;
 use std::hash::Hash;
 
-/// The longest pause between two repeats to a silent node, in microseconds.
+/// The maximum interval between retransmissions to an unresponsive node, in microseconds.
 pub const LONGEST_SILENCE_US: u64 = 2_000_000;
 
-/// The greatest number of messages that are repeated to one node at the same time.
+/// The maximum number of messages that are retransmitted to one node at the same time.
 pub const WINDOW: u32 = 64;
 
-/// The setting `retransmit`.
+/// Whether unacknowledged messages are retransmitted.
 pub const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
     .about("Repeat every message until it is acknowledged. Without this, links must be reliable, as in the textbook.");
 
-/// The setting `retransmit_ms`.
+/// The initial retransmission timeout.
 pub const RETRANSMIT_MS: Setting = Setting::timeout("retransmit_ms", (150, 250), 10..=2000).about(
     "Time without an acknowledgement after which a node repeats a message. It doubles, up to 2 s, while the receiver \
      does not answer.",
 );
 
-/// The only timer of the links: the oldest unacknowledged message is due to be repeated.
+/// The only timer of the links: the oldest unacknowledged message is due to be retransmitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Retransmit;
 
@@ -55,20 +55,20 @@ impl Timer for Retransmit {
 /// The links' settings.
 #[derive(Clone, Debug)]
 pub struct LinkConfig {
-    /// Whether messages are acknowledged, and repeated until then.
+    /// Whether messages are acknowledged, and retransmitted until then.
     pub retransmit: bool,
-    /// One round: the wait for an acknowledgement, in microseconds.
-    after: (u64, u64),
-    /// The longest pause between repeats, in rounds; at least 1.
-    longest: u16,
+    /// The range of the retransmission timeout, in microseconds. Back-off is measured in *rounds* of this length.
+    timeout: (u64, u64),
+    /// The maximum interval between retransmissions, in rounds; at least 1.
+    max_back_off: u16,
 }
 
 impl LinkConfig {
     /// Reads [`RETRANSMIT`] and [`RETRANSMIT_MS`].
     pub fn read(setup: &Setup<'_>) -> LinkConfig {
-        let after = setup.timeout_us(RETRANSMIT_MS.name);
-        let longest = (LONGEST_SILENCE_US / after.1.max(1)).clamp(1, 1 << 10) as u16;
-        LinkConfig { retransmit: setup.flag(RETRANSMIT.name), after, longest }
+        let timeout = setup.timeout_us(RETRANSMIT_MS.name);
+        let max_back_off = (LONGEST_SILENCE_US / timeout.1.max(1)).clamp(1, 1 << 10) as u16;
+        LinkConfig { retransmit: setup.flag(RETRANSMIT.name), timeout, max_back_off }
     }
 }
 
@@ -76,6 +76,7 @@ impl LinkConfig {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Parcel<M> {
     message: M,
+    /// The receivers that have not acknowledged the message.
     missing: NodeSet,
 }
 
@@ -84,34 +85,35 @@ struct Parcel<M> {
 struct Peer {
     /// The number of messages that the other node has not acknowledged.
     unacked: u32,
-    /// Rounds between two repeats; doubles while the peer is silent.
+    /// Rounds between two retransmissions; doubles while the peer is silent.
     back_off: u16,
-    /// Rounds until the next repeat.
+    /// Rounds until the next retransmission.
     wait: u16,
 }
 
-const HEARD: Peer = Peer { unacked: 0, back_off: 1, wait: 1 };
+const IDLE_PEER: Peer = Peer { unacked: 0, back_off: 1, wait: 1 };
 
-/// The links of one node to all others. A message `M` carries its number on the link.
+/// The links of one node to all others. A message `M` carries its own sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Links<M> {
-    /// The number of `outbox[0]`. All receivers have acknowledged all earlier messages.
+    /// The sequence number of `outbox[0]`. All receivers have acknowledged all earlier messages.
     first: u64,
     outbox: VecDeque<Parcel<M>>,
     peers: Vec<Peer>,
-    /// The last message that will have waited for a whole round when the timer fires.
+    /// The highest sequence number that may be retransmitted when the timer fires. Later messages will not have waited
+    /// for a whole round.
     ripe: u64,
     /// The number of rounds for which the timer is armed, or 0.
     armed: u16,
 }
 
 impl<M: Clone> Links<M> {
-    /// Creates the unused links of a cluster of `nodes` nodes.
+    /// Creates idle links for a cluster of `nodes` nodes.
     pub fn new(nodes: usize) -> Self {
-        Links { first: 1, outbox: VecDeque::new(), peers: vec![HEARD; nodes], ripe: 0, armed: 0 }
+        Links { first: 1, outbox: VecDeque::new(), peers: vec![IDLE_PEER; nodes], ripe: 0, armed: 0 }
     }
 
-    /// Returns the number of the next message.
+    /// Returns the sequence number of the next message.
     pub fn next(&self) -> u64 {
         self.first + self.outbox.len() as u64
     }
@@ -121,7 +123,7 @@ impl<M: Clone> Links<M> {
         self.first - 1
     }
 
-    /// Sends a message to each node of `to`, again and again until the node has acknowledged it. `make` creates the
+    /// Sends a message to each node of `to`, and retransmits it until the node has acknowledged it. `make` creates the
     /// message from its number.
     pub fn send<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
@@ -132,24 +134,25 @@ impl<M: Clone> Links<M> {
     ) {
         let message = make(self.next());
         ctx.send_each(to, &message);
-        let owed = if config.retransmit { to } else { NodeSet::default() };
-        if !owed.is_empty() {
-            ctx.report(rule::AWAIT_ACK, (self.next(), owed));
+        let awaiting_ack = if config.retransmit { to } else { NodeSet::default() };
+        if !awaiting_ack.is_empty() {
+            ctx.report(rule::AWAIT_ACK, (self.next(), awaiting_ack));
         }
-        if self.hold(owed, message) && self.armed != 1 {
-            self.arm(config, 1, ctx);
+        let any_was_idle = self.enqueue(awaiting_ack, message);
+        if any_was_idle && self.armed != 1 {
+            self.arm_timer(config, 1, ctx);
         }
     }
 
     /// Keeps `message` until all of `to` have acknowledged it. Returns whether one of them had no pending message
     /// before.
-    fn hold(&mut self, to: NodeSet, message: M) -> bool {
-        let mut woken = false;
+    fn enqueue(&mut self, to: NodeSet, message: M) -> bool {
+        let mut any_was_idle = false;
         for node in to.iter() {
             let peer = &mut self.peers[node.index()];
             if peer.unacked == 0 {
-                *peer = HEARD;
-                woken = true;
+                *peer = IDLE_PEER;
+                any_was_idle = true;
             }
             peer.unacked += 1;
         }
@@ -158,10 +161,10 @@ impl<M: Clone> Links<M> {
         } else {
             self.outbox.push_back(Parcel { message, missing: to });
         }
-        woken
+        any_was_idle
     }
 
-    fn arm<P: Protocol<Message = M, Timer = Retransmit>>(
+    fn arm_timer<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         rounds: u16,
@@ -169,11 +172,11 @@ impl<M: Clone> Links<M> {
     ) {
         self.armed = rounds;
         self.ripe = self.next() - 1;
-        let (low, high) = config.after;
+        let (low, high) = config.timeout;
         ctx.set_timer(Retransmit, low * u64::from(rounds), high * u64::from(rounds));
     }
 
-    /// Ends the longer pauses between repeats to `from`, which has just sent a message.
+    /// Resets the back-off for `from`, after a message from that node has arrived.
     pub fn heard<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
@@ -187,7 +190,7 @@ impl<M: Clone> Links<M> {
         peer.back_off = 1;
         peer.wait = 1;
         if peer.unacked > 0 && self.armed > 1 {
-            self.arm(config, 1, ctx);
+            self.arm_timer(config, 1, ctx);
         }
     }
 
@@ -201,17 +204,17 @@ impl<M: Clone> Links<M> {
     ) {
         self.heard(config, from, ctx);
         let index = number.checked_sub(self.first).and_then(|index| usize::try_from(index).ok());
-        let parcel = index.and_then(|index| self.outbox.get_mut(index));
-        let Some(parcel) = parcel.filter(|parcel| parcel.missing.contains(from)) else {
+        let pending = index.and_then(|index| self.outbox.get_mut(index));
+        let Some(pending) = pending.filter(|pending| pending.missing.contains(from)) else {
             if config.retransmit {
                 ctx.report(rule::ACKNOWLEDGED_BEFORE, (from, number));
             }
             return;
         };
         ctx.report(rule::ACKNOWLEDGED, (from, number));
-        parcel.missing.remove(from);
+        pending.missing.remove(from);
         self.peers[from.index()].unacked -= 1;
-        while self.outbox.front().is_some_and(|parcel| parcel.missing.is_empty()) {
+        while self.outbox.front().is_some_and(|pending| pending.missing.is_empty()) {
             self.outbox.pop_front();
             self.first += 1;
         }
@@ -221,32 +224,32 @@ impl<M: Clone> Links<M> {
         }
     }
 
-    /// Handles the timer: repeats the messages that have waited for a round to the nodes that are due.
+    /// Handles the timer: retransmits the messages that have waited for a round to the nodes that are due.
     pub fn on_timer<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         ctx: &mut Context<'_, P>,
     ) {
-        let passed = std::mem::take(&mut self.armed);
+        let elapsed_rounds = std::mem::take(&mut self.armed);
         let mut due = NodeSet::default();
         for (node, peer) in NodeId::all(self.peers.len()).zip(&mut self.peers) {
             if peer.unacked > 0 {
-                peer.wait = peer.wait.saturating_sub(passed);
+                peer.wait = peer.wait.saturating_sub(elapsed_rounds);
                 if peer.wait == 0 {
                     due.insert(node);
                 }
             }
         }
-        let repeated = self.repeat(due, ctx);
-        if repeated.is_empty() {
+        let retransmitted = self.retransmit(due, ctx);
+        if retransmitted.is_empty() {
             ctx.report(rule::NOT_DUE, ());
         } else {
-            ctx.report(rule::REPEAT, repeated);
+            ctx.report(rule::REPEAT, retransmitted);
         }
         for node in due.iter() {
             let peer = &mut self.peers[node.index()];
-            if repeated.contains(node) {
-                peer.back_off = (peer.back_off * 2).min(config.longest);
+            if retransmitted.contains(node) {
+                peer.back_off = (peer.back_off * 2).min(config.max_back_off);
                 peer.wait = peer.back_off;
             } else {
                 peer.wait = 1;
@@ -255,49 +258,54 @@ impl<M: Clone> Links<M> {
         self.resume(config, ctx);
     }
 
-    /// Repeats the oldest pending messages to each node of `due`, at most [`WINDOW`] to each. Returns the nodes with
-    /// such messages.
-    fn repeat<P: Protocol<Message = M, Timer = Retransmit>>(&self, due: NodeSet, ctx: &mut Context<'_, P>) -> NodeSet {
+    /// Retransmits the oldest pending messages to each node of `due`, at most [`WINDOW`] to each. Returns the nodes
+    /// with such messages.
+    fn retransmit<P: Protocol<Message = M, Timer = Retransmit>>(
+        &self,
+        due: NodeSet,
+        ctx: &mut Context<'_, P>,
+    ) -> NodeSet {
         let mut sent = [0; MAX_NODES];
-        let mut open = due;
-        for (parcel, _) in self.outbox.iter().zip(self.first..=self.ripe) {
-            for node in parcel.missing.intersection(open).iter() {
-                ctx.send(node, parcel.message.clone());
+        let mut below_window = due;
+        for (pending, _) in self.outbox.iter().zip(self.first..=self.ripe) {
+            for node in pending.missing.intersection(below_window).iter() {
+                ctx.send(node, pending.message.clone());
                 sent[node.index()] += 1;
                 if sent[node.index()] == WINDOW {
-                    open.remove(node);
+                    below_window.remove(node);
                 }
             }
-            if open.is_empty() {
+            if below_window.is_empty() {
                 break;
             }
         }
         due.iter().filter(|node| sent[node.index()] > 0).collect()
     }
 
-    /// Arms the timer for the next repeat, if any message is unacknowledged.
+    /// Arms the timer for the next retransmission, if any message is unacknowledged.
     pub fn resume<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         ctx: &mut Context<'_, P>,
     ) {
         if let Some(rounds) = self.peers.iter().filter(|peer| peer.unacked > 0).map(|peer| peer.wait).min() {
-            self.arm(config, rounds, ctx);
+            self.arm_timer(config, rounds, ctx);
         }
     }
 
-    /// Restores a sent message after a restart. The disk names the messages in their old order, so that each one gets
-    /// its old number. It is pending for `to` unless its number is in `settled`. [`Links::resume`] then arms the timer.
+    /// Restores a sent message after a restart. Messages must be restored in their original order, so that each gets
+    /// its original sequence number. The message is pending for `to` if its number is above `settled`. Call
+    /// [`Links::resume`] afterwards to arm the timer.
     pub fn restore(&mut self, config: &LinkConfig, settled: u64, to: NodeSet, make: impl FnOnce(u64) -> M) {
         let number = self.next();
-        let owed = if config.retransmit && number > settled { to } else { NodeSet::default() };
-        self.hold(owed, make(number));
+        let awaiting_ack = if config.retransmit && number > settled { to } else { NodeSet::default() };
+        self.enqueue(awaiting_ack, make(number));
     }
 
     /// Returns the number of messages that each node has yet to acknowledge, as text.
     pub fn unacked(&self) -> String {
-        let owed = NodeId::all(self.peers.len()).zip(&self.peers).filter(|(_, peer)| peer.unacked > 0);
-        let list = joined(owed.map(|(node, peer)| format!("{node}: {}", peer.unacked)));
+        let awaiting_ack = NodeId::all(self.peers.len()).zip(&self.peers).filter(|(_, peer)| peer.unacked > 0);
+        let list = joined(awaiting_ack.map(|(node, peer)| format!("{node}: {}", peer.unacked)));
         if list.is_empty() { "–".to_string() } else { list }
     }
 }
@@ -305,9 +313,9 @@ impl<M: Clone> Links<M> {
 impl<M: Permute> Permute for Links<M> {
     fn permute(&mut self, names: &NodePermutation) {
         names.list(&mut self.peers);
-        for parcel in &mut self.outbox {
-            parcel.message.permute(names);
-            parcel.missing = names.set(parcel.missing);
+        for pending in &mut self.outbox {
+            pending.message.permute(names);
+            pending.missing = names.set(pending.missing);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The protocols, one folder each. None knows another, the simulator or a property.
+//! The protocols, one folder each. No protocol depends on another protocol, the simulator or a property.
 
 pub mod backoff;
 pub mod ballot;
@@ -25,7 +25,7 @@ mod voting;
 pub mod vr;
 pub mod zab;
 
-/// Lists the promises of every replicated log, and after them the invariants of one protocol's proof.
+/// Lists the properties that every replicated log guarantees, followed by the invariants of one protocol's proof.
 macro_rules! log_promises {
     ($($own:literal),*) => {
         &[

@@ -1,4 +1,4 @@
-//! The list of protocols, in the order of the menu. A new protocol is a folder and a line here.
+//! The list of protocols, in the order of the menu. To add a protocol, create its folder and add a line here.
 
 use crate::erased::AnyProtocol;
 use crate::protocol::{Preset, ProtocolInfo, ProtocolModel, SettingValue};
@@ -39,9 +39,9 @@ impl Preset {
         find(protocol).into_iter().flat_map(|protocol| protocol.model().presets)
     }
 
-    /// Returns the value that it gives to a setting of `protocol`, unless that is the default.
+    /// Returns the value that the preset assigns to a setting of `protocol`, unless that is the default.
     pub fn value(&self, protocol: &ProtocolInfo, name: &str) -> Option<SettingValue> {
         let default = protocol.settings.iter().find(|setting| setting.name == name)?.default_value();
-        self.settings.iter().find(|(own, value)| *own == name && *value != default).map(|(_, value)| *value)
+        self.settings.iter().find(|(key, value)| *key == name && *value != default).map(|(_, value)| *value)
     }
 }

@@ -13,7 +13,7 @@ pub(super) enum Outcome {
     Decide(usize),
     /// Another node may have decided this value, so the node takes it into the next round.
     Adopt(usize),
-    /// No node can have decided, so a coin chooses.
+    /// No node can have decided, so the node tosses a coin.
     Toss,
 }
 

@@ -1,7 +1,7 @@
-//! What an algorithm states before its first line: its assumptions, its state and its messages.
+//! The declarations that precede an algorithm: its assumptions, its state and its messages.
 //!
-//! A [`Pseudocode`] stores the declarations of one kind as a [`Block`] under that kind's heading. Each is a line whose
-//! only rule has its meaning as the sentence. No handler reports such a rule.
+//! A [`Pseudocode`] stores the declarations of one kind as a [`Block`] under that kind's heading. Each declaration is a
+//! line with a single rule, whose sentence holds the description. No handler reports such a rule.
 
 use super::{Block, Pseudocode, Switch};
 use crate::protocol::Setup;
@@ -12,16 +12,17 @@ use crate::protocol::Setup;
 pub enum Declared {
     /// What the algorithm assumes of nodes, links and disks, or a word that its lines use.
     Assumption,
-    /// A variable that survives a crash, with its first value: "currentTerm = 0".
+    /// A variable that survives a crash, with its initial value: "currentTerm = 0".
     Durable,
-    /// A variable that a crash erases, with its value after a start. A variable of one role has no such value.
+    /// A variable that a crash erases, with its value after a start. A variable that exists in only one role has no
+    /// such value.
     Volatile,
     /// A message with its fields: "Accept(bal, val)".
     Message,
 }
 
 impl Declared {
-    /// All kinds, in the order in which they are read.
+    /// All kinds, in reading order.
     pub const ALL: &[Declared] = &[Declared::Assumption, Declared::Durable, Declared::Volatile, Declared::Message];
 
     /// Returns the heading of the declarations of this kind.
@@ -44,11 +45,10 @@ impl Declared {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Declaration {
-    /// The kind.
     pub kind: Declared,
-    /// The name, with a variable's first value or a message's fields.
+    /// The name, with a variable's initial value or a message's fields.
     pub text: &'static str,
-    /// What it means.
+    /// The description.
     pub meaning: &'static str,
     switch: Option<Switch>,
 }
@@ -59,7 +59,7 @@ impl Declaration {
         self.text.split(['=', '(']).next().unwrap_or_default().trim_end()
     }
 
-    /// Returns the first value of a variable, if it has one.
+    /// Returns the initial value of a variable, if it has one.
     pub fn initial(&self) -> Option<&'static str> {
         self.text.split_once(" = ").map(|(_, value)| value)
     }

@@ -1,4 +1,4 @@
-//! The settings and the description.
+//! Raft's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::known_settings::{CHECK_QUORUM, CLOCK_DRIFT_PPM, INITIAL_MEMBERS, LEASE_READS, PRE_VOTE};
@@ -7,32 +7,33 @@ use crate::protocol::{LivenessCondition, NodeSet, Problem, ProtocolInfo, Setting
 use crate::protocol::{Preset, SettingValue};
 use crate::protocols::log_promises;
 
-/// What one cluster runs with.
+/// The configuration that all nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The cluster size.
     pub nodes: u8,
-    /// The rule that is left out, if one is.
+    /// The rule that a broken variant omits, or `None` for correct Raft.
     pub broken: Option<Broken>,
-    /// The election timeout's range, local microseconds.
+    /// The range of the election timeout, in microseconds of local time.
     pub election: (u64, u64),
-    /// Between two heartbeats, local microseconds.
+    /// The heartbeat interval, in microseconds of local time.
     pub heartbeat: u64,
-    /// Ask before an election whether it could be won (thesis §9.6).
+    /// Whether a node checks that it could win before it starts an election (thesis §9.6).
     pub pre_vote: bool,
-    /// A leader that hears no majority steps down, and nodes that hear a leader refuse votes (thesis §6.2, §4.2.3).
+    /// Whether a leader steps down when it loses contact with a majority, and nodes with a live leader reject vote
+    /// requests (thesis §6.2, §4.2.3).
     pub check_quorum: bool,
-    /// A leader's first entry is a no-op (§8).
+    /// Whether a new leader appends a no-op (§8).
     pub no_op: bool,
-    /// Entries per AppendEntries, at most.
+    /// The maximum number of entries per AppendEntries.
     pub max_batch: u32,
-    /// AppendEntries with entries that wait for an answer of one follower, at most.
+    /// The maximum number of unacknowledged, non-empty AppendEntries per follower.
     pub max_in_flight: u32,
     /// The number of entries after which a node takes a snapshot; 0 for never.
     pub snapshot_every: u32,
     /// The members before any change.
     pub initial: NodeSet,
-    /// How long a lease lasts by the leader's own clock, microseconds; `None` when every read is ordered.
+    /// The lease duration in microseconds of the leader's local time, or `None` if all reads go through the log.
     pub lease: Option<u64>,
 }
 
@@ -74,7 +75,6 @@ const SETTINGS: &[Setting] = &[
     LIE_FROM_MS,
 ];
 
-/// The description.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "raft",
     title: "Raft",
@@ -91,8 +91,9 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default timeouts, with Δ well below them (§5.6): a first leader comes within 0.3 s as a rule and came
-    // within 1.7 s in all of 800 clusters of up to 25 nodes with Δ = 50 ms; clients' retries and repairs come on top.
+    // Assumes the default timeouts, with Δ well below them (§5.6). The first election usually ends within 0.3 s, and
+    // ended within 1.7 s in all of 800 clusters of up to 25 nodes with Δ = 50 ms. The bound also allows for client
+    // retries and log repair.
     liveness_bound: (10_000, 40),
 };
 
@@ -100,21 +101,21 @@ impl Config {
     /// Reads the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
-        let disturbs = broken == Some(Broken::NoPreVote);
-        let check_quorum = setup.flag(CHECK_QUORUM) && !disturbs;
-        let lease = setup.flag(LEASE_READS).then(|| lease(setup, broken));
+        let is_disruptive = broken == Some(Broken::NoPreVote);
+        let check_quorum = setup.flag(CHECK_QUORUM) && !is_disruptive;
+        let lease = setup.flag(LEASE_READS).then(|| lease_duration(setup, broken));
         if lease.is_some() && !check_quorum {
             return Err(
                 "lease_reads needs check_quorum: without it nodes that hear a leader vote for another".to_string()
             );
         }
-        let harm = "followers start elections against a healthy leader";
+        let consequence = "followers start elections against a healthy leader";
         Ok(Config {
             nodes: setup.nodes as u8,
             broken,
             election: setup.timeout_us("election_timeout_ms"),
-            heartbeat: setup.shorter_us("heartbeat_ms", "election_timeout_ms", harm)?,
-            pre_vote: setup.flag(PRE_VOTE) && !disturbs,
+            heartbeat: setup.shorter_us("heartbeat_ms", "election_timeout_ms", consequence)?,
+            pre_vote: setup.flag(PRE_VOTE) && !is_disruptive,
             check_quorum,
             no_op: setup.flag("no_op"),
             max_batch: setup.integer("max_batch") as u32,
@@ -126,15 +127,16 @@ impl Config {
     }
 }
 
-/// How long a lease may last: by the leader's clock, which may be slow, no longer than the shortest election timeout by
-/// another's, which may be fast. So leases need a bound on clock drift (thesis §6.4.1).
-fn lease(setup: &Setup<'_>, broken: Option<Broken>) -> u64 {
-    let (shortest, _) = setup.timeout_us("election_timeout_ms");
+/// Returns the lease duration in microseconds. The lease must expire on the leader's clock, which may be slow, before
+/// the minimum election timeout elapses on a follower's clock, which may be fast. Leases therefore need a bound on
+/// clock drift (thesis §6.4.1).
+fn lease_duration(setup: &Setup<'_>, broken: Option<Broken>) -> u64 {
+    let (min_timeout, _) = setup.timeout_us("election_timeout_ms");
     if broken == Some(Broken::LeaseIgnoresDrift) {
-        return shortest;
+        return min_timeout;
     }
     let drift = setup.integer(CLOCK_DRIFT_PPM);
-    shortest * (1_000_000 - drift) / (1_000_000 + drift)
+    min_timeout * (1_000_000 - drift) / (1_000_000 + drift)
 }
 
 const OFF: SettingValue = SettingValue::Flag(false);

@@ -5,7 +5,7 @@ use super::{Broken, Config, Leadership, Raft, RaftMessage, RaftTimer, Role, Term
 use super::{Change, Entry, Index, Write};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
-/// The end of a log, ordered as votes compare it: by the last term, then by the length.
+/// The end of a log, ordered by how up-to-date the log is (§5.4.1): by the last term, then by the length.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct LogEnd {
     pub term: Term,
@@ -16,7 +16,7 @@ impl Raft {
     /// Handles the election timer: begins an election, or checks at a leader whether a majority still answers.
     pub(super) fn on_election_timeout(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let Role::Leader(leadership) = &mut self.role else {
-            return self.stand(config, ctx);
+            return self.campaign(config, ctx);
         };
         if !config.check_quorum {
             return ctx.report(rule::ALREADY_LEADS, ());
@@ -28,41 +28,43 @@ impl Raft {
             ctx.set_timer(RaftTimer::Election, config.election.1, config.election.1);
         } else {
             ctx.report(rule::QUORUM_SILENT, (heard, self.majority()));
-            self.follow(config, None, ctx);
+            self.become_follower(config, None, ctx);
         }
     }
 
-    fn stand(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    /// Forgets the leader and starts a pre-vote or an election, if this node may campaign.
+    fn campaign(&mut self, config: &Config, ctx: &mut Context<Self>) {
         self.leader = None;
-        self.loyal = false;
-        if !self.may_stand(config) {
+        self.bound_by_lease = false;
+        if !self.may_campaign(config) {
             ctx.report(rule::NOT_A_MEMBER, self.members);
             self.arm_election_timer(config, ctx);
         } else if config.pre_vote {
-            self.stand_for_pre_vote(config, ctx);
+            self.start_pre_vote(config, ctx);
         } else {
             if config.broken == Some(Broken::NoPreVote) {
                 ctx.report(rule::NO_PRE_VOTE, self.current_term);
             }
-            self.stand_for_election(config, ctx);
+            self.start_election(config, ctx);
         }
     }
 
     /// Asks the other nodes whether they would vote for this one. Changes neither term nor vote.
-    fn stand_for_pre_vote(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        if self.alone() {
-            return self.stand_for_election(config, ctx);
+    fn start_pre_vote(&mut self, config: &Config, ctx: &mut Context<Self>) {
+        if self.is_sole_member() {
+            return self.start_election(config, ctx);
         }
         self.arm_election_timer(config, ctx);
         ctx.report(rule::ASK_PRE_VOTES, self.current_term + 1);
         self.role = Role::PreCandidate { votes: NodeSet::of(self.me) };
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
-        let (term, candidate_id) = (self.current_term + 1, self.me);
+        let term = self.current_term + 1;
+        let candidate_id = self.me;
         ctx.send_each(self.peers(), &RaftMessage::PreVote { term, candidate_id, last_log_index, last_log_term });
     }
 
     /// Starts an election in the next term (§5.2).
-    fn stand_for_election(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    fn start_election(&mut self, config: &Config, ctx: &mut Context<Self>) {
         self.current_term += 1;
         ctx.report(rule::STAND, self.current_term);
         self.voted_for = Some(self.me);
@@ -70,17 +72,18 @@ impl Raft {
         self.arm_election_timer(config, ctx);
         self.persist_term(config, ctx);
         ctx.observe(Fact::Votes { epoch: self.current_term.into(), candidate: self.me });
-        if self.alone() {
-            return self.lead(config, ctx);
+        if self.is_sole_member() {
+            return self.become_leader(config, ctx);
         }
         let (last_log_index, last_log_term) = (self.log.last_index(), self.log.last_term());
         ctx.report(rule::REQUEST_VOTES, (last_log_index, last_log_term));
-        let (term, candidate_id) = (self.current_term, self.me);
+        let term = self.current_term;
+        let candidate_id = self.me;
         ctx.send_each(self.peers(), &RaftMessage::RequestVote { term, candidate_id, last_log_index, last_log_term });
     }
 
     /// Becomes leader, and tells all other nodes at once, so that they start no election (§5.2).
-    fn lead(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    fn become_leader(&mut self, config: &Config, ctx: &mut Context<Self>) {
         ctx.report(rule::LEAD, (self.current_term, self.log.last_index() + 1));
         self.leader = Some(self.me);
         self.role = Role::Leader(Leadership::new(config.nodes, self.log.last_index()));
@@ -99,12 +102,12 @@ impl Raft {
         for peer in self.peers().iter() {
             self.probe(config, peer, ctx);
         }
-        self.begin_round(config, ctx);
-        self.commit_by_counting(config, ctx);
+        self.start_lease_round(config, ctx);
+        self.maybe_commit(config, ctx);
     }
 
     /// Becomes a follower within the current term.
-    pub(super) fn follow(&mut self, config: &Config, leader: Option<NodeId>, ctx: &mut Context<Self>) {
+    pub(super) fn become_follower(&mut self, config: &Config, leader: Option<NodeId>, ctx: &mut Context<Self>) {
         self.leader = leader;
         if let Role::Leader(_) = std::mem::replace(&mut self.role, Role::Follower) {
             ctx.observe(Fact::StepsDown);
@@ -116,14 +119,14 @@ impl Raft {
     /// Moves to `term` as a follower if it is newer (§5.1). Returns whether the term changed. The caller must then write it
     /// before it sends a message.
     #[must_use]
-    pub(super) fn adopt(&mut self, config: &Config, term: Term, ctx: &mut Context<Self>) -> bool {
+    pub(super) fn adopt_term(&mut self, config: &Config, term: Term, ctx: &mut Context<Self>) -> bool {
         if term <= self.current_term {
             return false;
         }
         ctx.report(rule::NEWER_TERM, (term, self.current_term));
         self.current_term = term;
         self.voted_for = None;
-        self.follow(config, None, ctx);
+        self.become_follower(config, None, ctx);
         true
     }
 
@@ -142,20 +145,21 @@ impl Raft {
             ctx.report(rule::ALREADY_VOTED, (other, term));
             return false;
         }
-        let (mine, compares) = (self.log_end(), config.broken != Some(Broken::VoteIgnoresLog));
-        if end < mine {
-            if end.term < mine.term {
-                let older = if compares { rule::OLDER_LAST_TERM } else { rule::OLDER_LAST_TERM_IGNORED };
-                ctx.report(older, (end.term, mine.term));
+        let own_end = self.log_end();
+        let checks_log = config.broken != Some(Broken::VoteIgnoresLog);
+        if end < own_end {
+            if end.term < own_end.term {
+                let outcome = if checks_log { rule::OLDER_LAST_TERM } else { rule::OLDER_LAST_TERM_IGNORED };
+                ctx.report(outcome, (end.term, own_end.term));
             } else {
-                let shorter = if compares { rule::SHORTER_LOG } else { rule::SHORTER_LOG_IGNORED };
-                ctx.report(shorter, (end.term, end.index, mine.index));
+                let outcome = if checks_log { rule::SHORTER_LOG } else { rule::SHORTER_LOG_IGNORED };
+                ctx.report(outcome, (end.term, end.index, own_end.index));
             }
-            if compares {
+            if checks_log {
                 return false;
             }
         }
-        ctx.report(rule::GRANT_VOTE, (from, term, end.term, end.index, mine.term, mine.index));
+        ctx.report(rule::GRANT_VOTE, (from, term, end.term, end.index, own_end.term, own_end.index));
         true
     }
 
@@ -167,9 +171,10 @@ impl Raft {
         end: LogEnd,
         ctx: &mut Context<Self>,
     ) {
-        // A node that hears a leader neither adopts the candidate's term nor votes (thesis §4.2.3).
-        let later = term > self.current_term || config.lease.is_some();
-        if config.check_quorum && self.hears_a_leader() && later {
+        // A node with a live leader neither adopts the candidate's term nor votes (thesis §4.2.3). With leases,
+        // this applies to requests of any term.
+        let may_disrupt = term > self.current_term || config.lease.is_some();
+        if config.check_quorum && self.has_live_leader() && may_disrupt {
             match self.leader {
                 Some(leader) if leader == self.me => ctx.report(rule::STILL_LEADS, self.current_term),
                 Some(leader) => ctx.report(rule::HEARS_LEADER, leader),
@@ -178,18 +183,18 @@ impl Raft {
             ctx.send(from, RaftMessage::RequestVoteResponse { term: self.current_term, vote_granted: false });
             return;
         }
-        let adopted = self.adopt(config, term, ctx);
+        let term_changed = self.adopt_term(config, term, ctx);
         let vote_granted = self.grants_vote(config, from, term, end, ctx);
         let voted_now = vote_granted && self.voted_for.is_none();
         if vote_granted {
             self.voted_for = Some(from);
             self.arm_election_timer(config, ctx);
         }
-        if adopted || voted_now {
+        if term_changed || voted_now {
             let vote = self.vote_to_write(config, ctx);
             ctx.persist(Write { vote, change: Change::Keep });
         }
-        if adopted {
+        if term_changed {
             self.observe_term(ctx);
         }
         if voted_now {
@@ -206,7 +211,7 @@ impl Raft {
         vote_granted: bool,
         ctx: &mut Context<Self>,
     ) {
-        if self.adopt(config, term, ctx) {
+        if self.adopt_term(config, term, ctx) {
             return self.persist_term(config, ctx);
         }
         let Role::Candidate { votes } = &mut self.role else { return ctx.report(rule::NOT_A_CANDIDATE, ()) };
@@ -220,11 +225,11 @@ impl Raft {
         let votes = *votes;
         ctx.report(rule::COUNT_VOTE, (votes, self.majority()));
         if self.is_majority(votes) {
-            self.lead(config, ctx);
+            self.become_leader(config, ctx);
         }
     }
 
-    /// Says whether this node would vote for `from` in `term`, and changes nothing (thesis §9.6).
+    /// Responds with whether this node would vote for `from` in `term`, and changes no state (thesis §9.6).
     pub(super) fn on_pre_vote(
         &mut self,
         config: &Config,
@@ -233,28 +238,36 @@ impl Raft {
         end: LogEnd,
         ctx: &mut Context<Self>,
     ) {
-        let may_vote =
-            term > self.current_term || term == self.current_term && self.voted_for.is_none_or(|voted| voted == from);
-        let mine = self.log_end();
-        let mut vote_granted = false;
+        let vote_granted = self.grants_pre_vote(config, from, term, end, ctx);
+        let term = if vote_granted { term } else { self.current_term };
+        ctx.send(from, RaftMessage::PreVoteResponse { term, vote_granted });
+    }
+
+    /// Returns whether this node would vote in `term` for `from`, whose log ends at `end`.
+    fn grants_pre_vote(&self, config: &Config, from: NodeId, term: Term, end: LogEnd, ctx: &mut Context<Self>) -> bool {
+        let vote_available = self.voted_for.is_none_or(|voted| voted == from);
+        let may_vote = term > self.current_term || (term == self.current_term && vote_available);
         if !may_vote {
             ctx.report(rule::PRE_VOTE_TERM_USED, (term, self.current_term, self.voted_for));
-        } else if self.hears_a_leader() {
+            return false;
+        }
+        if self.has_live_leader() {
             match self.leader {
                 Some(leader) => ctx.report(rule::PRE_VOTE_HEARS_LEADER, leader),
                 None => ctx.report(rule::PRE_VOTE_BOUND_BY_LEASE, ()),
             }
-        } else if end < mine && config.broken != Some(Broken::VoteIgnoresLog) {
-            ctx.report(rule::PRE_VOTE_LOG_BEHIND, (end.term, end.index, mine.term, mine.index));
-        } else {
-            if end < mine {
-                ctx.report(rule::PRE_VOTE_LOG_IGNORED, (end.term, end.index, mine.term, mine.index));
-            }
-            ctx.report(rule::GRANT_PRE_VOTE, (from, term));
-            vote_granted = true;
+            return false;
         }
-        let term = if vote_granted { term } else { self.current_term };
-        ctx.send(from, RaftMessage::PreVoteResponse { term, vote_granted });
+        let own_end = self.log_end();
+        if end < own_end {
+            if config.broken != Some(Broken::VoteIgnoresLog) {
+                ctx.report(rule::PRE_VOTE_LOG_BEHIND, (end.term, end.index, own_end.term, own_end.index));
+                return false;
+            }
+            ctx.report(rule::PRE_VOTE_LOG_IGNORED, (end.term, end.index, own_end.term, own_end.index));
+        }
+        ctx.report(rule::GRANT_PRE_VOTE, (from, term));
+        true
     }
 
     pub(super) fn on_pre_vote_response(
@@ -267,7 +280,7 @@ impl Raft {
     ) {
         if !vote_granted {
             ctx.report(rule::PRE_VOTE_REFUSED, from);
-            if self.adopt(config, term, ctx) {
+            if self.adopt_term(config, term, ctx) {
                 self.persist_term(config, ctx);
             }
             return;
@@ -280,7 +293,7 @@ impl Raft {
         let votes = *votes;
         ctx.report(rule::COUNT_PRE_VOTE, (votes, self.majority()));
         if self.is_majority(votes) {
-            self.stand_for_election(config, ctx);
+            self.start_election(config, ctx);
         }
     }
 }

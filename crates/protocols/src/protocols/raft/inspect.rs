@@ -1,4 +1,4 @@
-//! What a node shows of its state; see [`Inspect`].
+//! Read-only views of a Raft node's state; see [`Inspect`].
 
 use super::log::Log;
 use super::variant::Broken;
@@ -10,8 +10,8 @@ use crate::protocol::{
     Variable, Wait, joined, majority,
 };
 
-/// The number of last entries that the inspector prints.
-const SHOWN: Index = 12;
+/// The maximum number of entries, from the end of the log, that the inspector prints.
+const MAX_SHOWN_ENTRIES: Index = 12;
 
 fn entry_at(log: &Log, index: u64) -> Option<LogEntry> {
     let entry = log.get(Index::try_from(index).ok()?)?;
@@ -48,7 +48,7 @@ impl Inspect for Raft {
     fn timer_purpose(&self, config: &Config, timer: RaftTimer) -> TimerPurpose {
         match (timer, matches!(self.role, Role::Leader(_))) {
             (RaftTimer::Election, true) if config.check_quorum => TimerPurpose::QuorumCheck,
-            (RaftTimer::Election, false) if self.may_stand(config) => TimerPurpose::Election,
+            (RaftTimer::Election, false) if self.may_campaign(config) => TimerPurpose::Election,
             (RaftTimer::Heartbeat, true) => TimerPurpose::Heartbeat,
             _ => TimerPurpose::Other,
         }
@@ -86,7 +86,8 @@ impl Inspect for Raft {
         entry_at(&self.log, position)
     }
 
-    /// Copies count only while the node is in the term of its last entry. That entry then chooses the earlier ones (§5.4.2).
+    /// Counts the node's log as accepted only while its last entry is of the node's current term. Once that entry is
+    /// chosen, so are all earlier ones (§5.4.2).
     fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
         if disk.log.last_term() != disk.current_term {
             return None;
@@ -102,9 +103,10 @@ impl Inspect for Raft {
     }
 
     fn counted_index(&self, config: &Config, index: u64) -> u64 {
-        let (Role::Leader(leadership), Ok(own)) = (&self.role, Index::try_from(index)) else { return index };
+        let Role::Leader(leadership) = &self.role else { return index };
+        let Ok(log_index) = Index::try_from(index) else { return index };
         let has_own_entry = leadership.term_start <= self.log.last_index();
-        if has_own_entry && !leadership.counts(config, own) { leadership.term_start.into() } else { index }
+        if has_own_entry && !leadership.counts(config, log_index) { leadership.term_start.into() } else { index }
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
@@ -126,14 +128,14 @@ impl Inspect for Raft {
             Role::PreCandidate { votes } => fields.push(Variable::volatile("pre-votes", format!("{votes:?}"))),
             Role::Candidate { votes } => fields.push(Variable::volatile("votes", format!("{votes:?}"))),
             Role::Leader(leadership) => {
-                let list = |of: &dyn Fn(&super::Progress) -> String| {
+                let per_peer = |show: &dyn Fn(&super::Progress) -> String| {
                     let peers = leadership.peers.iter().enumerate().filter(|(node, _)| *node != self.me.index());
-                    joined(peers.map(|(node, progress)| format!("n{node}: {}", of(progress))))
+                    joined(peers.map(|(node, progress)| format!("n{node}: {}", show(progress))))
                 };
-                fields.push(Variable::volatile("nextIndex[]", list(&|peer| peer.next_index.to_string())));
-                fields.push(Variable::volatile("matchIndex[]", list(&|peer| peer.match_index.to_string())));
-                fields.push(Variable::volatile("in flight", list(&|peer| peer.in_flight.len().to_string())));
-                fields.push(Variable::volatile("probing", list(&|peer| peer.probing.to_string())));
+                fields.push(Variable::volatile("nextIndex[]", per_peer(&|peer| peer.next_index.to_string())));
+                fields.push(Variable::volatile("matchIndex[]", per_peer(&|peer| peer.match_index.to_string())));
+                fields.push(Variable::volatile("in flight", per_peer(&|peer| peer.in_flight.len().to_string())));
+                fields.push(Variable::volatile("probing", per_peer(&|peer| peer.probing.to_string())));
                 fields.push(Variable::volatile("heard since check", format!("{:?}", leadership.heard)));
                 if leadership.round > 0 {
                     fields.push(Variable::volatile("lease until", format!("{} ms", leadership.lease_until / 1000)));
@@ -143,8 +145,9 @@ impl Inspect for Raft {
         fields
     }
 
-    /// A candidate waits for votes, a leader with entries that are not committed for acknowledgements. No
-    /// acknowledgement helps a leader that has only entries of older terms; [`Inspect::holders`] tells that.
+    /// Returns the votes that a candidate waits for, or the acknowledgements that a leader with uncommitted entries
+    /// waits for. A leader that has only entries of older terms waits for nothing, because acknowledgements cannot
+    /// commit them; [`Inspect::holders`] reports that case.
     fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum = |what, epoch: u32, have: NodeSet| {
             vec![Wait::Quorum { what, epoch: epoch.into(), have, need: self.majority() }]
@@ -155,8 +158,12 @@ impl Inspect for Raft {
             Role::Candidate { votes } => quorum(VOTES, self.current_term, *votes),
             Role::Leader(leadership) => {
                 // The first uncommitted entry of the leader's own term commits next.
-                let open = self.commit_index + 1;
-                let next = if leadership.counts(config, open) { open } else { leadership.term_start };
+                let first_uncommitted = self.commit_index + 1;
+                let next = if leadership.counts(config, first_uncommitted) {
+                    first_uncommitted
+                } else {
+                    leadership.term_start
+                };
                 if next > self.log.last_index() {
                     return Vec::new();
                 }
@@ -165,13 +172,15 @@ impl Inspect for Raft {
         }
     }
 
-    /// Checks what the fields of [`Raft`] state.
+    /// Checks the invariants documented on the fields of [`Raft`].
     fn check_invariants(&self, config: &Config) {
-        let (log, last) = (&self.log, self.log.last_index());
+        let log = &self.log;
+        let last = log.last_index();
         debug_assert!(log.last_term() <= self.current_term, "no entry has a later term than currentTerm");
         debug_assert!((log.base()..=last).contains(&self.commit_index), "commitIndex is within the log");
         debug_assert_eq!(self.members, log.members(config.initial, last), "the latest configuration applies");
-        let (follows, leads) = (self.role == Role::Follower, matches!(self.role, Role::Leader(_)));
+        let follows = self.role == Role::Follower;
+        let leads = matches!(self.role, Role::Leader(_));
         let fits_role = |leader| if leader == self.me { leads } else { follows };
         debug_assert!(self.leader.is_none_or(fits_role), "only a follower names another leader than itself");
         if leads || matches!(self.role, Role::Candidate { .. }) {
@@ -186,14 +195,14 @@ impl Inspect for Raft {
         }
     }
 
-    /// An entry of an earlier term also waits for an entry of the leader's own term (§5.4.2).
+    /// Returns the members that store the uncommitted entry at `position`.
     fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
         let Role::Leader(leadership) = &self.role else { return None };
         let index = Index::try_from(position).ok()?;
-        let open = self.commit_index < index && index <= self.log.last_index();
-        // An earlier one is committed together with the first one of its own term.
+        let is_uncommitted = self.commit_index < index && index <= self.log.last_index();
+        // An entry of an earlier term commits only together with an entry of the leader's own term (§5.4.2).
         let suffices = leadership.counts(config, self.log.last_index());
-        open.then(|| Quorum { have: self.members_with(leadership, index), need: self.majority(), suffices })
+        is_uncommitted.then(|| Quorum { have: self.members_with(leadership, index), need: self.majority(), suffices })
     }
 }
 
@@ -206,13 +215,13 @@ impl Raft {
 
     /// Returns the members that have the leader's log up to `index`, as far as the leader knows.
     fn members_with(&self, leadership: &Leadership, index: Index) -> NodeSet {
-        let has = |node: &NodeId| *node == self.me || leadership.peers[node.index()].match_index >= index;
-        self.members.iter().filter(has).collect()
+        let has_entry = |node: &NodeId| *node == self.me || leadership.peers[node.index()].match_index >= index;
+        self.members.iter().filter(has_entry).collect()
     }
 
     fn show_log(&self, value: &dyn Fn(Value) -> String) -> String {
         let last = self.log.last_index();
-        let first = last.saturating_sub(SHOWN).max(self.log.base()) + 1;
+        let first = last.saturating_sub(MAX_SHOWN_ENTRIES).max(self.log.base()) + 1;
         let entry = |index| {
             let entry = self.log.get(index)?;
             Some(format!("{index}: {} (term {})", FieldValue::from(entry.command).show(value), entry.term))

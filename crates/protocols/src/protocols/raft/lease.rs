@@ -1,20 +1,20 @@
 //! Reads under a lease (thesis §6.4.1). A leader whose heartbeats a majority has acknowledged knows that no other
 //! leader is elected for a while. It answers reads from its own state, without an entry in the log.
 //!
-//! The lease rests on clocks: each node that acknowledged waits for its shortest election timeout before it votes, and
-//! the leader takes the lease to be shorter than that by the drift of two clocks. A clock that jumps, or drifts by
-//! more, makes it wrong.
+//! Leases depend on clocks. Each node that acknowledged a heartbeat waits for at least the minimum election timeout
+//! before it votes, and the leader shortens the lease by the maximum drift of two clocks. If a clock jumps or drifts
+//! further, reads can be stale.
 
 use super::pseudocode as rule;
 use super::{Broken, Config, Raft, RaftMessage, RaftTimer, Role, Term};
 use crate::protocol::{Command, Context, NodeId, reached_by_majority};
 
-/// The greatest number of rounds that can wait for a majority. Older rounds count as lost.
+/// The maximum number of rounds that can wait for a majority. Older rounds count as lost.
 const MAX_ROUNDS: usize = 16;
 
 impl Raft {
     /// Begins a round of heartbeats, which renews the lease if a majority answers (thesis §6.4.1).
-    pub(super) fn begin_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    pub(super) fn start_lease_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
         if config.lease.is_none() {
             return;
         }
@@ -27,7 +27,7 @@ impl Raft {
         if leadership.rounds.len() > MAX_ROUNDS {
             leadership.rounds.pop_front();
         }
-        if self.alone() {
+        if self.is_sole_member() {
             return self.extend_lease(config, ctx);
         }
         ctx.send_each(self.peers(), &RaftMessage::Heartbeat { term, leader_id: self.me, round });
@@ -46,7 +46,7 @@ impl Raft {
             ctx.send(from, RaftMessage::HeartbeatResponse { term: self.current_term, round: 0 });
             return;
         }
-        if self.adopt(config, term, ctx) {
+        if self.adopt_term(config, term, ctx) {
             self.persist_term(config, ctx);
         }
         if self.accept_leader(config, from, ctx) {
@@ -68,15 +68,17 @@ impl Raft {
     fn extend_lease(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let Some(lease) = config.lease else { return };
         let Role::Leader(leadership) = &mut self.role else { return };
-        let acknowledged =
+        let acked_round =
             |node: NodeId| if node == self.me { leadership.round } else { leadership.peers[node.index()].round };
-        let round = reached_by_majority(self.members.iter().map(acknowledged));
-        let before = leadership.lease_until;
-        while let Some((_, start)) = leadership.rounds.front().copied().filter(|(number, _)| *number <= round) {
+        let round = reached_by_majority(self.members.iter().map(acked_round));
+        let previous_expiry = leadership.lease_until;
+        while let Some(&(pending_round, start)) = leadership.rounds.front()
+            && pending_round <= round
+        {
             leadership.lease_until = leadership.lease_until.max(start + lease);
             leadership.rounds.pop_front();
         }
-        if leadership.lease_until > before {
+        if leadership.lease_until > previous_expiry {
             ctx.report(rule::EXTEND_LEASE, (round, leadership.lease_until / 1000));
             if config.broken == Some(Broken::LeaseIgnoresDrift) {
                 ctx.report(rule::LEASE_WITHOUT_MARGIN, lease);
@@ -88,10 +90,10 @@ impl Raft {
 
     /// Handles a read. A leader with a lease answers at once if it has committed an entry of its own term, because it
     /// then knows all committed entries (thesis §6.4). Otherwise the read is ordered like any other command.
-    pub(super) fn on_read(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
+    pub(super) fn handle_read(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
         let Role::Leader(leadership) = &self.role else { return self.redirect(command, ctx) };
-        let leased = config.lease.is_some() && ctx.local_now() < leadership.lease_until;
-        if leased && self.commit_index >= leadership.term_start {
+        let has_lease = config.lease.is_some() && ctx.local_now() < leadership.lease_until;
+        if has_lease && self.commit_index >= leadership.term_start {
             ctx.report(rule::READ_LOCALLY, (ctx.local_now() / 1000, leadership.lease_until / 1000));
             ctx.answer(command);
         } else {
@@ -115,15 +117,15 @@ impl Raft {
         self.role = Role::Follower;
         self.leader = Some(leader);
         ctx.report(rule::FOLLOW, (leader, self.current_term));
-        self.loyal = config.lease.is_some();
+        self.bound_by_lease = config.lease.is_some();
         self.arm_election_timer(config, ctx);
         true
     }
 
     /// Returns whether the node has heard from a leader since its election timer last fired. With leases, this stays
     /// true after a message of a higher term, and it is true for a node that has just started.
-    pub(super) fn hears_a_leader(&self) -> bool {
-        self.leader.is_some() || self.loyal
+    pub(super) fn has_live_leader(&self) -> bool {
+        self.leader.is_some() || self.bound_by_lease
     }
 
     pub(super) fn arm_election_timer(&self, config: &Config, ctx: &mut Context<Self>) {

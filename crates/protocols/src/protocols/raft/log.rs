@@ -33,33 +33,34 @@ impl Log {
         self.snapshot
     }
 
-    /// lastIncludedIndex: the last index that the snapshot includes; 0 without one.
+    /// Returns lastIncludedIndex, the last index that the snapshot includes; 0 without one.
     pub fn base(&self) -> Index {
         self.base
     }
 
-    /// lastIncludedTerm: the term at [`Log::base`]; 0 without a snapshot.
+    /// Returns lastIncludedTerm, the term at [`Log::base`]; 0 without a snapshot.
     pub fn base_term(&self) -> Term {
         self.base_term
     }
 
-    /// The index of the last entry; 0 when there was never one.
+    /// Returns the index of the last entry, or 0 if the log has never had one.
     pub fn last_index(&self) -> Index {
         self.last
     }
 
-    /// The term of the last entry; 0 when there was never one.
+    /// Returns the term of the last entry, or 0 if the log has never had one.
     pub fn last_term(&self) -> Term {
         self.last_term
     }
 
-    /// The entry at `index`, unless it lies beyond the end or inside the snapshot.
+    /// Returns the entry at `index`, unless it lies beyond the end or inside the snapshot.
     #[inline]
     pub fn get(&self, index: Index) -> Option<&Entry> {
         self.entries.get((index.checked_sub(self.base + 1)?) as usize)
     }
 
-    /// The term at `index`: 0 at 0, known at the snapshot's end, unknown before it and beyond the log's end.
+    /// Returns the term at `index`, or `None` if `index` is before the snapshot's last index or after the end of the
+    /// log. Index 0 has term 0.
     #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.last {
@@ -71,19 +72,19 @@ impl Log {
         self.get(index).map(|entry| entry.term)
     }
 
-    /// The members up to and including `index`, when the cluster began with `initial`. A change counts even before it is
-    /// committed (thesis §4.1).
+    /// Returns the members after applying all changes up to and including `index` to `initial`. A change counts even
+    /// before it is committed (thesis §4.1).
     pub fn members(&self, initial: NodeSet, index: Index) -> NodeSet {
-        let known = self.changes.iter().take_while(|(at, _)| *at <= index);
-        known.fold(self.base_members.unwrap_or(initial), |members, (_, change)| change.applied_to(members))
+        let applied = self.changes.iter().take_while(|(change_index, _)| *change_index <= index);
+        applied.fold(self.base_members.unwrap_or(initial), |members, (_, change)| change.applied_to(members))
     }
 
-    /// The index of the last entry that changes the membership; 0 when there is none after the snapshot.
+    /// Returns the index of the last entry that changes the membership; 0 when there is none after the snapshot.
     pub fn last_change(&self) -> Index {
         self.changes.last().map_or(0, |(index, _)| *index)
     }
 
-    /// The indices of the entries in `from..=to` that change the membership.
+    /// Returns the indices of the entries in `from..=to` that change the membership.
     pub fn changes_within(&self, from: Index, to: Index) -> impl Iterator<Item = Index> {
         self.changes.iter().map(|(index, _)| *index).filter(move |index| (from..=to).contains(index))
     }
@@ -143,7 +144,7 @@ impl Log {
         self.base_members = members;
     }
 
-    /// Takes a leader's snapshot. The entries after it stay only if the log has the snapshot's last entry (Fig. 13).
+    /// Installs a leader's snapshot. The entries after it stay only if the log has the snapshot's last entry (Fig. 13).
     pub fn install(&mut self, snapshot: SnapshotRef, term: Term, members: Option<NodeSet>) {
         let position = snapshot.position as Index;
         if position < self.base || self.term_at(position) != Some(term) {
@@ -153,38 +154,39 @@ impl Log {
         self.compact(snapshot, term, members);
     }
 
-    /// Returns the members that [`Log::compact`] at `index` needs.
+    /// Returns the members to pass to [`Log::compact`] for a snapshot at `index`, or `None` if they have never changed.
     pub fn members_to_keep(&self, initial: NodeSet, index: Index) -> Option<NodeSet> {
         let changed = self.base_members.is_some() || self.changes.first().is_some_and(|(first, _)| *first <= index);
         changed.then(|| self.members(initial, index))
     }
 
-    /// Returns the first index with the term of the entry at `index`, by bisection: terms never decrease along a log.
+    /// Returns the first index with the term of the entry at `index`, by binary search: terms never decrease along a
+    /// log.
     pub fn first_of_term_at(&self, index: Index) -> Index {
         let Some(term) = self.term_at(index) else { return index };
-        let (mut below, mut at) = (self.base, index);
-        while below + 1 < at {
-            let middle = below + (at - below) / 2;
+        let (mut low, mut high) = (self.base, index);
+        while low + 1 < high {
+            let middle = low + (high - low) / 2;
             if self.term_at(middle) == Some(term) {
-                at = middle;
+                high = middle;
             } else {
-                below = middle;
+                low = middle;
             }
         }
-        at
+        high
     }
 
     /// Returns the last index up to `limit` with an entry of `term`, if there is one.
     pub fn last_of_term(&self, term: Term, limit: Index) -> Option<Index> {
-        let (mut at, mut above) = (self.base, self.last.min(limit) + 1);
-        while at + 1 < above {
-            let middle = at + (above - at) / 2;
+        let (mut low, mut high) = (self.base, self.last.min(limit) + 1);
+        while low + 1 < high {
+            let middle = low + (high - low) / 2;
             if self.term_at(middle).is_some_and(|other| other <= term) {
-                at = middle;
+                low = middle;
             } else {
-                above = middle;
+                high = middle;
             }
         }
-        (at > 0 && at <= limit && self.term_at(at) == Some(term)).then_some(at)
+        (low > 0 && low <= limit && self.term_at(low) == Some(term)).then_some(low)
     }
 }

@@ -67,11 +67,12 @@ impl Deref for Entries {
 pub enum RaftMessage {
     /// A candidate asks for a vote (§5.2).
     RequestVote { term: Term, candidate_id: NodeId, last_log_index: Index, last_log_term: Term },
-    /// The answer; `term` lets a stale candidate update itself.
+    /// The response to RequestVote. `term` lets a stale candidate update itself.
     RequestVoteResponse { term: Term, vote_granted: bool },
-    /// A node asks whether the receiver would vote for it in `term`. The receiver does not change (thesis §9.6).
+    /// A node asks whether the receiver would vote for it in `term`. The receiver's state does not change (thesis
+    /// §9.6).
     PreVote { term: Term, candidate_id: NodeId, last_log_index: Index, last_log_term: Term },
-    /// The answer: granted with the term that was asked about, refused with the receiver's own.
+    /// The response to PreVote. A grant carries the requested term, and a rejection carries the voter's current term.
     PreVoteResponse { term: Term, vote_granted: bool },
     /// The leader replicates entries, or none as a heartbeat (§5.3).
     AppendEntries {
@@ -82,8 +83,8 @@ pub enum RaftMessage {
         entries: Entries,
         leader_commit: Index,
     },
-    /// The answer. Granted: the log matches the leader's up to `match_index`. Refused: the hint of §5.3, and
-    /// which `prev_log_index` was refused.
+    /// The response to AppendEntries. On success, the follower's log matches the leader's up to `match_index`. A
+    /// rejection carries the rejected `prev_log_index` and the conflict hint of §5.3.
     AppendEntriesResponse {
         term: Term,
         success: bool,
@@ -97,15 +98,15 @@ pub enum RaftMessage {
         term: Term,
         leader_id: NodeId,
         last_included_term: Term,
-        /// The members at its end, or `None` if they are the initial ones.
+        /// The members at the snapshot's last index, or `None` if they are the initial ones.
         last_config: Option<NodeSet>,
         snapshot: SnapshotRef,
     },
-    /// The answer: the receiver has all entries up to `last_included_index`.
+    /// The response to InstallSnapshot: the follower has all entries up to `last_included_index`.
     InstallSnapshotResponse { term: Term, last_included_index: Index },
     /// A heartbeat for a lease, with the number of its round (thesis §6.4.1).
     Heartbeat { term: Term, leader_id: NodeId, round: u32 },
-    /// The answer: the sender will not vote before its election timer fires.
+    /// The response to Heartbeat: the follower will not vote before its election timer fires.
     HeartbeatResponse { term: Term, round: u32 },
 }
 
@@ -115,7 +116,7 @@ impl Message for RaftMessage {
         RequestVoteResponse => MessageKind::new("RequestVoteResponse", "RVr").reply(),
         PreVote => MessageKind::new("PreVote", "PV"),
         PreVoteResponse => MessageKind::new("PreVoteResponse", "PVr").reply(),
-        // Not a heartbeat: even without entries, it may bring a commit that lets a follower deliver.
+        // Not marked as a heartbeat: even without entries, its leaderCommit may let a follower deliver commands.
         AppendEntries => MessageKind::new("AppendEntries", "AE"),
         AppendEntriesResponse => MessageKind::new("AppendEntriesResponse", "AEr").reply(),
         InstallSnapshot => MessageKind::new("InstallSnapshot", "IS"),
@@ -145,10 +146,10 @@ impl Message for RaftMessage {
                 fields!["term": term, "success": true, "matchIndex": match_index, "prevLogIndex": prev_log_index]
             }
             AppendEntriesResponse { term, prev_log_index, conflict_term, conflict_index, .. } => {
-                let given = |number: &u32| (*number > 0).then_some(*number);
+                let non_zero = |number: &u32| (*number > 0).then_some(*number);
                 fields![
                     "term": term, "success": false, "prevLogIndex": prev_log_index,
-                    "conflictTerm": given(conflict_term), "conflictIndex": given(conflict_index),
+                    "conflictTerm": non_zero(conflict_term), "conflictIndex": non_zero(conflict_index),
                 ]
             }
             InstallSnapshot { term, leader_id, last_included_term, last_config, snapshot } => fields![
@@ -183,8 +184,8 @@ impl Message for RaftMessage {
                     .confirmed(*leader_commit)
             }
             RaftMessage::AppendEntriesResponse { term, success, prev_log_index, match_index, .. } => {
-                let answer = if match_index > prev_log_index { Purpose::Stored } else { Purpose::Alive };
-                let purpose = if *success { answer } else { Purpose::Refuse };
+                let success_purpose = if match_index > prev_log_index { Purpose::Stored } else { Purpose::Alive };
+                let purpose = if *success { success_purpose } else { Purpose::Refuse };
                 Contents::new(purpose).epoch(*term).stored(*match_index)
             }
             RaftMessage::InstallSnapshot { term, snapshot, .. } => {

@@ -4,7 +4,7 @@
 //! Version)*, 2014, cited by section and figure, and from D. Ongaro's thesis, *Consensus: Bridging Theory and
 //! Practice*, 2014, cited as "thesis".
 //!
-//! **Model.** Partially synchronous; crash and recovery with the disk kept; safe always, live after GST while a
+//! **Model.** Partially synchronous; crash-recovery with stable storage. Always safe, and live after GST while a
 //! majority is up and connected and message delays stay well below the election timeout (§5.6). Tolerates f crashed
 //! nodes of 2f+1. Links may lose, duplicate and reorder.
 //!
@@ -14,37 +14,40 @@
 //! | PreVoteResponse | term, voteGranted | on PreVote | a majority of grants starts the election |
 //! | RequestVote | term, candidateId, lastLogIndex, lastLogTerm | an election starts | the receiver votes once a term, for a log at least as up-to-date as its own |
 //! | RequestVoteResponse | term, voteGranted | on RequestVote | a majority of votes makes a leader |
-//! | AppendEntries | term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit | a client asks; a heartbeat is due; an answer leaves more to send | the follower's log follows the leader's; commitIndex advances |
+//! | AppendEntries | term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit | a client submits a command; a heartbeat is due; entries remain unsent after a response | the follower's log follows the leader's; commitIndex advances |
 //! | AppendEntriesResponse | term, success, matchIndex, or prevLogIndex, conflictTerm, conflictIndex | on AppendEntries | matchIndex and nextIndex; entries commit |
 //! | InstallSnapshot | term, leaderId, lastIncludedIndex, lastIncludedTerm, lastConfig, data | a follower needs what the leader has compacted away | replaces the follower's log and state |
 //! | InstallSnapshotResponse | term, lastIncludedIndex | on InstallSnapshot | matchIndex |
 //! | Heartbeat | term, leaderId, round | a heartbeat is due (setting `lease_reads`) | the follower waits before it votes |
 //! | HeartbeatResponse | term, round | on Heartbeat | a majority for one round extends the leader's lease |
 //!
-//! **Stable**: currentTerm, votedFor, log\[\], snapshot. An answer waits for its write: a handler asks for the write
-//! first, and the effects of one node happen in order. So a node never sends a message that depends on data that it
-//! could still lose. This is also why a leader may count its own entries at once: a follower can only acknowledge an
-//! entry that the leader had written before it sent the entry.
+//! **Stable**: currentTerm, votedFor, log\[\], snapshot. A response is sent only after its write is durable: a handler
+//! requests the write first, and the effects of one node happen in order. So a node never sends a message that depends
+//! on data that it could still lose. This is also why a leader may count its own entries at once: a follower can only
+//! acknowledge an entry that the leader had written before it sent the entry.
 //!
 //! **Deviations from the paper**
-//! - AppendEntriesResponse names what it answers (matchIndex, prevLogIndex) and carries the conflict hint that §5.3
-//!   describes in words: the paper pairs requests and responses by RPC, our links reorder and duplicate.
-//! - A leader sends new entries without waiting for the answers to earlier ones (nextIndex advances on sending;
-//!   thesis §10.2.1), as long as a follower follows. After a refusal, and at the start of its term, it sends one
-//!   AppendEntries at a time until the logs meet (`probing`).
-//! - Lost messages are found by the heartbeat timer: the paper's unlimited retries have no timer of their own. A
-//!   heartbeat's prevLogIndex is the follower's matchIndex, so that it is never refused for being early.
-//! - A follower that has lost its disk refuses entries that it had acknowledged. The leader then resets its matchIndex.
+//! - AppendEntriesResponse identifies its request (matchIndex, prevLogIndex) and carries the conflict hint that §5.3
+//!   describes in words: the paper pairs requests and responses by RPC, whereas our links reorder and duplicate.
+//! - A leader sends new entries without waiting for the responses to earlier ones (nextIndex advances on sending;
+//!   thesis §10.2.1), as long as the follower accepts them. After a rejection, and at the start of its term, it sends
+//!   one AppendEntries at a time until the logs match (`probing`).
+//! - Lost messages are detected by the heartbeat timer: the paper's unlimited retries have no timer of their own. A
+//!   heartbeat's prevLogIndex is the follower's matchIndex, so that it is never rejected for overtaking entries in
+//!   flight.
+//! - A follower that has lost its disk rejects entries that it had acknowledged. The leader then resets its matchIndex.
 //!   The paper excludes this case. Safety is not guaranteed, but the node catches up.
-//! - "Hearing from a leader" for PreVote and for refusing votes (thesis §4.2.3, §9.6) is not measured on a clock: it
-//!   lasts until the node's own election timer fires. A leader's quorum check takes the longest election timeout.
-//! - InstallSnapshot carries the snapshot whole, as a reference: no offset, no done.
+//! - "Hearing from a leader" for PreVote and for rejecting vote requests (thesis §4.2.3, §9.6) is not measured on a
+//!   clock: it lasts until the node's own election timer fires. A leader's quorum check runs once per maximum election
+//!   timeout.
+//! - InstallSnapshot carries a reference to the whole snapshot, so it has no `offset` or `done` field.
 //! - There is no lastApplied: a node delivers an entry as soon as it knows that the entry is committed.
 //! - Membership changes (thesis §4.1, with the correction of raft-dev, 10 July 2015) are commands "add n3", "remove
-//!   n3". A server is added once it has all entries that were committed at the time of the request. This replaces the
+//!   n3". A server is added once it has all entries that were committed when its catch-up began. This replaces the
 //!   rounds of §4.2.1.
-//! - Leases (thesis §6.4.1) have heartbeats of their own, numbered, since links reorder. A node that has just started
-//!   waits for an election timeout before it votes: it may have acknowledged a heartbeat before it crashed.
+//! - Leases (thesis §6.4.1) use separate heartbeat messages, which are numbered because links reorder. A node that has
+//!   just started waits for an election timeout before it votes: it may have acknowledged a heartbeat before it
+//!   crashed.
 //! - No leadership transfer; without a lease a read is a command like any other.
 
 mod config;
@@ -73,6 +76,7 @@ use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, Protoco
 use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use election::LogEnd;
 use pseudocode as rule;
+use replication::{AppendRequest, ConflictHint};
 use snapshot::Snapshot;
 
 /// A term. A run has at most two million events, so 32 bits never wrap.
@@ -102,7 +106,7 @@ pub enum Role {
     Follower,
     /// Asks whether it could win an election.
     PreCandidate { votes: NodeSet },
-    /// Stands for election.
+    /// Campaigns for leadership.
     Candidate { votes: NodeSet },
     /// Orders the clients' commands.
     Leader(Leadership),
@@ -112,9 +116,9 @@ pub enum Role {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft {
     me: NodeId,
-    /// No entry of the log has a later term.
+    /// Invariant: no log entry has a later term.
     current_term: Term,
-    /// A candidate and a leader have voted for themselves.
+    /// Invariant: a candidate or a leader has voted for itself.
     voted_for: Option<NodeId>,
     log: Log,
     /// The highest index that the node knows to be committed. All entries up to it are delivered. It lies
@@ -126,8 +130,8 @@ pub struct Raft {
     leader: Option<NodeId>,
     /// The latest configuration in the log.
     members: NodeSet,
-    /// Under leases: whether the node must not vote before its election timer fires.
-    loyal: bool,
+    /// Whether a leader's lease may depend on this node, which must then not vote until its election timer fires.
+    bound_by_lease: bool,
 }
 
 impl Raft {
@@ -143,12 +147,13 @@ impl Raft {
     /// Returns the part of a write that holds currentTerm and votedFor.
     fn vote_to_write(&self, config: &Config, ctx: &mut Context<Self>) -> Option<(Term, Option<NodeId>)> {
         // Thesis §3.8: a server that forgot its vote could vote for two candidates of one term.
-        let (vote, durable) = ((self.current_term, self.voted_for), config.broken != Some(Broken::VolatileTermAndVote));
+        let vote = (self.current_term, self.voted_for);
+        let durable = config.broken != Some(Broken::VolatileTermAndVote);
         ctx.report(if durable { rule::WRITE_VOTE } else { rule::VOLATILE_VOTE }, vote);
         durable.then_some(vote)
     }
 
-    /// Writes currentTerm and votedFor, and reports the new term to the properties.
+    /// Writes currentTerm and votedFor, and reports the new term to the property checks.
     fn persist_term(&self, config: &Config, ctx: &mut Context<Self>) {
         let vote = self.vote_to_write(config, ctx);
         ctx.persist(Write { vote, change: Change::Keep });
@@ -159,7 +164,7 @@ impl Raft {
         ctx.observe(Fact::Epoch { epoch: self.current_term.into() });
     }
 
-    /// Sends the client of `command` to the leader, as far as this node knows one (§8).
+    /// Redirects the client of `command` to the leader, if this node knows one (§8).
     fn redirect(&self, command: Command, ctx: &mut Context<Self>) {
         match self.leader {
             Some(leader) => ctx.report(rule::REDIRECT, leader),
@@ -177,13 +182,14 @@ impl Raft {
         }
         ctx.report(rule::APPLY, (self.commit_index, index));
         ctx.observe(Fact::Commits { position: index.into() });
-        for i in self.commit_index + 1..=index {
-            if let Some(entry) = self.log.get(i) {
-                ctx.deliver(i.into(), entry.command);
+        for entry_index in self.commit_index + 1..=index {
+            if let Some(entry) = self.log.get(entry_index) {
+                ctx.deliver(entry_index.into(), entry.command);
             }
         }
-        let first = std::mem::replace(&mut self.commit_index, index) + 1;
-        self.configurations_committed(config, first, ctx);
+        let first = self.commit_index + 1;
+        self.commit_index = index;
+        self.on_changes_committed(config, first, ctx);
         self.compact_if_due(config, ctx);
         self.advance_change(config, ctx);
     }
@@ -227,7 +233,7 @@ impl Protocol for Raft {
             role: Role::Follower,
             leader: None,
             members: stable.log.members(config.initial, stable.log.last_index()),
-            loyal: config.lease.is_some(),
+            bound_by_lease: config.lease.is_some(),
         };
         ctx.report(rule::START, (node.current_term, node.voted_for, node.log.last_index()));
         node.observe_term(ctx);
@@ -245,7 +251,7 @@ impl Protocol for Raft {
     fn on_message(&mut self, config: &Config, from: NodeId, message: RaftMessage, ctx: &mut Context<Self>) {
         match message {
             RaftMessage::AppendEntries { term, prev_log_index, prev_log_term, entries, leader_commit, .. } => {
-                let append = replication::Append { term, prev_log_index, prev_log_term, entries, leader_commit };
+                let append = AppendRequest { term, prev_log_index, prev_log_term, entries, leader_commit };
                 self.on_append_entries(config, from, append, ctx);
             }
             RaftMessage::AppendEntriesResponse {
@@ -256,11 +262,12 @@ impl Protocol for Raft {
                 conflict_term,
                 conflict_index,
             } => {
-                if self.answered(config, from, term, ctx) {
+                if self.accept_response(config, from, term, ctx) {
                     if success {
                         self.on_match(config, from, match_index, ctx);
                     } else {
-                        self.on_refusal(config, from, prev_log_index, (conflict_term, conflict_index), ctx);
+                        let hint = ConflictHint { term: conflict_term, index: conflict_index };
+                        self.on_rejection(config, from, prev_log_index, hint, ctx);
                     }
                 }
             }
@@ -282,12 +289,12 @@ impl Protocol for Raft {
             }
             RaftMessage::Heartbeat { term, round, .. } => self.on_heartbeat(config, from, term, round, ctx),
             RaftMessage::HeartbeatResponse { term, round } => {
-                if self.answered(config, from, term, ctx) {
+                if self.accept_response(config, from, term, ctx) {
                     self.on_heartbeat_response(config, from, round, ctx);
                 }
             }
             RaftMessage::InstallSnapshotResponse { term, last_included_index } => {
-                if self.answered(config, from, term, ctx) {
+                if self.accept_response(config, from, term, ctx) {
                     self.on_match(config, from, last_included_index, ctx);
                 }
             }
@@ -312,6 +319,6 @@ impl Protocol for Raft {
     }
 
     fn on_read(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
-        self.on_read(config, command, ctx);
+        self.handle_read(config, command, ctx);
     }
 }

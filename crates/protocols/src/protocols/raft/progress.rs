@@ -17,13 +17,13 @@ pub struct Leadership {
     pub peers: Vec<Progress>,
     /// A requested membership change that is not allowed yet.
     pub change: Option<Command>,
-    /// The node that is being added, and the index up to which it must have the log first.
+    /// The node that is being added, and the index up to which it must catch up before it becomes a member.
     pub newcomer: Option<(NodeId, Index)>,
     /// The number of the last round of heartbeats, under leases.
     pub round: u32,
-    /// Rounds that no majority has acknowledged: their numbers, and when they began by the leader's own clock, µs.
+    /// Rounds that no majority has acknowledged: their numbers, and when they began in microseconds of local time.
     pub rounds: VecDeque<(u32, u64)>,
-    /// Reads are answered at once until the leader's own clock shows this, µs.
+    /// When the lease expires, in microseconds of local time. Until then, the leader answers reads locally.
     pub lease_until: u64,
 }
 
@@ -32,8 +32,8 @@ pub struct Leadership {
 pub struct Progress {
     /// The highest index up to which the follower's log is known to match the leader's.
     pub match_index: Index,
-    /// The index of the next entry to send. It is ahead of the answers while the logs match. It is above `match_index`,
-    /// and at most one beyond the end of the leader's log.
+    /// The index of the next entry to send. While the logs match, it advances on sending, without waiting for
+    /// responses. It is above `match_index`, and at most one beyond the end of the leader's log.
     pub next_index: Index,
     /// Whether the leader still looks for the point up to which the logs match. It then sends one AppendEntries at a
     /// time.
@@ -42,14 +42,14 @@ pub struct Progress {
     pub in_flight: VecDeque<Index>,
     /// The number of heartbeats since the follower last acknowledged new entries, if some are pending.
     pub overdue: u8,
-    /// The number of successive heartbeats without a positive answer.
+    /// The number of consecutive heartbeats without a successful response.
     pub silent: u8,
-    /// The latest round of heartbeats that it acknowledged, under leases.
+    /// The latest round of heartbeats that the follower acknowledged, under leases.
     pub round: u32,
 }
 
 /// The number of heartbeats without progress after which the leader regards entries as lost.
-pub const PATIENCE: u8 = 2;
+pub const LOSS_TIMEOUT_HEARTBEATS: u8 = 2;
 
 impl Leadership {
     /// Creates the state of a new leader whose log ends at `last`. It assumes at first that every follower has that log (§5.3).
@@ -67,8 +67,9 @@ impl Leadership {
         }
     }
 
-    /// Returns whether the leader commits the entry at `index` by counting replicas: only if it is of its own term (§5.4.2).
-    /// Figure 8 shows how an older entry is overwritten although a majority holds it. Entries of the own term end the log.
+    /// Returns whether the leader commits the entry at `index` by counting replicas: only if it is of its own term
+    /// (§5.4.2). Figure 8 shows how an older entry is overwritten although a majority holds it. All entries from
+    /// `term_start` on are of the leader's term.
     pub fn counts(&self, config: &Config, index: Index) -> bool {
         index >= self.term_start || config.broken == Some(Broken::CommitOlderTerm)
     }
@@ -82,7 +83,7 @@ impl Leadership {
 }
 
 impl Progress {
-    /// Records that the follower's log matches the leader's up to `index`. Returns whether this is new.
+    /// Records that the follower's log matches the leader's up to `index`. Returns whether `match_index` advanced.
     pub fn matched(&mut self, index: Index) -> bool {
         self.silent = 0;
         if self.probing && index + 1 >= self.next_index {
@@ -116,7 +117,8 @@ impl Progress {
         self.in_flight.push_back(end);
     }
 
-    /// Called before each heartbeat. Decides whether pending entries are lost.
+    /// Advances the heartbeat counters, and falls back to probing if pending entries appear to be lost. Called before
+    /// each heartbeat.
     pub fn beat(&mut self) {
         self.silent = self.silent.saturating_add(1);
         if self.next_index > self.match_index + 1 {
@@ -124,7 +126,7 @@ impl Progress {
         } else {
             self.overdue = 0;
         }
-        if !self.probing && self.overdue >= PATIENCE {
+        if !self.probing && self.overdue >= LOSS_TIMEOUT_HEARTBEATS {
             self.probe_from(self.match_index + 1);
         }
     }

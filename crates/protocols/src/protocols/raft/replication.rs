@@ -1,17 +1,31 @@
 //! Log replication (§5.3) and the commit rule (§5.4.2).
 
-use super::progress::PATIENCE;
+use super::progress::LOSS_TIMEOUT_HEARTBEATS;
 use super::pseudocode as rule;
 use super::{Broken, Change, Config, Entries, Entry, Index, Raft, RaftMessage, RaftTimer, Role, Term, Write};
 use crate::protocol::{Command, Context, Fact, NodeId};
 
-/// An AppendEntries request without term and leader.
-pub(super) struct Append {
+/// The fields of an AppendEntries request, except for leaderId.
+pub(super) struct AppendRequest {
     pub term: Term,
     pub prev_log_index: Index,
     pub prev_log_term: Term,
     pub entries: Entries,
     pub leader_commit: Index,
+}
+
+/// The hint in a rejected AppendEntries, which lets the leader skip conflicting entries (§5.3).
+#[derive(Clone, Copy)]
+pub(super) struct ConflictHint {
+    /// The term of the follower's entry at prevLogIndex, or 0 if its log is too short.
+    pub term: Term,
+    /// The follower's first index of that term, or the index after its last entry if its log is too short.
+    pub index: Index,
+}
+
+impl ConflictHint {
+    /// No hint, for a request that is rejected because its term is stale.
+    const NONE: ConflictHint = ConflictHint { term: 0, index: 0 };
 }
 
 /// The leader's side.
@@ -21,14 +35,14 @@ impl Raft {
         ctx.report(rule::APPEND_COMMAND, (command, self.log.last_index() + 1, self.current_term));
         self.write_as_leader(Entry { term: self.current_term, command }, ctx);
         if command.value.membership().is_some() {
-            self.take_configuration(config);
+            self.refresh_members(config);
             ctx.report(rule::CHANGE_MEMBERS, self.members);
         }
         for peer in self.peers().iter() {
-            self.send_new(config, peer, ctx);
+            self.send_new_entries(config, peer, ctx);
         }
-        if self.alone() {
-            self.commit_by_counting(config, ctx);
+        if self.is_sole_member() {
+            self.maybe_commit(config, ctx);
         }
     }
 
@@ -41,7 +55,7 @@ impl Raft {
     }
 
     /// Sends new entries to `peer`, as far as the window allows.
-    fn send_new(&mut self, config: &Config, peer: NodeId, ctx: &mut Context<Self>) {
+    fn send_new_entries(&mut self, config: &Config, peer: NodeId, ctx: &mut Context<Self>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let progress = &mut leadership.peers[peer.index()];
         if progress.probing {
@@ -94,20 +108,25 @@ impl Raft {
 
     /// Returns the AppendEntries with the `entries` that follow `prev_log_index`.
     fn append_entries(&self, prev_log_index: Index, entries: Entries) -> RaftMessage {
-        let (term, leader_id, leader_commit) = (self.current_term, self.me, self.commit_index);
-        let prev_log_term = self.log.term_at(prev_log_index).unwrap_or_default();
-        RaftMessage::AppendEntries { term, leader_id, prev_log_index, prev_log_term, entries, leader_commit }
+        RaftMessage::AppendEntries {
+            term: self.current_term,
+            leader_id: self.me,
+            prev_log_index,
+            prev_log_term: self.log.term_at(prev_log_index).unwrap_or_default(),
+            entries,
+            leader_commit: self.commit_index,
+        }
     }
 
-    /// Sends heartbeats (§5.2), and sends lost entries again until every follower has them (§5.3).
+    /// Sends heartbeats (§5.2), and retransmits lost entries until every follower has them (§5.3).
     pub(super) fn on_heartbeat_due(&mut self, config: &Config, ctx: &mut Context<Self>) {
         if !matches!(self.role, Role::Leader(_)) {
             return ctx.report(rule::NOT_THE_LEADER, ());
         }
         ctx.report(rule::HEARTBEAT, (self.current_term, self.commit_index));
         ctx.set_timer(RaftTimer::Heartbeat, config.heartbeat, config.heartbeat);
-        self.give_up_on_newcomer(ctx);
-        self.begin_round(config, ctx);
+        self.abort_stalled_catch_up(ctx);
+        self.start_lease_round(config, ctx);
         for peer in self.peers().iter() {
             let Role::Leader(leadership) = &mut self.role else { return };
             let progress = &mut leadership.peers[peer.index()];
@@ -121,10 +140,17 @@ impl Raft {
         }
     }
 
-    /// Records the term and the sender of an answer. Returns whether this node still leads the term of the request.
-    pub(super) fn answered(&mut self, config: &Config, from: NodeId, term: Term, ctx: &mut Context<Self>) -> bool {
+    /// Handles the term of a response, and records its sender for the quorum check. Returns whether to process the
+    /// response, which requires that this node is still the leader of that term.
+    pub(super) fn accept_response(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        term: Term,
+        ctx: &mut Context<Self>,
+    ) -> bool {
         if term != self.current_term {
-            if self.adopt(config, term, ctx) {
+            if self.adopt_term(config, term, ctx) {
                 self.persist_term(config, ctx);
                 return false;
             }
@@ -149,22 +175,22 @@ impl Raft {
     pub(super) fn on_match(&mut self, config: &Config, from: NodeId, index: Index, ctx: &mut Context<Self>) {
         let index = index.min(self.log.last_index());
         let Role::Leader(leadership) = &mut self.role else { return };
-        let news = leadership.peers[from.index()].matched(index);
-        ctx.report(if news { rule::MATCH } else { rule::KNOWN_MATCH }, (from, index));
-        if news && index > self.commit_index {
-            self.commit_by_counting(config, ctx);
+        let advanced = leadership.peers[from.index()].matched(index);
+        ctx.report(if advanced { rule::MATCH } else { rule::KNOWN_MATCH }, (from, index));
+        if advanced && index > self.commit_index {
+            self.maybe_commit(config, ctx);
         }
         self.advance_change(config, ctx);
-        self.send_new(config, from, ctx);
+        self.send_new_entries(config, from, ctx);
     }
 
     /// Lowers nextIndex and tries again. The follower's hint lets the leader skip a whole term of conflicting entries (§5.3).
-    pub(super) fn on_refusal(
+    pub(super) fn on_rejection(
         &mut self,
         config: &Config,
         from: NodeId,
         prev_log_index: Index,
-        (conflict_term, conflict_index): (Term, Index),
+        hint: ConflictHint,
         ctx: &mut Context<Self>,
     ) {
         let Role::Leader(leadership) = &mut self.role else { return };
@@ -173,38 +199,38 @@ impl Raft {
             return ctx.report(rule::OUTDATED_REFUSAL, (from, prev_log_index));
         }
         if prev_log_index <= progress.match_index {
-            // Usually this answer was overtaken by later ones. But if the node accepts nothing any more, it has lost
-            // its disk, and the leader must start again. Lowering matchIndex is always safe.
-            if progress.silent < PATIENCE {
+            // Usually this response was overtaken by later ones. But if the follower keeps rejecting, it has lost its
+            // disk, and the leader must start again. Lowering matchIndex is always safe.
+            if progress.silent < LOSS_TIMEOUT_HEARTBEATS {
                 return ctx.report(rule::OUTDATED_REFUSAL, (from, prev_log_index));
             }
             ctx.report(rule::FOLLOWER_LOST_LOG, from);
             progress.match_index = 0;
         }
-        let hint = match conflict_term {
-            0 => conflict_index,
-            term => self.log.last_of_term(term, prev_log_index).map_or(conflict_index, |last| last + 1),
+        let next_index = match hint.term {
+            0 => hint.index,
+            term => self.log.last_of_term(term, prev_log_index).map_or(hint.index, |last| last + 1),
         };
-        let low = progress.match_index + 1;
-        progress.probe_from(hint.clamp(low, prev_log_index.max(low)));
+        let min_next = progress.match_index + 1;
+        progress.probe_from(next_index.clamp(min_next, prev_log_index.max(min_next)));
         ctx.report(rule::BACK_UP, (from, prev_log_index, progress.next_index));
         self.probe(config, from, ctx);
     }
 
     /// Commits the highest entry that a majority stores, if it is of the leader's own term (§5.4.2).
-    pub(super) fn commit_by_counting(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    pub(super) fn maybe_commit(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let Role::Leader(leadership) = &self.role else { return };
         let index = leadership.majority_match(self.me, self.log.last_index(), self.members);
         ctx.report(rule::MAJORITY_STORES, (self.majority(), self.members.len(), index, self.commit_index));
         if index <= self.commit_index {
             return;
         }
-        let counts = leadership.counts(config, index);
+        let can_commit = leadership.counts(config, index);
         if index < leadership.term_start {
-            let older = if counts { rule::OLDER_ENTRY_COUNTED } else { rule::OLDER_ENTRY };
-            ctx.report(older, (index, self.log.term_at(index), self.current_term));
+            let outcome = if can_commit { rule::OLDER_ENTRY_COUNTED } else { rule::OLDER_ENTRY };
+            ctx.report(outcome, (index, self.log.term_at(index), self.current_term));
         }
-        if counts {
+        if can_commit {
             if ctx.is_reporting() {
                 ctx.report(rule::COMMIT, (index, self.log.term_at(index)));
             }
@@ -215,20 +241,26 @@ impl Raft {
 
 /// The follower's side.
 impl Raft {
-    pub(super) fn on_append_entries(&mut self, config: &Config, from: NodeId, append: Append, ctx: &mut Context<Self>) {
+    pub(super) fn on_append_entries(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        append: AppendRequest,
+        ctx: &mut Context<Self>,
+    ) {
         if append.term < self.current_term {
             ctx.report(rule::STALE_LEADER, (append.term, self.current_term));
-            return self.refuse(from, append.prev_log_index, (0, 0), ctx);
+            return self.reject_append(from, append.prev_log_index, ConflictHint::NONE, ctx);
         }
-        let adopted = self.adopt(config, append.term, ctx);
+        let term_changed = self.adopt_term(config, append.term, ctx);
         if !self.accept_leader(config, from, ctx) {
             return;
         }
-        if let Some(hint) = self.conflict(append.prev_log_index, append.prev_log_term, ctx) {
-            if adopted {
+        if let Some(hint) = self.find_conflict(append.prev_log_index, append.prev_log_term, ctx) {
+            if term_changed {
                 self.persist_term(config, ctx);
             }
-            return self.refuse(from, append.prev_log_index, hint, ctx);
+            return self.reject_append(from, append.prev_log_index, hint, ctx);
         }
         let match_index = append.prev_log_index + append.entries.len() as Index;
         let response = RaftMessage::AppendEntriesResponse {
@@ -239,38 +271,55 @@ impl Raft {
             conflict_term: 0,
             conflict_index: 0,
         };
-        let early = config.broken == Some(Broken::AcknowledgeBeforeFsync);
-        if early {
+        let acks_before_write = config.broken == Some(Broken::AcknowledgeBeforeFsync);
+        if acks_before_write {
             ctx.send(from, response.clone());
         }
-        self.write_as_follower(config, append.prev_log_index, append.entries, adopted, ctx);
+        self.write_as_follower(config, append.prev_log_index, append.entries, term_changed, ctx);
         ctx.report(rule::ANSWER_SUCCESS, match_index);
-        if !early {
+        if !acks_before_write {
             ctx.send(from, response);
         }
-        if adopted && config.broken == Some(Broken::EntriesBeforeTerm) {
+        if term_changed && config.broken == Some(Broken::EntriesBeforeTerm) {
             self.persist_term(config, ctx);
         }
-        // The leader may not have this node's entries after the last one of the message (Fig. 2).
-        let known = if config.broken == Some(Broken::CommitToLogLength) { self.log.last_index() } else { match_index };
-        let commit = append.leader_commit.min(known);
-        if append.leader_commit > self.commit_index {
-            ctx.report(rule::LEARN_COMMIT, (append.leader_commit, self.commit_index));
+        self.apply_leader_commit(config, append.leader_commit, match_index, ctx);
+    }
+
+    /// Advances commitIndex towards `leader_commit`, given that the log matches the leader's up to `match_index`.
+    fn apply_leader_commit(
+        &mut self,
+        config: &Config,
+        leader_commit: Index,
+        match_index: Index,
+        ctx: &mut Context<Self>,
+    ) {
+        // Entries after the last one in the request may differ from the leader's, so they must not be committed (Fig.
+        // 2).
+        let limit = if config.broken == Some(Broken::CommitToLogLength) { self.log.last_index() } else { match_index };
+        let commit = leader_commit.min(limit);
+        if leader_commit > self.commit_index {
+            ctx.report(rule::LEARN_COMMIT, (leader_commit, self.commit_index));
             if commit > match_index.max(self.commit_index) {
                 ctx.report(rule::COMMIT_UNCHECKED, (commit, match_index));
-            } else if append.leader_commit > match_index {
+            } else if leader_commit > match_index {
                 ctx.report(rule::CAP_COMMIT, match_index);
             }
         }
         self.commit(config, commit, ctx);
     }
 
-    /// Returns a hint for the leader if the log lacks the entry before the new ones (§5.3): the term of the entry that is there
-    /// instead and the first index of that term, or just the log's end when there is no entry.
-    fn conflict(&self, prev_log_index: Index, prev_log_term: Term, ctx: &mut Context<Self>) -> Option<(Term, Index)> {
+    /// Runs the consistency check of §5.3. Returns a hint for the leader if the log has no entry of `prev_log_term` at
+    /// `prev_log_index`.
+    fn find_conflict(
+        &self,
+        prev_log_index: Index,
+        prev_log_term: Term,
+        ctx: &mut Context<Self>,
+    ) -> Option<ConflictHint> {
         if prev_log_index > self.log.last_index() {
             ctx.report(rule::MISSING_PREVIOUS, (prev_log_index, self.log.last_index()));
-            return Some((0, self.log.last_index() + 1));
+            return Some(ConflictHint { term: 0, index: self.log.last_index() + 1 });
         }
         match self.log.term_at(prev_log_index) {
             // The entries of the snapshot are committed, so the leader has them too.
@@ -278,21 +327,21 @@ impl Raft {
             Some(term) if term == prev_log_term => None,
             Some(term) => {
                 ctx.report(rule::DIFFERENT_PREVIOUS, (prev_log_index, term, prev_log_term));
-                Some((term, self.log.first_of_term_at(prev_log_index)))
+                Some(ConflictHint { term, index: self.log.first_of_term_at(prev_log_index) })
             }
         }
     }
 
-    fn refuse(&self, to: NodeId, prev_log_index: Index, (term, index): (Term, Index), ctx: &mut Context<Self>) {
-        let refusal = RaftMessage::AppendEntriesResponse {
+    fn reject_append(&self, to: NodeId, prev_log_index: Index, hint: ConflictHint, ctx: &mut Context<Self>) {
+        let rejection = RaftMessage::AppendEntriesResponse {
             term: self.current_term,
             success: false,
             prev_log_index,
             match_index: 0,
-            conflict_term: term,
-            conflict_index: index,
+            conflict_term: hint.term,
+            conflict_index: hint.index,
         };
-        ctx.send(to, refusal);
+        ctx.send(to, rejection);
     }
 
     /// Makes the log after `prev` match `entries`. Writes the change, and the term if it is new.
@@ -301,40 +350,41 @@ impl Raft {
         config: &Config,
         prev: Index,
         entries: Entries,
-        adopted: bool,
+        term_changed: bool,
         ctx: &mut Context<Self>,
     ) {
-        let known = self.already_there(prev, &entries);
-        let first = prev + 1 + known as Index;
-        let entries = entries.without_first(known);
+        let existing = self.count_existing(prev, &entries);
+        let first = prev + 1 + existing as Index;
+        let entries = entries.without_first(existing);
         let last = self.log.last_index();
-        // Only R3 truncates the log although it contains all entries.
-        let cuts = config.broken == Some(Broken::TruncateUnconditionally) && first <= last && first > self.log.base();
+        // This broken variant truncates the log even without a conflict.
+        let force_truncate =
+            config.broken == Some(Broken::TruncateUnconditionally) && first <= last && first > self.log.base();
         if ctx.is_reporting() {
-            self.report_new_entries(config, first, &entries, cuts, ctx);
+            self.report_new_entries(config, first, &entries, force_truncate, ctx);
         }
-        if entries.is_empty() && !cuts {
-            if adopted {
+        if entries.is_empty() && !force_truncate {
+            if term_changed {
                 self.persist_term(config, ctx);
             }
             return;
         }
         self.log.replace_from(first, &entries);
-        let members = self.members;
-        self.take_configuration(config);
-        if self.members != members {
+        let old_members = self.members;
+        self.refresh_members(config);
+        if self.members != old_members {
             ctx.report(rule::CHANGE_MEMBERS, self.members);
         }
-        // Only R7 writes the term after the entries.
-        let late = config.broken == Some(Broken::EntriesBeforeTerm);
-        let vote = if adopted && !late { self.vote_to_write(config, ctx) } else { None };
+        // This broken variant writes the term after the entries.
+        let writes_term_late = config.broken == Some(Broken::EntriesBeforeTerm);
+        let vote = if term_changed && !writes_term_late { self.vote_to_write(config, ctx) } else { None };
         if vote.is_some() {
             ctx.report(rule::WRITE_TERM_WITH_ENTRIES, self.current_term);
-        } else if adopted && late {
+        } else if term_changed && writes_term_late {
             ctx.report(rule::WRITE_TERM_LATE, self.current_term);
         }
         ctx.persist(Write { vote, change: Change::Entries { first, entries: entries.clone() } });
-        if adopted {
+        if term_changed {
             self.observe_term(ctx);
         }
         if first <= last {
@@ -345,19 +395,20 @@ impl Raft {
         }
     }
 
-    /// Reports what becomes of the log, which is about to get the new `entries` from index `first` on. `cuts` says whether it
-    /// loses its entries from there on even without a conflict.
+    /// Reports the pseudocode rules for writing `entries` from index `first` on. `force_truncate` says whether the log
+    /// is truncated there even without a conflict.
     fn report_new_entries(
         &self,
         config: &Config,
         first: Index,
         entries: &[Entry],
-        cuts: bool,
+        force_truncate: bool,
         ctx: &mut Context<Self>,
     ) {
-        let (last, end) = (self.log.last_index(), first - 1 + entries.len() as Index);
+        let last = self.log.last_index();
+        let end = first - 1 + entries.len() as Index;
         let Some(new) = entries.first() else {
-            if cuts {
+            if force_truncate {
                 ctx.report(rule::TRUNCATE_ANYWAY, first);
             } else if end < last {
                 ctx.report(rule::KEEP_ENTRIES, (end, last));
@@ -368,23 +419,24 @@ impl Raft {
             ctx.report(rule::TRUNCATE, (first, self.log.term_at(first), new.term));
         }
         ctx.report(rule::APPEND_ENTRIES, (last, end));
-        let early = config.broken == Some(Broken::AcknowledgeBeforeFsync);
-        ctx.report(if early { rule::ANSWER_EARLY } else { rule::WRITE_ENTRIES }, end);
+        let acks_before_write = config.broken == Some(Broken::AcknowledgeBeforeFsync);
+        ctx.report(if acks_before_write { rule::ANSWER_EARLY } else { rule::WRITE_ENTRIES }, end);
     }
 
     /// Returns how many of `entries` the log already has after `prev`. Only the rest is written, so an old AppendEntries that
     /// comes late removes nothing (Fig. 2).
-    fn already_there(&self, prev: Index, entries: &[Entry]) -> usize {
+    fn count_existing(&self, prev: Index, entries: &[Entry]) -> usize {
         if prev == self.log.last_index() {
             return 0;
         }
-        let inside = entries.len().min(self.log.base().saturating_sub(prev) as usize);
-        let same = |&(index, entry): &(Index, &Entry)| self.log.get(index).is_some_and(|own| own.term == entry.term);
-        let following = (prev + 1 + inside as Index..).zip(&entries[inside..]);
-        inside + following.take_while(same).count()
+        let in_snapshot = entries.len().min(self.log.base().saturating_sub(prev) as usize);
+        let is_in_log =
+            |&(index, entry): &(Index, &Entry)| self.log.get(index).is_some_and(|own| own.term == entry.term);
+        let after_snapshot = (prev + 1 + in_snapshot as Index..).zip(&entries[in_snapshot..]);
+        in_snapshot + after_snapshot.take_while(is_in_log).count()
     }
 
-    /// Reports the entry at `index` to the properties.
+    /// Reports the entry at `index` to the property checks.
     pub(super) fn observe_entry(&self, index: Index, ctx: &mut Context<Self>) {
         if let Some(entry) = self.log.get(index) {
             observe_append(index, *entry, ctx);

@@ -42,36 +42,37 @@ impl Raft {
             ctx.send(from, response);
             return;
         }
-        let adopted = self.adopt(config, term, ctx);
+        let term_changed = self.adopt_term(config, term, ctx);
         if !self.accept_leader(config, from, ctx) {
             return;
         }
-        let news = last_included_index > self.commit_index;
-        let outcome = if news { rule::INSTALL_SNAPSHOT } else { rule::OLD_SNAPSHOT };
+        let is_newer = last_included_index > self.commit_index;
+        let outcome = if is_newer { rule::INSTALL_SNAPSHOT } else { rule::OLD_SNAPSHOT };
         ctx.report(outcome, (last_included_index, self.commit_index));
-        if news {
-            self.install(config, received, adopted, ctx);
-        } else if adopted {
+        if is_newer {
+            self.install(config, received, term_changed, ctx);
+        } else if term_changed {
             self.persist_term(config, ctx);
         }
-        // Entries that are committed here match those of the leader, too.
+        // An old snapshot is acknowledged too, because this node's committed entries match the leader's.
         ctx.send(from, RaftMessage::InstallSnapshotResponse { term: self.current_term, last_included_index });
     }
 
-    fn install(&mut self, config: &Config, received: Snapshot, adopted: bool, ctx: &mut Context<Self>) {
+    /// Installs and persists a leader's snapshot. If `term_changed`, the same write includes the new term.
+    fn install(&mut self, config: &Config, received: Snapshot, term_changed: bool, ctx: &mut Context<Self>) {
         let Snapshot { snapshot, term, members } = received;
         let (first, last) = (self.log.base() + 1, self.log.last_index());
         let position = snapshot.position as Index;
-        let retains = self.log.term_at(position) == Some(term);
+        let keeps_suffix = self.log.term_at(position) == Some(term);
         self.log.install(snapshot, term, members);
-        self.take_configuration(config);
+        self.refresh_members(config);
         self.commit_index = position;
-        let vote = if adopted { self.vote_to_write(config, ctx) } else { None };
+        let vote = if term_changed { self.vote_to_write(config, ctx) } else { None };
         ctx.persist(Write { vote, change: Change::Install { snapshot, term, members } });
-        if adopted {
+        if term_changed {
             self.observe_term(ctx);
         }
-        if !retains && first <= last {
+        if !keeps_suffix && first <= last {
             // A log that conflicts with the snapshot is discarded as a whole (Fig. 13).
             ctx.observe(Fact::Truncates { from: first.into() });
         }

@@ -1,4 +1,4 @@
-//! The disk of a Raft node, which is written before any answer leaves (Fig. 2).
+//! Raft's persistent state, which is written before any response is sent (Fig. 2).
 
 use super::log::Log;
 use super::message::Entries;
