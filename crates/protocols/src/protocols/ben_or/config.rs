@@ -1,27 +1,27 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::{LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
 
-/// Cluster size, thresholds, and which rule is left out.
+/// The validated settings of a cluster.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub n: u8,
-    /// How many of them may be down.
+    /// The number of crashes that the protocol tolerates.
     pub f: usize,
-    /// How many are waited for: n − f.
+    /// The quorum size, n − f: the number of nodes that each phase waits for.
     pub need: usize,
-    /// The wait before something is said again, in microseconds.
+    /// The range of the retransmission timeout, in microseconds.
     pub retry: (u64, u64),
-    /// One coin for all.
+    /// Whether all nodes share one coin.
     pub global_coin: bool,
-    /// The rule that is left out.
+    /// The broken variant, or `None` for the correct protocol.
     pub broken: Option<Broken>,
 }
 
 impl Config {
-    /// Reads the settings.
+    /// Reads the settings. Fails if the variant is unknown, or if `f` is too large for the cluster.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
         let mut f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
@@ -42,7 +42,6 @@ impl Config {
     }
 }
 
-/// The settings.
 const SETTINGS: &[Setting] = &[
     Setting::integer("f", 0, 0..=(MAX_NODES as u64 - 1) / 2).about(
         "Number of crashes that the protocol tolerates, less than half of the nodes. A node waits for n − f votes. 0 \
@@ -58,7 +57,7 @@ const SETTINGS: &[Setting] = &[
     ),
 ];
 
-/// The description.
+/// The protocol's name, model, guarantees, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "ben-or",
     title: "Ben-Or",

@@ -1,4 +1,4 @@
-//! Which nodes know the decision, and how long a node repeats it.
+//! Deciding, and announcing the decision until all nodes know it.
 
 use super::config::Config;
 use super::message::BenOrMessage;
@@ -8,44 +8,46 @@ use super::variant::Broken;
 use super::{BINARY, BenOr, Retry, command};
 use crate::protocol::{Context, NodeId, NodeSet, Value};
 
-/// A node that has decided waits this many times as long before it repeats its message.
-const DECIDED_WAIT: u64 = 4;
+/// The factor by which the retransmission timeout grows once a node has decided.
+const DECIDED_RETRY_FACTOR: u64 = 4;
 
 impl BenOr {
+    /// Decides `value`, and announces it to the other nodes.
     pub(super) fn decide(&mut self, config: &Config, value: Value, ctx: &mut Context<Self>) {
         self.learn(value, ctx);
-        self.tell(config, ctx);
+        self.announce_decision(config, ctx);
     }
 
+    /// Persists and delivers the decision.
     fn learn(&mut self, value: Value, ctx: &mut Context<Self>) {
         self.write(Write::Decided { value }, ctx);
-        (self.reports, self.proposals) = Default::default();
+        self.clear_votes();
         self.known.insert(self.me);
         ctx.deliver(1, command(value));
     }
 
-    fn all_know(&self) -> bool {
+    fn all_decided(&self) -> bool {
         self.known.len() >= usize::from(self.n)
     }
 
-    fn news(&self) -> Option<BenOrMessage> {
+    fn decision_message(&self) -> Option<BenOrMessage> {
         self.disk.decided.map(|value| BenOrMessage::Decided { value, known: self.known })
     }
 
-    /// Sends the decision to the nodes that may not know it, and arms the timer for a repeat.
-    pub(super) fn tell(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    /// Sends the decision to the nodes that may not know it, and arms the timer for a retransmission.
+    pub(super) fn announce_decision(&mut self, config: &Config, ctx: &mut Context<Self>) {
         if config.broken == Some(Broken::FallSilent) {
             ctx.report(rule::FALL_SILENT, ());
             return ctx.cancel_timer(Retry);
         }
         ctx.report(rule::TELL, self.known);
-        if self.all_know() {
+        if self.all_decided() {
             return ctx.cancel_timer(Retry);
         }
-        if let Some(news) = self.news() {
-            ctx.send_each(self.all().difference(self.known), &news);
+        if let Some(message) = self.decision_message() {
+            ctx.send_each(self.all_nodes().difference(self.known), &message);
         }
-        ctx.set_timer(Retry, DECIDED_WAIT * config.retry.0, DECIDED_WAIT * config.retry.1);
+        ctx.set_timer(Retry, DECIDED_RETRY_FACTOR * config.retry.0, DECIDED_RETRY_FACTOR * config.retry.1);
     }
 
     /// Sends the decision to a node that is still in a round.
@@ -54,12 +56,13 @@ impl BenOr {
             ctx.report(rule::ALREADY_DECIDED, self.disk.decided);
         } else if config.broken == Some(Broken::FallSilent) {
             ctx.report(rule::FALL_SILENT, ());
-        } else if let Some(news) = self.news() {
+        } else if let Some(message) = self.decision_message() {
             ctx.report(rule::ANSWER_DECIDED, (to, self.disk.decided));
-            ctx.send(to, news);
+            ctx.send(to, message);
         }
     }
 
+    /// Adopts the sender's decision, and merges `known`, the nodes that the sender knows to have decided.
     pub(super) fn on_decided(
         &mut self,
         config: &Config,
@@ -71,23 +74,23 @@ impl BenOr {
         if !BINARY.contains(&value) {
             return;
         }
-        let knew_all = self.all_know();
+        let all_decided_before = self.all_decided();
         if self.disk.decided.is_none() {
             ctx.report(rule::LEARN, (value, from));
             self.learn(value, ctx);
-            // The sender already spreads the decision.
-            ctx.set_timer(Retry, DECIDED_WAIT * config.retry.0, DECIDED_WAIT * config.retry.1);
+            // The sender is already announcing the decision, so this node waits for its timer.
+            ctx.set_timer(Retry, DECIDED_RETRY_FACTOR * config.retry.0, DECIDED_RETRY_FACTOR * config.retry.1);
         }
         self.known = self.known.union(known);
         self.known.insert(from);
         ctx.report(rule::NOTE_INFORMED, self.known);
-        if self.all_know() && !knew_all {
+        if self.all_decided() && !all_decided_before {
             ctx.cancel_timer(Retry);
-            // The first node that sees that all nodes know the decision says so, and then all nodes stop sending.
+            // The first node to learn that all nodes have decided informs the others, so that they stop retransmitting.
             if known.len() < usize::from(self.n)
-                && let Some(news) = self.news()
+                && let Some(message) = self.decision_message()
             {
-                return ctx.send_each(self.all().without(self.me), &news);
+                return ctx.send_each(self.all_nodes().without(self.me), &message);
             }
         }
         if !known.contains(self.me) {

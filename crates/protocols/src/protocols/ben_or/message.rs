@@ -1,4 +1,4 @@
-//! The messages: the report and the proposal of the paper, and the news of the decision.
+//! The messages: the report and the proposal of the paper, and the announcement of the decision.
 
 use super::command;
 use crate::fields;
@@ -21,7 +21,7 @@ impl Message for BenOrMessage {
     message_kinds! {
         Report => MessageKind::new("Report", "R"),
         Proposal => MessageKind::new("Proposal", "P"),
-        // It is repeated without end to a crashed node, so it must not keep a run alive by itself.
+        // Marked as a heartbeat: it is retransmitted to a crashed node for ever, which must not keep a run alive.
         Decided => MessageKind::new("Decided", "dec").heartbeat(),
     }
 
@@ -34,7 +34,7 @@ impl Message for BenOrMessage {
         }
     }
 
-    /// A proposal answers the reports: does one value have a majority?
+    /// Classifies a proposal as a reply to the reports: support if one value has a majority, and a rejection otherwise.
     fn contents(&self) -> Contents {
         match *self {
             Report { round, value } => Contents::new(Purpose::Store).epoch(round).commands([(1, command(value))]),

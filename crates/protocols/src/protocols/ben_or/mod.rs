@@ -1,11 +1,11 @@
 //! Ben-Or: binary consensus without any clock, by tossing coins.
 //!
 //! # What it solves
-//! Consensus on one of two values, `0` and `1`, where nothing bounds delays (M. Ben-Or, *Another advantage of free
-//! choice*, PODC 1983; in the form for crashes and f < n/2 that M. Aguilera and S. Toueg proved in *The correctness
-//! proof of Ben-Or's randomized consensus algorithm*, Distributed Computing 25, 2012). No deterministic algorithm does
-//! it with a single crash (Fischer, Lynch and Paterson 1985); this one decides with probability 1.
-//! `deliver(1, command)` is the decision.
+//! Consensus on one of two values, `0` and `1`, with unbounded delays (M. Ben-Or, *Another advantage of free choice*,
+//! PODC 1983; in the form for crashes and f < n/2 that M. Aguilera and S. Toueg proved in *The correctness proof of
+//! Ben-Or's randomized consensus algorithm*, Distributed Computing 25, 2012). No deterministic algorithm solves this if
+//! even one node may crash (Fischer, Lynch and Paterson 1985); this one decides with probability 1.
+//! A node announces its decision to the application with `deliver(1, command)`.
 //!
 //! # Model
 //! Asynchronous, f < n/2, with any scheduler that eventually delivers every message between live nodes. Lost messages
@@ -14,37 +14,37 @@
 //!
 //! # A round
 //! Every node has an estimate x, at first its input. In round k:
-//! 1. It sends the report (R, k, x) to all and waits for reports of n − f nodes. If more than n/2 of them, *of all
-//!    nodes* that is, say the same v, it proposes (P, k, v), else (P, k, ?).
-//! 2. It waits for proposals of n − f nodes. At least f + 1 for v: it decides v. At least one for v: x becomes v. None:
-//!    x becomes 0 or 1 by a coin of its own. Then round k + 1.
+//! 1. It sends the report (R, k, x) to all and waits for reports of n − f nodes. If more than half of *all n nodes*
+//!    have reported the same v, it proposes (P, k, v), and otherwise (P, k, ?).
+//! 2. It waits for proposals of n − f nodes. If at least f + 1 are for v, it decides v. Otherwise, if at least one is
+//!    for v, it sets x to v. If all are `?`, it sets x by tossing its own coin. Then it begins round k + 1.
 //!
 //! # Messages
 //! | name | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Report` (R) | `k, x` | a round begins; again on `Retry` | n − f of a round end its first phase; a later round is joined |
-//! | `Proposal` (P) | `k, v` or ? | n − f reports have come; again on `Retry` | n − f of a round end it |
+//! | `Report` (R) | `k, x` | a round begins; again on `Retry` | n − f reports end the first phase; a receiver in an earlier round joins round k |
+//! | `Proposal` (P) | `k, v` or ? | n − f reports have arrived; again on `Retry` | n − f proposals end the round |
 //! | `Decided` | `v, known` | a node decides; a decided node is sent a Report; on `Retry` to those that may not know | the receiver decides, and answers unless it is in `known` |
 //!
 //! # On the disk
-//! Round, estimate and proposal, before Report and Proposal are sent, so that a node never sends two different values
-//! in one phase of a round. And the decision.
+//! The round, the estimate, the proposal and the decision. A node writes before it sends a Report or a Proposal, so
+//! that it never sends two different values in one phase of a round.
 //!
 //! # Deviations from the paper
-//! 1. Not every node has an input. One that has none takes the x of the first Report that it receives: a proposed value
-//!    like any other.
+//! 1. Not every node has an input. One that has none takes the x of the first Report that it receives, which is as
+//!    valid as any other proposed value.
 //! 2. Links may lose messages: a node repeats its messages of a round until it leaves the round.
 //! 3. A node that receives a Report of a later round begins that round at once, with the x of that Report. In the
 //!    paper, nodes keep all messages of all rounds, so that no node falls behind. If a node decided v in an earlier
-//!    round, every Report of that round contains v, and so does a copy of one.
+//!    round, every Report of that round contains v, so copying the value is safe.
 //! 4. A node that decides tells the others and takes no further part. In the paper, it continues for ever. `Decided` is
 //!    repeated until it is acknowledged. Its field `known` is the set of the nodes that know the decision. Nodes merge
 //!    these sets, and a node that sees all nodes in the set stops sending, so that a run ends. (Cachin et al., ch. 5,
 //!    also send the decision in their randomized consensus.)
 //! 5. Nodes have a disk and restart. The paper's processes stop permanently.
 //!
-//! The files: [`message`] · [`stable`] the disk · `rounds` the two phases · `decision` sending the decision ·
-//! [`config`] settings and description · [`variant`] the rules that can be left out.
+//! Modules: [`message`] defines the messages, [`stable`] the disk, [`config`] the settings and metadata, and
+//! [`variant`] the broken variants. `rounds` implements the two phases, and `decision` announces the decision.
 
 pub mod config;
 mod decision;
@@ -65,7 +65,7 @@ use message::BenOrMessage;
 use pseudocode as rule;
 use stable::{Disk, Write};
 
-/// The only timer: the node repeats its last message.
+/// The only timer. When it fires, the node retransmits its messages of the current round, or its decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Retry;
 
@@ -73,21 +73,22 @@ impl Timer for Retry {
     const ALL: &'static [(Self, &'static str)] = &[(Retry, "Retry")];
 }
 
-/// The two values. The simulation gives the first two numbers to `0` and `1`.
+/// The two possible values. The simulation maps the names `0` and `1` to the first two value IDs.
 const BINARY: [Value; 2] = [Value(0), Value(1)];
 
-/// Returns the command for a value. It has no client, because the value may come from a coin.
+/// Returns the command for a value. It belongs to no real client, because the value may come from a coin.
 pub fn command(value: Value) -> Command {
     Command { client: ClientId(value.0), serial: 1, value }
 }
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOr {
     me: NodeId,
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     n: u8,
-    /// The contents of the disk after all pending writes. Effects wait for a write, the state does not.
+    /// The contents of the disk after all pending writes. This copy changes immediately, whereas effects wait until the
+    /// write completes.
     disk: Disk,
     /// The nodes that reported 0 in this round, and those that reported 1. Volatile.
     reports: [NodeSet; 2],
@@ -103,11 +104,16 @@ impl BenOr {
         ctx.persist(write);
     }
 
-    fn all(&self) -> NodeSet {
+    fn all_nodes(&self) -> NodeSet {
         NodeSet::all(self.n.into())
     }
 
-    fn arm(&self, config: &Config, ctx: &mut Context<Self>) {
+    fn clear_votes(&mut self) {
+        self.reports = Default::default();
+        self.proposals = Default::default();
+    }
+
+    fn reset_retry_timer(&self, config: &Config, ctx: &mut Context<Self>) {
         ctx.set_timer(Retry, config.retry.0, config.retry.1);
     }
 }
@@ -134,17 +140,23 @@ impl Protocol for BenOr {
     }
 
     fn start(config: &Config, me: NodeId, stable: &Disk, ctx: &mut Context<Self>) -> Self {
-        let (reports, proposals, known) = Default::default();
-        let mut node = BenOr { me, n: config.n, disk: stable.clone(), reports, proposals, known };
+        let mut node = BenOr {
+            me,
+            n: config.n,
+            disk: stable.clone(),
+            reports: Default::default(),
+            proposals: Default::default(),
+            known: NodeSet::default(),
+        };
         ctx.report(rule::START, (node.disk.round, node.disk.decided));
         if let Some(value) = node.disk.decided {
-            // The application is empty, and which nodes know the decision is not on the disk.
+            // The application has lost its state, so deliver again. `known` is volatile, and must be rebuilt.
             node.known.insert(me);
             ctx.deliver(1, command(value));
-            node.arm(config, ctx);
+            node.reset_retry_timer(config, ctx);
         } else if node.disk.round > 0 {
-            node.say(node.all(), ctx);
-            node.arm(config, ctx);
+            node.send_round_messages(node.all_nodes(), ctx);
+            node.reset_retry_timer(config, ctx);
         }
         node
     }
@@ -163,11 +175,11 @@ impl Protocol for BenOr {
 
     fn on_timer(&mut self, config: &Config, _: Retry, ctx: &mut Context<Self>) {
         if self.disk.decided.is_some() {
-            return self.tell(config, ctx);
+            return self.announce_decision(config, ctx);
         }
         ctx.report(rule::REPEAT, self.disk.round);
-        self.say(self.all().without(self.me), ctx);
-        self.arm(config, ctx);
+        self.send_round_messages(self.all_nodes().without(self.me), ctx);
+        self.reset_retry_timer(config, ctx);
     }
 
     fn on_request(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {

@@ -1,4 +1,4 @@
-//! What an exhaustive search may merge or leave out; see [`Reductions`].
+//! State-space reductions for the model checker; see [`Reductions`].
 
 use super::BenOr;
 use super::config::Config;
@@ -9,7 +9,8 @@ use crate::protocol::{
 };
 
 impl Reductions for BenOr {
-    /// A node that has proposed in the round ignores further reports, and `known` only saves messages.
+    /// Clears `known`, which only avoids redundant messages. Also clears the reports once the node has proposed,
+    /// because it ignores them for the rest of the round.
     fn canonicalize(&mut self, _: &Config) {
         if self.disk.proposal.is_some() {
             self.reports = Default::default();
@@ -17,7 +18,8 @@ impl Reductions for BenOr {
         self.known = NodeSet::default();
     }
 
-    /// A node that is told of a decision decides the same value and stops: a slow node would do nothing else.
+    /// Treats `Decided` as a shortcut: its receiver only decides the same value and stops, which the other nodes cannot
+    /// distinguish from a slow node.
     fn delivery_effect(_: &Config, message: &BenOrMessage) -> DeliveryEffect {
         match message {
             BenOrMessage::Decided { .. } => DeliveryEffect::Shortcut,
@@ -25,40 +27,45 @@ impl Reductions for BenOr {
         }
     }
 
-    /// Rounds never decrease, a node proposes once in a round, and a node that has decided only repeats the decision.
+    /// Returns whether the node can no longer act on `message`. Rounds never decrease, a node proposes once in a round,
+    /// and a node that has decided only repeats the decision.
     fn is_obsolete(&self, _: &Config, _: NodeId, message: &BenOrMessage) -> bool {
-        let now = self.disk.round;
-        self.disk.decided.is_some()
-            || match *message {
-                BenOrMessage::Report { round, .. } => round < now || round == now && self.disk.proposal.is_some(),
-                BenOrMessage::Proposal { round, .. } => round < now,
-                BenOrMessage::Decided { .. } => false,
-            }
+        if self.disk.decided.is_some() {
+            return true;
+        }
+        let current = self.disk.round;
+        match *message {
+            BenOrMessage::Report { round, .. } => round < current || (round == current && self.disk.proposal.is_some()),
+            BenOrMessage::Proposal { round, .. } => round < current,
+            BenOrMessage::Decided { .. } => false,
+        }
     }
 
-    /// Nodes count each other, and a coin does not depend on the node.
+    /// Declares nodes interchangeable: the protocol only counts senders, and no coin depends on a node ID.
     fn symmetry(_: &Config) -> Option<Symmetry<BenOr>> {
         Some(Symmetry::new(Interchangeable::SameValues))
     }
 }
 
 impl Permute for BenOr {
-    fn permute(&mut self, names: &NodePermutation) {
-        self.me = names.node(self.me);
+    fn permute(&mut self, permutation: &NodePermutation) {
+        self.me = permutation.node(self.me);
         let sets = self.reports.iter_mut().chain(&mut self.proposals).chain([&mut self.known]);
-        sets.for_each(|set| *set = names.set(*set));
+        for set in sets {
+            *set = permutation.set(*set);
+        }
     }
 }
 
 impl Permute for Disk {
-    /// The disk contains no node id.
+    /// Does nothing, because the disk contains no node ID.
     fn permute(&mut self, _: &NodePermutation) {}
 }
 
 impl Permute for BenOrMessage {
-    fn permute(&mut self, names: &NodePermutation) {
+    fn permute(&mut self, permutation: &NodePermutation) {
         if let BenOrMessage::Decided { known, .. } = self {
-            *known = names.set(*known);
+            *known = permutation.set(*known);
         }
     }
 }

@@ -9,19 +9,22 @@ use super::{BINARY, BenOr, command, union};
 use crate::protocol::{Context, Fact, NodeId, NodeSet, Value};
 use crate::protocols::voting::{self, Outcome};
 
+/// The index in `BenOr::proposals` of the nodes that proposed `?`.
+const NO_VALUE: usize = 2;
+
 impl BenOr {
-    /// Step 1: (R, k, x) goes to all.
+    /// Begins a round, and sends the report (R, k, x) to all nodes (step 1 of the paper).
     pub(super) fn begin_round(&mut self, config: &Config, round: u64, estimate: Value, ctx: &mut Context<Self>) {
         ctx.report(rule::REPORT, (round, estimate));
         self.write(Write::Round { round, estimate, proposal: None }, ctx);
-        (self.reports, self.proposals) = Default::default();
+        self.clear_votes();
         ctx.observe(Fact::Epoch { epoch: round });
-        self.say(self.all(), ctx);
-        self.arm(config, ctx);
+        self.send_round_messages(self.all_nodes(), ctx);
+        self.reset_retry_timer(config, ctx);
     }
 
-    /// Sends the report or the proposal of this round again.
-    pub(super) fn say(&self, to: NodeSet, ctx: &mut Context<Self>) {
+    /// Sends this round's report, and its proposal if the node has made one.
+    pub(super) fn send_round_messages(&self, to: NodeSet, ctx: &mut Context<Self>) {
         let round = self.disk.round;
         ctx.send_each(to, &BenOrMessage::Report { round, value: self.disk.estimate });
         if let Some(value) = self.disk.proposal {
@@ -29,7 +32,7 @@ impl BenOr {
         }
     }
 
-    /// Step 2: waits for (R, k, ·) of n − f nodes. More than n/2 of one v: proposes (P, k, v), else (P, k, ?).
+    /// Counts a report, and proposes once n − f nodes have reported in this round (step 2).
     pub(super) fn on_report(
         &mut self,
         config: &Config,
@@ -38,7 +41,7 @@ impl BenOr {
         value: Value,
         ctx: &mut Context<Self>,
     ) {
-        let Some(index) = BINARY.iter().position(|v| *v == value) else { return };
+        let Some(index) = BINARY.iter().position(|bit| *bit == value) else { return };
         if round > self.disk.round {
             ctx.report(rule::JOIN, (self.disk.round, round, from));
             self.begin_round(config, round, value, ctx);
@@ -51,30 +54,37 @@ impl BenOr {
             return ctx.report(rule::ALREADY_PROPOSED, round);
         }
         ctx.report(rule::COUNT_REPORT, (round, self.reports[0], self.reports[1], config.need));
-        let (received, n) = (union(&self.reports).len(), usize::from(self.n));
-        if received < config.need {
-            return;
+        let received = union(&self.reports).len();
+        if received >= config.need {
+            self.propose(config, received, ctx);
         }
+    }
+
+    /// Proposes the value that more than half of all nodes have reported, or `?` if there is none. `received` is the
+    /// number of reports.
+    fn propose(&mut self, config: &Config, received: usize, ctx: &mut Context<Self>) {
+        let round = self.disk.round;
+        let n = usize::from(self.n);
         ctx.report(if 2 * received > n { rule::MAJORITY_AWAITED } else { rule::HALF_MAY_FAIL }, (received, n));
-        let of = if config.broken == Some(Broken::MajorityOfReceived) { received } else { n };
+        let total = if config.broken == Some(Broken::MajorityOfReceived) { received } else { n };
         let counts = self.reports.map(NodeSet::len);
-        let most = voting::proposal(counts, of).map(|index| (BINARY[index], counts[index]));
-        match most {
+        let majority = voting::proposal(counts, total).map(|index| (BINARY[index], counts[index]));
+        match majority {
             Some((value, count)) => {
                 ctx.report(if 2 * count > n { rule::PROPOSE } else { rule::PROPOSE_MINORITY }, (value, count, n));
             }
             None => ctx.report(rule::PROPOSE_NOTHING, n),
         }
-        let value = most.map(|(value, _)| value);
+        let value = majority.map(|(value, _)| value);
         self.write(Write::Round { round, estimate: self.disk.estimate, proposal: Some(value) }, ctx);
         if let Some(value) = value {
             ctx.observe(Fact::Proposes { position: 1, ballot: round, command: command(value) });
         }
-        ctx.send_each(self.all(), &BenOrMessage::Proposal { round, value });
-        self.arm(config, ctx);
+        ctx.send_each(self.all_nodes(), &BenOrMessage::Proposal { round, value });
+        self.reset_retry_timer(config, ctx);
     }
 
-    /// Step 3: waits for (P, k, ·) of n − f nodes.
+    /// Counts a proposal, and ends the round once the node has sent its own and received n − f (step 3).
     pub(super) fn on_proposal(
         &mut self,
         config: &Config,
@@ -83,11 +93,11 @@ impl BenOr {
         value: Option<Value>,
         ctx: &mut Context<Self>,
     ) {
-        // Every node that proposes in a later round has sent a Report of it.
+        // A proposal of a later round can be ignored: its sender also sends a Report, which makes this node join.
         if round != self.disk.round {
             return ctx.report(rule::OTHER_ROUND, (round, self.disk.round));
         }
-        let index = BINARY.iter().position(|v| Some(*v) == value).unwrap_or(2);
+        let index = BINARY.iter().position(|bit| Some(*bit) == value).unwrap_or(NO_VALUE);
         self.proposals[index].insert(from);
         ctx.report(rule::COUNT_PROPOSAL, (self.proposals[0], self.proposals[1], self.proposals[2], config.need));
         if self.disk.proposal.is_some() && union(&self.proposals).len() >= config.need {
@@ -95,16 +105,20 @@ impl BenOr {
         }
     }
 
-    /// Still step 3: at least f + 1 for one v decide v, at least one makes x become v, none leaves it to the coin.
+    /// Decides a value that has at least f + 1 proposals. Otherwise begins the next round with a proposed value, or
+    /// with a coin toss if there is none (step 3).
     fn end_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        let decides = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.f + 1 };
-        let adopts = if config.broken == Some(Broken::AdoptLate) { config.f + 1 } else { 1 };
+        let decide_threshold = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.f + 1 };
+        let adopt_threshold = if config.broken == Some(Broken::AdoptLate) { config.f + 1 } else { 1 };
         let votes = [0, 1].map(|index| self.proposals[index].len());
-        let (outcome, index) = (voting::outcome(votes, decides, adopts), usize::from(votes[1] > votes[0]));
-        let (value, proposers) = (BINARY[index], self.proposals[index]);
+        let outcome = voting::outcome(votes, decide_threshold, adopt_threshold);
+        let index = if votes[1] > votes[0] { 1 } else { 0 };
+        let value = BINARY[index];
+        let proposers = self.proposals[index];
         if (1..=config.f).contains(&proposers.len()) {
-            let short = if proposers.len() < decides { rule::TOO_FEW_TO_DECIDE } else { rule::DECIDE_EARLY };
-            ctx.report(short, (value, proposers.len(), config.f + 1));
+            let applied_rule =
+                if proposers.len() < decide_threshold { rule::TOO_FEW_TO_DECIDE } else { rule::DECIDE_EARLY };
+            ctx.report(applied_rule, (value, proposers.len(), config.f + 1));
         }
         if outcome == Outcome::Decide(index) {
             ctx.report(rule::DECIDE, (value, proposers));
@@ -114,17 +128,17 @@ impl BenOr {
         if !proposers.is_empty() {
             ctx.report(if adopted { rule::ADOPT } else { rule::NOT_ADOPTED }, (value, proposers));
         }
-        let estimate = if adopted { value } else { self.toss(config, ctx) };
+        let estimate = if adopted { value } else { self.toss_coin(config, ctx) };
         self.begin_round(config, self.disk.round + 1, estimate, ctx);
     }
 
-    fn toss(&self, config: &Config, ctx: &mut Context<Self>) -> Value {
-        let (coin, side) = match (config.global_coin, config.broken) {
+    fn toss_coin(&self, config: &Config, ctx: &mut Context<Self>) -> Value {
+        let (coin_rule, side) = match (config.global_coin, config.broken) {
             (false, _) => (rule::TOSS, ctx.choose(2) as usize),
             (true, Some(Broken::GlobalCoin)) => (rule::TOSS_SHARED, global_coin(self.disk.round)),
             (true, _) => (rule::GLOBAL_COIN, global_coin(self.disk.round)),
         };
-        ctx.report(coin, BINARY[side]);
+        ctx.report(coin_rule, BINARY[side]);
         BINARY[side]
     }
 }

@@ -1,17 +1,17 @@
-//! The disk of a node: its messages of the present round, and the decision.
+//! The disk of a node: its messages of the current round, and the decision.
 
 use crate::protocol::{Stable, Value};
 
 /// The data that survives a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// k, from 1; 0: the node has no estimate yet.
+    /// The current round k, counted from 1, or 0 if the node has no estimate yet.
     pub round: u64,
-    /// x at the beginning of the round, which the node reports.
+    /// The estimate x at the beginning of the round, which the node reports.
     pub estimate: Value,
     /// The proposal of the round, once n − f reports have arrived. `Some(None)` is (P, k, ?).
     pub proposal: Option<Option<Value>>,
-    /// The decision.
+    /// The decided value, if any.
     pub decided: Option<Value>,
 }
 
@@ -21,12 +21,12 @@ impl Default for Disk {
     }
 }
 
-/// One write.
+/// An atomic write to the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// Round, estimate and proposal.
+    /// Stores the round, the estimate and the proposal.
     Round { round: u64, estimate: Value, proposal: Option<Option<Value>> },
-    /// The decision.
+    /// Stores the decision.
     Decided { value: Value },
 }
 
@@ -36,7 +36,9 @@ impl Stable for Disk {
     fn apply(&mut self, write: &Write) {
         match *write {
             Write::Round { round, estimate, proposal } => {
-                (self.round, self.estimate, self.proposal) = (round, estimate, proposal);
+                self.round = round;
+                self.estimate = estimate;
+                self.proposal = proposal;
             }
             Write::Decided { value } => self.decided = Some(value),
         }

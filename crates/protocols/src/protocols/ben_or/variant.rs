@@ -1,34 +1,43 @@
-//! Ben-Or with one rule left out, on purpose: each differs from the correct code by one condition.
+//! Deliberately broken variants of Ben-Or. Each differs from the correct code in one condition.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
-    /// B1. More than half of the reports received, instead of more than half of all nodes.
+    /// B1. Proposes a value that has a majority of the received reports, instead of a majority of all nodes.
     ///
-    /// Four nodes, f = 1, inputs 0 0 1 1. 1. n0 and n1 see the reports 0 0 1 and propose 0; n2 and n3 see 1 1 0 and
-    /// propose 1. 2. n0 sees the proposals 0 0 1 and decides 0; n2 sees 1 1 0 and decides 1.
+    /// Counterexample with four nodes, f = 1, and the inputs `0 0 1 1`:
+    /// 1. n0 and n1 receive the reports `0 0 1` and propose 0. n2 and n3 receive `1 1 0` and propose 1.
+    /// 2. n0 receives the proposals `0 0 1` and decides 0. n2 receives `1 1 0` and decides 1.
     MajorityOfReceived,
     /// B2. Decides on a single proposal.
     ///
-    /// Three nodes, inputs 0 0 1. 1. n0 sees the reports 0 0 and proposes 0; n1 and n2 see 0 1 and propose ?. 2. n0
-    /// sees 0 ? and decides 0. 3. n1 and n2 see ? ?, toss 1 both, and decide 1.
+    /// Counterexample with three nodes and the inputs `0 0 1`:
+    /// 1. n0 receives the reports `0 0` and proposes 0. n1 and n2 receive `0 1` and propose `?` (no value).
+    /// 2. n0 receives the proposals `0 ?` and decides 0.
+    /// 3. n1 and n2 receive `? ?`, both toss 1, and go on to decide 1.
     DecideOnOne,
-    /// B3. Adopts at f + 1 proposals only, and tosses a coin else.
+    /// B3. Adopts a value only if it has f + 1 proposals, and otherwise tosses a coin.
     ///
-    /// Three nodes, inputs 0 0 1. 1. n0 and n1 propose 0, n2 proposes ?. 2. n0 sees 0 0 and decides 0. 3. n1 and n2 see
-    /// 0 ?, toss 1 both, and decide 1.
+    /// Counterexample with three nodes and the inputs `0 0 1`:
+    /// 1. n0 and n1 propose 0, and n2 proposes `?`.
+    /// 2. n0 receives the proposals `0 0` and decides 0.
+    /// 3. n1 and n2 receive `0 ?`, both toss 1, and go on to decide 1.
     AdoptLate,
+    /// B4. Stops sending after the decision, so the other nodes may never reach a quorum.
     FallSilent,
-    /// B5. One coin for all.
+    /// B5. Shares one coin among all nodes.
     ///
-    /// Five nodes, f = 2. 1. n0, n1 and n2 propose ?, and n0 ends the round first: it tosses the coin, and the
-    /// scheduler sees it: c. 2. One node is still in the round before, where it can adopt a value or take the coin of
-    /// that round, which fell the other way: the scheduler makes it hold 1 − c, and it proposes 1 − c, which two have
-    /// reported. 3. Two nodes adopt that, two take c, and the fifth may still do either in the next round: all as it
-    /// was.
+    /// Counterexample with five nodes and f = 2:
+    /// 1. n0, n1 and n2 propose `?`. n0 ends the round first and tosses the coin, so the scheduler learns the result c.
+    /// 2. One node is still in the previous round, where it can either adopt a value or use that round's coin, which
+    ///    showed the opposite value. The scheduler makes its estimate 1 − c. Two other nodes have reported 1 − c, so it
+    ///    proposes that value.
+    /// 3. Two nodes adopt 1 − c, two take c from the coin, and the fifth can still do either. The next round therefore
+    ///    starts in the same situation.
     GlobalCoin,
+    /// B6. Sets f to half of the nodes, rounded up, so n − f reports never contain a majority.
     HalfMayFail,
 }
 

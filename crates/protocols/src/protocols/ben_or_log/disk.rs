@@ -1,24 +1,26 @@
-//! The disk of a node: its log, and its steps of the open epoch.
+//! The disk of a node: its log, and its steps of the current epoch.
 
 use super::Step;
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{LogEntry, Stable};
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The last epoch that is decided, and the log after it.
+    /// The last decided epoch.
     pub(super) decided: u64,
+    /// The entries of all decided epochs.
     pub(super) log: PersistentVec<LogEntry>,
+    /// The steps that the node has sent in the current epoch.
     pub(super) sent: Vec<Step>,
 }
 
-/// One write.
+/// An atomic write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// The node takes a step. After a restart, it must not take the same step with other votes.
+    /// Stores a step before it is sent, so that a restarted node cannot send the same step with different votes.
     Step(Step),
-    /// The epochs up to this one are decided, and have added these entries.
+    /// Marks all epochs up to the given one as decided, and appends their new entries.
     Decided(u64, Vec<LogEntry>),
 }
 
@@ -30,7 +32,9 @@ impl Stable for Disk {
             Write::Step(step) => self.sent.push(step.clone()),
             Write::Decided(epoch, entries) => {
                 self.decided = *epoch;
-                entries.iter().for_each(|entry| self.log.push(*entry));
+                for entry in entries {
+                    self.log.push(*entry);
+                }
                 self.sent.clear();
             }
         }

@@ -1,4 +1,4 @@
-//! What a node of the randomised log shows of its state.
+//! Read-only views of a node's state, for the inspector and the stage.
 
 use super::{BenOrLog, Config, Step};
 use crate::protocol::{
@@ -7,42 +7,42 @@ use crate::protocol::{
 use crate::protocols::epoch_log::set;
 use crate::protocols::links::Retransmit;
 
-/// How the batch of one node stands in the open epoch, as far as another node knows.
+/// The status of one batch in the current epoch, as one node sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Standing {
-    /// The nodes are gathering. The flag says whether the batch is known.
+    /// The node is still gathering batches. The flag says whether it has this one.
     Gathering(bool),
-    /// The node votes for the batch, or against it.
+    /// The node votes to include the batch (`true`) or to exclude it (`false`).
     Voting(bool),
-    /// A coin has chosen that vote.
+    /// Like `Voting`, but a coin toss chose the vote.
     Tossed(bool),
-    /// The batch is in, or out.
+    /// The node has decided to include the batch (`true`) or to exclude it (`false`).
     Decided(bool),
 }
 
 impl BenOrLog {
-    /// Returns its last step in the open epoch, or `None` while it has no command to order.
+    /// Returns the last step sent in the current epoch, or `None` while this node has no command to order.
     pub fn last_step(&self) -> Option<&Step> {
         self.sent.last()
     }
 
-    /// Returns how the batch of `node` stands.
+    /// Returns the status of the batch of `node`.
     pub fn standing(&self, node: NodeId) -> Standing {
         match self.votes().map(|votes| votes.contains(node)) {
             None => Standing::Gathering(self.batches.nodes().contains(node)),
-            Some(is_in) if self.decided.contains(node) => Standing::Decided(is_in),
-            Some(is_in) if self.tossed.contains(node) => Standing::Tossed(is_in),
-            Some(is_in) => Standing::Voting(is_in),
+            Some(is_included) if self.decided.contains(node) => Standing::Decided(is_included),
+            Some(is_included) if self.tossed.contains(node) => Standing::Tossed(is_included),
+            Some(is_included) => Standing::Voting(is_included),
         }
     }
 
-    /// Returns the commands in the batch of `node`, if it knows that batch.
+    /// Returns the commands in the batch of `node`, or an empty list if that batch is unknown.
     pub fn batch(&self, node: NodeId) -> Vec<Command> {
         self.batches.commands(NodeSet::of(node))
     }
 
-    /// Returns the instances in which it has voted 1 in this round.
+    /// Returns the instances in which this node has voted 1 in the current round, or `None` before its first vote.
     fn votes(&self) -> Option<NodeSet> {
         self.sent.iter().rev().find(|step| step.round() > 0 && !step.proposes()).map(|step| step.values[1])
     }
@@ -84,6 +84,6 @@ impl Inspect for BenOrLog {
             Some(_) => "the votes on batches",
         };
         let have = self.received().map(|(from, _)| from).collect();
-        vec![Wait::Quorum { what, epoch: self.epoch, have, need: self.need(config) }]
+        vec![Wait::Quorum { what, epoch: self.epoch, have, need: self.quorum(config) }]
     }
 }

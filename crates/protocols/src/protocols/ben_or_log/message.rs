@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The number of steps in which the nodes gather batches.
-pub(super) const GATHERING: u32 = 3;
+pub(super) const GATHER_STEPS: u32 = 3;
 
-/// The batches of one epoch, each with its node. Messages share them.
+/// The batches of one epoch, each with the node that proposed it. Clones share their memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Batches(Arc<Vec<(NodeId, Arc<[Command]>)>>);
 
@@ -17,33 +17,36 @@ impl Batches {
         self.0.iter().map(|(node, _)| *node).collect()
     }
 
-    /// Returns the commands in the batches of `nodes`, each one once.
+    /// Returns the commands in the batches of `nodes`, without duplicates.
     pub fn commands(&self, nodes: NodeSet) -> Vec<Command> {
         let mut seen = BTreeSet::new();
-        let all = self.0.iter().filter(|(node, _)| nodes.contains(*node)).flat_map(|(_, batch)| batch.iter().copied());
-        all.filter(|command| seen.insert(*command)).collect()
+        let batches = self.0.iter().filter(|(node, _)| nodes.contains(*node));
+        let commands = batches.flat_map(|(_, batch)| batch.iter().copied());
+        commands.filter(|command| seen.insert(*command)).collect()
     }
 
-    /// Returns the batch of one node.
-    pub fn of(node: NodeId, commands: BTreeSet<Command>) -> Batches {
+    /// Creates a collection that holds only the batch of `node`.
+    pub fn single(node: NodeId, commands: BTreeSet<Command>) -> Batches {
         Batches(Arc::new(vec![(node, commands.into_iter().collect())]))
     }
 
-    /// Adds the batches that are new. Unless they are `sorted` by node, they stay in the order of their arrival.
-    pub fn merge(&mut self, other: &Batches, sorted: bool) {
+    /// Adds the batches of `other` that are new. Sorts all batches by node if `sort` is set, and otherwise keeps the
+    /// order of arrival.
+    pub fn merge(&mut self, other: &Batches, sort: bool) {
         let known = self.nodes();
-        if !other.nodes().is_subset(known) {
-            let all = Arc::make_mut(&mut self.0);
-            all.extend(other.0.iter().filter(|(node, _)| !known.contains(*node)).cloned());
-            if sorted {
-                all.sort_by_key(|(node, _)| *node);
-            }
+        if other.nodes().is_subset(known) {
+            return;
+        }
+        let batches = Arc::make_mut(&mut self.0);
+        batches.extend(other.0.iter().filter(|(node, _)| !known.contains(*node)).cloned());
+        if sort {
+            batches.sort_by_key(|(node, _)| *node);
         }
     }
 }
 
-/// One step of a node in an epoch. Steps 1 to 3 gather batches. After them, each round of Ben-Or has two steps: the votes, and
-/// the proposals.
+/// The message that a node sends in one step of an epoch. Steps 1 to 3 gather batches. After them, each round of Ben-Or
+/// has two steps: the votes, and the proposals.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Step {
@@ -51,37 +54,41 @@ pub struct Step {
     pub epoch: u64,
     /// The number of the step, from 1.
     pub number: u32,
-    /// The instances in which its value is 0, and those in which it is 1. A proposal can have neither.
+    /// The consensus instances in which the sender's value is 0 (exclude the batch), and those in which it is 1
+    /// (include it). An instance is identified by the node whose batch it decides. In a proposal, an instance can be in
+    /// neither set.
     pub values: [NodeSet; 2],
     pub(super) batches: Batches,
 }
 
 impl Step {
-    /// Returns the round of Ben-Or, from 1, or 0 for a step that gathers.
+    /// Returns the round of Ben-Or, from 1, or 0 for a gathering step.
     pub fn round(&self) -> u32 {
-        self.number.saturating_sub(GATHERING).div_ceil(2)
+        self.number.saturating_sub(GATHER_STEPS).div_ceil(2)
     }
 
-    /// Returns whether it is the second step of a round.
+    /// Returns whether this step carries proposals, that is, whether it is the second step of a round.
     pub fn proposes(&self) -> bool {
-        self.number == GATHERING + 2 * self.round() && self.round() > 0
+        self.number == GATHER_STEPS + 2 * self.round() && self.round() > 0
     }
 
-    /// Returns the nodes whose batches it carries.
+    /// Returns the nodes whose batches this step carries.
     pub fn batches(&self) -> NodeSet {
         self.batches.nodes()
     }
 }
 
-/// A message.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Message {
     /// A step of the sender.
     Step(Step),
-    /// At the end of `epoch`, these are the entries after the position `after`, each with its epoch.
+    /// All epochs up to `epoch` are decided. `entries` are the log entries that follow the index `after`, each with its
+    /// epoch.
     Decided { epoch: u64, after: u64, entries: Vec<(u64, Command)> },
-    /// The sender's epoch, its last step, and the length of its log. If it `asks`, it wants a `Status` in return.
+    /// The sender's epoch, its last step, and the length of its log. If `asks` is set, the receiver replies with its
+    /// own `Status`.
     Status { epoch: u64, step: u32, length: u64, asks: bool },
 }
 
@@ -105,7 +112,8 @@ impl protocol::Message for Message {
     fn kind(&self) -> u8 {
         match self {
             Message::Step(step) if step.round() == 0 => step.number.saturating_sub(1) as u8,
-            Message::Step(step) => 3 + u8::from(step.proposes()),
+            Message::Step(step) if !step.proposes() => 3,
+            Message::Step(_) => 4,
             Message::Decided { .. } => 5,
             Message::Status { .. } => 6,
         }
@@ -114,7 +122,10 @@ impl protocol::Message for Message {
     fn data(&self) -> Fields {
         match self {
             Message::Step(step) => {
-                let batch = |(node, commands): &(NodeId, Arc<[Command]>)| fields!["of": node, "commands": FieldValue::list(&**commands)];
+                let batch = |(node, commands): &(NodeId, Arc<[Command]>)| {
+                    let commands = FieldValue::list(&**commands);
+                    fields!["of": node, "commands": commands]
+                };
                 let mut fields =
                     fields!["epoch": step.epoch, "batches": FieldValue::set(step.batches.0.iter().map(batch))];
                 match step.round() {

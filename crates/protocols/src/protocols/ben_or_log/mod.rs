@@ -3,25 +3,28 @@
 //! This is agreement on a core set (Ben-Or, Kelmer and Rabin 1994), for nodes that only crash. Every step of an epoch is one
 //! message to all, after which a node waits for the same step of n − f nodes.
 //!
-//! 1. **Gather.** Each node sends a batch with its waiting commands, and then twice all batches that it knows. After that, some
-//!    n − f batches are known to every node that gets so far (Attiya and Welch, *Distributed Computing*, 2004, §14.3).
-//! 2. **Vote.** One instance of Ben-Or's consensus for each node decides whether its batch is in. A node starts with 1 if it
-//!    knows the batch. The instances share their messages. Those n − f batches get only 1s, so they are in.
-//! 3. **Deliver** the batches that are in, in the order of their nodes and without repeats.
+//! 1. **Gather.** Each node sends a batch with its pending commands. In each of the next two steps, it sends all
+//!    batches that it knows. After that, some n − f batches are known to every node that has completed these steps
+//!    (Attiya and Welch, *Distributed Computing*, 2004, §14.3).
+//! 2. **Vote.** One instance of Ben-Or's consensus for each node decides whether that node's batch is included. A node
+//!    starts with 1 if it knows the batch. The instances share their messages. Those n − f batches get only 1s, so they
+//!    are included.
+//! 3. **Deliver** the included batches, ordered by node ID and without duplicate commands.
 //!
-//! It is safe under any delays, and makes progress with probability 1 while fewer than half of the nodes are down. Every
-//! message carries the batches that its sender knows, so a node that votes 1 can also deliver. The coin is loaded: it shows 0
-//! with probability 1 / n. Any coin that can show both values keeps the guarantees, and fair ones would stall a large cluster.
+//! It is safe under any delays, and makes progress with probability 1 while fewer than half of the nodes are down.
+//! Every message carries the batches that its sender knows, so a node that votes 1 can also deliver. The coin is
+//! biased: it shows 0 with probability 1 / n. Any coin that can show both values keeps the guarantees, and fair ones
+//! would stall a large cluster.
 //!
 //! | message | sent when | effect |
 //! |---|---|---|
 //! | `Batch`, `Echo`, `Union` | the three steps of gathering | its batches become known |
 //! | `Votes`, `Proposals` | the two steps of each round of Ben-Or | counted for each instance |
 //! | `Decided` | an epoch is decided, or a node is behind | the receiver delivers, and moves on |
-//! | `Status` | a node has waited for too long, or answers that | the receiver repeats what the sender lacks |
+//! | `Status` | a node times out, or replies to a `Status` | the receiver retransmits what the sender lacks |
 //!
-//! An epoch that is decided in its first round costs at most 6 n (n − 1) messages. On the disk are the log and the node's
-//! messages of the open epoch.
+//! An epoch that is decided in its first round costs at most 6 n (n − 1) messages. The disk holds the log and the
+//! node's messages of the current epoch.
 
 mod disk;
 mod epoch;
@@ -47,7 +50,7 @@ use pseudocode as rule;
 use std::collections::{BTreeMap, BTreeSet};
 use variant::{Broken, VARIANTS};
 
-/// Cluster size, thresholds, and the rule that is left out.
+/// The cluster size, the number of tolerated crashes, the retry timeout, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config {
     nodes: usize,
@@ -56,27 +59,28 @@ pub struct Config {
     broken: Option<Broken>,
 }
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOrLog {
     me: NodeId,
-    /// The first epoch that it does not know to be decided.
+    /// The current epoch: the first one that this node does not know to be decided.
     epoch: u64,
     log: EpochLog,
-    /// The commands that wait for its next batch.
+    /// The commands for this node's next batch.
     pending: BTreeSet<Command>,
-    /// Its own steps of this epoch.
+    /// The steps that this node has sent in the current epoch.
     sent: Vec<Step>,
-    /// The batches of this epoch that it knows.
+    /// The known batches of the current epoch.
     batches: Batches,
-    /// The steps that it has received and not yet counted, its own included, by epoch, number and sender.
+    /// The received steps that are not yet counted, including this node's own, by epoch, step number and sender.
     inbox: BTreeMap<(u64, u32, NodeId), Step>,
-    /// The instances that it has decided, and those whose value a coin has chosen for this round.
+    /// The consensus instances that this node has decided. Each is identified by the node whose batch it concerns.
     decided: NodeSet,
+    /// The instances in which a coin toss chose this node's vote for the current round.
     tossed: NodeSet,
     /// For each node, the last epoch that it is known to have decided.
-    known: Vec<u64>,
-    is_armed: bool,
+    decided_epochs: Vec<u64>,
+    is_timer_armed: bool,
 }
 
 const INFO: &ProtocolInfo = &ProtocolInfo {
@@ -108,27 +112,29 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
 
 impl BenOrLog {
     fn others(&self) -> NodeSet {
-        NodeSet::all(self.known.len()).without(self.me)
+        NodeSet::all(self.decided_epochs.len()).without(self.me)
     }
 
-    /// Returns the number of its last step in this epoch: 0 before the first one.
+    /// Returns the number of the last step sent in this epoch, or 0 before the first one.
     fn step(&self) -> u32 {
         self.sent.len() as u32
     }
 
-    /// Returns the steps that it has received for its present one, with their senders.
+    /// Returns the messages received for the current step, with their senders.
     fn received(&self) -> impl Iterator<Item = (NodeId, &Step)> + Clone {
-        let (epoch, step) = (self.epoch, self.step());
-        self.inbox.range((epoch, step, NodeId(0))..(epoch, step + 1, NodeId(0))).map(|((.., from), step)| (*from, step))
+        let start = (self.epoch, self.step(), NodeId(0));
+        let end = (self.epoch, self.step() + 1, NodeId(0));
+        self.inbox.range(start..end).map(|((.., from), step)| (*from, step))
     }
 
-    /// Keeps commands for its next batch, unless they are delivered.
-    fn keep(&mut self, commands: impl IntoIterator<Item = Command>) {
+    /// Adds the commands that are not yet delivered to the next batch.
+    fn add_pending(&mut self, commands: impl IntoIterator<Item = Command>) {
         self.pending.extend(commands.into_iter().filter(|command| !self.log.has(command)));
     }
 
-    fn note_decided(&mut self, node: NodeId, epoch: u64) {
-        self.known[node.index()] = self.known[node.index()].max(epoch);
+    /// Records that `node` has decided all epochs up to `epoch`.
+    fn record_decided(&mut self, node: NodeId, epoch: u64) {
+        self.decided_epochs[node.index()] = self.decided_epochs[node.index()].max(epoch);
     }
 }
 
@@ -148,7 +154,8 @@ impl Protocol for BenOrLog {
     const PSEUDOCODE: Option<&'static Pseudocode> = Some(rule::PSEUDOCODE);
 
     fn configure(setup: &Setup<'_>) -> Result<Config, String> {
-        let (broken, f) = (setup.broken(&VARIANTS)?, INFO.faults(setup.nodes, setup.given).unwrap_or(0));
+        let broken = setup.broken(&VARIANTS)?;
+        let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if 2 * f >= setup.nodes {
             return Err(format!("f must be below half the number of nodes, which is {}", setup.nodes));
         }
@@ -162,15 +169,21 @@ impl Protocol for BenOrLog {
             log: EpochLog::default(),
             pending: BTreeSet::new(),
             sent: disk.sent.clone(),
-            batches: disk.sent.last().map(|last| last.batches.clone()).unwrap_or_default(),
-            inbox: disk.sent.last().map(|last| ((last.epoch, last.number, me), last.clone())).into_iter().collect(),
+            batches: Batches::default(),
+            inbox: BTreeMap::new(),
             decided: NodeSet::default(),
             tossed: NodeSet::default(),
-            known: vec![0; config.nodes],
-            is_armed: false,
+            decided_epochs: vec![0; config.nodes],
+            is_timer_armed: false,
         };
+        if let Some(last) = disk.sent.last() {
+            node.batches = last.batches.clone();
+            node.inbox.insert((last.epoch, last.number, me), last.clone());
+        }
         ctx.report(rule::START, (node.epoch, node.step()));
-        disk.log.iter().for_each(|entry| node.log.deliver(*entry, ctx));
+        for entry in disk.log.iter() {
+            node.log.deliver(*entry, ctx);
+        }
         node.advance(config, ctx);
         node
     }
@@ -181,7 +194,7 @@ impl Protocol for BenOrLog {
             return ctx.reply(command);
         }
         ctx.report(rule::KEEP, command);
-        self.keep([command]);
+        self.add_pending([command]);
         self.advance(config, ctx);
     }
 
@@ -189,13 +202,13 @@ impl Protocol for BenOrLog {
         match message {
             Message::Step(step) => self.on_step(from, step, ctx),
             Message::Decided { epoch, after, entries } => self.on_decided(from, epoch, after, entries, ctx),
-            Message::Status { epoch, step, length, asks } => self.on_status(from, (epoch, step, length), asks, ctx),
+            Message::Status { epoch, step, length, asks } => self.on_status(from, epoch, step, length, asks, ctx),
         }
         self.advance(config, ctx);
     }
 
     fn on_timer(&mut self, config: &Config, _: Retransmit, ctx: &mut Context<Self>) {
-        self.ask_for_repairs(config, ctx);
+        self.request_retransmission(config, ctx);
     }
 }
 

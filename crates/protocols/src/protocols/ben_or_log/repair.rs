@@ -1,58 +1,65 @@
-//! The repair of lost messages. A run without losses and without long delays needs none.
+//! Retransmission of lost messages. A run without losses and without long delays needs none.
 
 use super::{BenOrLog, Config, Message, rule};
 use crate::protocol::{Context, NodeId, NodeSet};
 use crate::protocols::links::Retransmit;
 
-/// The greatest number of steps that a node repeats at once.
-const REPEATED_STEPS: usize = 5;
+/// The maximum number of steps that a node retransmits in reply to one `Status`.
+const MAX_RESENT_STEPS: usize = 5;
 
 impl BenOrLog {
-    /// Returns the nodes whose present step this node lacks, and those that may be in another epoch.
-    fn unsettled(&self) -> NodeSet {
-        let heard: NodeSet = self.received().map(|(from, _)| from).collect();
-        let is_awaited = |node: NodeId| !self.sent.is_empty() && !heard.contains(node);
-        self.others().iter().filter(|node| is_awaited(*node) || self.known[node.index()] + 1 != self.epoch).collect()
+    /// Returns the peers whose message for the current step is missing, and those that may be in another epoch.
+    fn out_of_sync_peers(&self) -> NodeSet {
+        let senders: NodeSet = self.received().map(|(from, _)| from).collect();
+        let is_awaited = |node: NodeId| !self.sent.is_empty() && !senders.contains(node);
+        let is_in_other_epoch = |node: NodeId| self.decided_epochs[node.index()] + 1 != self.epoch;
+        self.others().iter().filter(|&node| is_awaited(node) || is_in_other_epoch(node)).collect()
     }
 
-    /// Keeps the timer armed for as long as something is unsettled. A step puts it off.
-    pub(super) fn watch(&mut self, config: &Config, has_moved: bool, ctx: &mut Context<Self>) {
-        let is_needed = !self.unsettled().is_empty();
-        if is_needed && (has_moved || !self.is_armed) {
+    /// Keeps the retransmission timer armed while any peer may be out of sync. Progress restarts the timer.
+    pub(super) fn update_retransmit_timer(&mut self, config: &Config, made_progress: bool, ctx: &mut Context<Self>) {
+        let is_needed = !self.out_of_sync_peers().is_empty();
+        if is_needed && (made_progress || !self.is_timer_armed) {
             ctx.set_timer(Retransmit, config.retry.0, config.retry.1);
-        } else if self.is_armed && !is_needed {
+        } else if self.is_timer_armed && !is_needed {
             ctx.cancel_timer(Retransmit);
         }
-        self.is_armed = is_needed;
+        self.is_timer_armed = is_needed;
     }
 
     fn status(&self, asks: bool) -> Message {
         Message::Status { epoch: self.epoch, step: self.step(), length: self.log.len(), asks }
     }
 
-    pub(super) fn ask_for_repairs(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        let unsettled = self.unsettled();
-        ctx.report(rule::ASK, unsettled);
-        ctx.send_each(unsettled, &self.status(true));
-        self.is_armed = false;
-        self.watch(config, false, ctx);
+    /// Sends a `Status` to each peer that may be out of sync, and asks for its `Status` in return.
+    pub(super) fn request_retransmission(&mut self, config: &Config, ctx: &mut Context<Self>) {
+        let peers = self.out_of_sync_peers();
+        ctx.report(rule::ASK, peers);
+        ctx.send_each(peers, &self.status(true));
+        self.is_timer_armed = false;
+        self.update_retransmit_timer(config, false, ctx);
     }
 
+    /// Retransmits the log entries or steps that `from` lacks, and replies with a `Status` if `asks` is set.
     pub(super) fn on_status(
         &mut self,
         from: NodeId,
-        (epoch, step, length): (u64, u32, u64),
+        epoch: u64,
+        step: u32,
+        length: u64,
         asks: bool,
         ctx: &mut Context<Self>,
     ) {
         ctx.report(rule::REPEAT, (from, step, epoch));
-        self.note_decided(from, epoch.saturating_sub(1));
+        self.record_decided(from, epoch.saturating_sub(1));
         if epoch < self.epoch {
             let after = length.min(self.log.len());
             ctx.send(from, Message::decided(self.epoch - 1, after, self.log.after(after)));
         } else if epoch == self.epoch {
-            let lacking = self.sent.iter().filter(|own| own.number >= step).take(REPEATED_STEPS);
-            lacking.for_each(|own| ctx.send(from, Message::Step(own.clone())));
+            let missing = self.sent.iter().filter(|sent| sent.number >= step).take(MAX_RESENT_STEPS);
+            for sent in missing {
+                ctx.send(from, Message::Step(sent.clone()));
+            }
         }
         if asks {
             ctx.send(from, self.status(false));

@@ -9,22 +9,22 @@
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Data` | origin, number, m, link | a client asks: to all others | delivered, if it is new |
-//! | `Ack` | link | a `Data` is on the disk | the sender stops repeating it |
+//! | `Data` | origin, number, m, link | a client's command arrives; sent to all other nodes | delivered, if it is new |
+//! | `Ack` | link | a `Data` is on the disk | the sender stops retransmitting it |
 //!
 //! On the disk: every message that the node broadcast or delivered, in the order of delivery. A node delivers its
 //! own message at once.
 //!
-//! Deviations from the book: the links (see [`super::links`]) repeat until acknowledged rather than for ever; the
-//! disk, which crash-stop does not have, so that a restarted node uses no number twice and delivers again, from
-//! position 1, what it had delivered.
+//! Deviations from the book: the links (see [`super::links`]) retransmit a message until it is acknowledged, not for
+//! ever. Nodes also have a disk, which the crash-stop model lacks. A restarted node therefore never reuses a sequence
+//! number, and repeats its earlier deliveries from position 1.
 
 pub mod pseudocode;
 
 use super::dissemination::{BROADCAST, Broadcast, DeliveryRule, Envelope, Outlet};
 use crate::protocol::{NodeId, NodePermutation, Permute, ProtocolInfo, Pseudocode, Variant};
 
-/// One node.
+/// The state of one node.
 pub type BestEffort = Broadcast<AtOnce, false>;
 
 /// Delivers each message when it arrives.

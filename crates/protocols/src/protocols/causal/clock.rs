@@ -8,7 +8,7 @@ use crate::protocols::dissemination::Stamp;
 use std::fmt::{self, Display};
 use std::sync::Arc;
 
-/// For each node, a number of its messages. Copies of a message share the vector.
+/// A vector clock: one message count for each node. Copies of a message share the vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vector(Arc<[u64]>);
 
@@ -28,15 +28,15 @@ impl Vector {
         Arc::make_mut(&mut self.0)[node.index()] += 1;
     }
 
-    /// Compares `self`, the time of a message from `sender`, with the time `here` of a receiver. Returns the first node
-    /// of which the receiver still lacks a message that must come earlier.
+    /// Compares `self`, the timestamp of a message from `sender`, with the receiver's clock. Returns the nodes that
+    /// have broadcast a causally earlier message which the receiver has not delivered yet.
     ///
     /// Birman, Schiper and Stephenson 1991, CBCAST, rule 2: p_j delays the message of p_i until
     /// VT(m)\[k\] = VT(p_j)\[k\] + 1 for k = i, and VT(m)\[k\] ≤ VT(p_j)\[k\] for every other k.
-    pub fn waits_for<'a>(&'a self, sender: NodeId, here: &'a Vector) -> impl Iterator<Item = NodeId> + 'a {
-        NodeId::all(self.0.len()).filter(move |&k| {
-            let allowed = here.of(k) + u64::from(k == sender);
-            self.of(k) > allowed
+    pub fn waits_for<'a>(&'a self, sender: NodeId, receiver_clock: &'a Vector) -> impl Iterator<Item = NodeId> + 'a {
+        NodeId::all(self.0.len()).filter(move |&node| {
+            let allowed = receiver_clock.of(node) + u64::from(node == sender);
+            self.of(node) > allowed
         })
     }
 }

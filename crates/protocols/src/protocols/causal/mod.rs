@@ -6,20 +6,21 @@
 //! eager reliable broadcast. Asynchronous, crash-stop, any number of crashes.
 //!
 //! Promised: what reliable broadcast promises, *Causal order*, and *FIFO order*, which it implies. Not promised: any
-//! order between messages of which neither is a cause of the other; two nodes may deliver such a pair either way.
+//! order between concurrent messages, which two nodes may deliver in different orders.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Data` | origin, number, m, VT, link | a client asks: to all others | as `Relay` |
-//! | `Relay` | origin, number, m, VT, link | a message of another's has come for the first time: to all others | relayed, if it is new; delivered once all its causes are |
-//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops repeating it |
+//! | `Data` | origin, number, m, VT, link | a client's command arrives; sent to all other nodes | as `Relay` |
+//! | `Relay` | origin, number, m, VT, link | another node's message arrives for the first time; sent to all other nodes | relayed, if it is new; delivered once all its causes are |
+//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops retransmitting it |
 //!
-//! On the disk: every message that the node broadcast or received, in that order, with its timestamp; the clock and
-//! the deliveries follow from it. What waits for its causes is there too, for it has been acknowledged.
+//! On the disk: every message that the node broadcast or received, in that order, with its timestamp; the clock and the
+//! deliveries are derived from this list. It includes the messages that wait for their causes, because they have been
+//! acknowledged.
 //!
-//! The timestamp is the paper's, whose sender counts its own message in; the book's is smaller by one in that entry
-//! and asks for ≤ throughout. Deviations: those of [`super::reliable`]. As rule 2 allows, a node delivers its own message
-//! at once.
+//! Timestamps follow the paper: the sender's entry counts the message itself. In the book, that entry is smaller by
+//! one, and all entries are compared with ≤. The deviations are those of [`super::reliable`]. As the paper's rule 2
+//! allows, a node delivers its own message immediately.
 
 mod clock;
 pub mod pseudocode;
@@ -35,7 +36,7 @@ use crate::protocol::{
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 
-/// One node.
+/// The state of one node.
 pub type Causal = Broadcast<CausalOrder, true>;
 
 /// Delivers a message after everything that its sender had delivered before.
@@ -50,27 +51,28 @@ pub struct CausalOrder {
 impl CausalOrder {
     /// Returns whether this node has delivered all messages that `origin` had delivered when it sent the message.
     /// Always true for the node's own messages.
-    fn has_its_turn(&self, broken: Option<Broken>, origin: NodeId, time: &Vector) -> bool {
-        let mut missing = time.waits_for(origin, &self.clock);
+    fn is_deliverable(&self, broken: Option<Broken>, origin: NodeId, stamp: &Vector) -> bool {
+        let mut missing = stamp.waits_for(origin, &self.clock);
         match broken {
             Some(Broken::SenderEntryOnly) => !missing.any(|node| node == origin),
             None | Some(Broken::TickOnDelivery) => missing.next().is_none(),
         }
     }
 
-    /// Returns a pending message that can be delivered now.
-    fn next_in_turn(&self, broken: Option<Broken>) -> Option<(NodeId, u64)> {
-        let mut from = (NodeId(0), 0);
-        while let Some((&(origin, number), (time, _))) = self.pending.from(from).next() {
-            if self.has_its_turn(broken, origin, time) {
+    /// Returns the origin and number of a pending message that can be delivered now. Checks only the first pending
+    /// message of each origin.
+    fn next_deliverable(&self, broken: Option<Broken>) -> Option<(NodeId, u64)> {
+        let mut start = (NodeId(0), 0);
+        while let Some((&(origin, number), (stamp, _))) = self.pending.from(start).next() {
+            if self.is_deliverable(broken, origin, stamp) {
                 return Some((origin, number));
             }
-            from = (NodeId(origin.0 + 1), 0);
+            start = (NodeId(origin.0 + 1), 0);
         }
         None
     }
 
-    /// Delivers and counts a message of `origin` at node `me`.
+    /// Delivers a message of `origin` at node `me`, and advances the vector clock.
     fn deliver(&mut self, broken: Option<Broken>, me: NodeId, origin: NodeId, command: Command, out: &mut impl Outlet) {
         out.deliver(command);
         self.clock.tick(origin);
@@ -102,11 +104,12 @@ impl DeliveryRule for CausalOrder {
         CausalOrder { clock: Vector::zero(nodes), pending: PersistentMap::default() }
     }
 
-    /// Rule 1: p_i increments VT(p_i)\[i\] and timestamps m. The clock itself follows when m is delivered, at once.
+    /// Applies rule 1: p_i increments VT(p_i)\[i\] and timestamps m. The stored clock is incremented when the node
+    /// delivers m, which happens in the same step.
     fn stamp(&self, me: NodeId) -> Vector {
-        let mut time = self.clock.clone();
-        time.tick(me);
-        time
+        let mut stamp = self.clock.clone();
+        stamp.tick(me);
+        stamp
     }
 
     fn arrives(
@@ -130,46 +133,49 @@ impl DeliveryRule for CausalOrder {
         if origin == me {
             out.report(rule::STAMP, (command, stamp));
         }
-        let in_turn = self.has_its_turn(broken, origin, stamp);
+        let is_deliverable = self.is_deliverable(broken, origin, stamp);
         if out.is_reporting() {
             for node in stamp.waits_for(origin, &self.clock) {
-                let wait = match broken {
+                let wait_rule = match broken {
                     _ if node == origin => rule::WAIT_FOR_SENDER,
                     Some(Broken::SenderEntryOnly) => rule::CAUSE_IGNORED,
                     _ => rule::WAIT_FOR_CAUSE,
                 };
-                out.report(wait, (command, stamp, &self.clock, node));
+                out.report(wait_rule, (command, stamp, &self.clock, node));
             }
         }
-        if !in_turn {
+        if !is_deliverable {
             self.pending.insert((origin, number), (stamp.clone(), command));
             return;
         }
         out.report(rule::DELIVER, (command, stamp, &self.clock));
         self.deliver(broken, me, origin, command, out);
-        while let Some(name) = self.next_in_turn(broken) {
-            if let Some((stamp, command)) = self.pending.remove(&name) {
+        while let Some((origin, number)) = self.next_deliverable(broken) {
+            if let Some((stamp, command)) = self.pending.remove(&(origin, number)) {
                 out.report(rule::DELIVER_PENDING, (command, &stamp, &self.clock));
-                self.deliver(broken, me, name.0, command, out);
+                self.deliver(broken, me, origin, command, out);
             }
         }
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
-        let early = |((origin, number), (time, command)): (&(NodeId, u64), &(Vector, Command))| {
+        let describe = |((origin, number), (time, command)): (&(NodeId, u64), &(Vector, Command))| {
             format!("{origin}.{number} {} {time}", value(command.value))
         };
-        vec![Variable::durable("VT", &self.clock), Variable::durable("pending", braced(self.pending.iter().map(early)))]
+        vec![
+            Variable::durable("VT", &self.clock),
+            Variable::durable("pending", braced(self.pending.iter().map(describe))),
+        ]
     }
 
     fn waits(&self) -> Vec<Wait> {
         let mut waits = Vec::new();
-        for (&(origin, _), (time, _)) in self.pending.iter() {
-            for from in time.waits_for(origin, &self.clock) {
+        for (&(origin, _), (stamp, _)) in self.pending.iter() {
+            for from in stamp.waits_for(origin, &self.clock) {
                 let number = self.clock.of(from) + 1;
                 let gap = Wait::Gap { from, number };
-                let here = self.pending.get(&(from, number)).is_some_and(|(time, _)| time.of(from) == number);
-                if !here && !waits.contains(&gap) {
+                let has_arrived = self.pending.get(&(from, number)).is_some_and(|(stamp, _)| stamp.of(from) == number);
+                if !has_arrived && !waits.contains(&gap) {
                     waits.push(gap);
                 }
             }

@@ -20,9 +20,9 @@ impl Clients {
     /// Records the request. Returns whether it is new.
     pub(crate) fn insert(&mut self, command: &Command) -> bool {
         let latest = self.latest.entry(command.client, 0).0;
-        let new = command.serial > *latest;
+        let is_new = command.serial > *latest;
         *latest = command.serial.max(*latest);
-        new
+        is_new
     }
 
     /// Records the request, and returns whether it is new. This is the released name of `insert`.

@@ -4,28 +4,28 @@ use super::message::{Envelope, Stamp};
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{NodePermutation, Permute, Stable};
 
-/// The messages that the node has broadcast or received, in that order. The rest of its state follows from them, also
-/// the order of its deliveries, because the rule of each protocol is deterministic.
+/// The messages that the node has broadcast or received, in that order. A restarted node rebuilds the rest of its state
+/// from them, including the order of its deliveries, because every delivery rule is deterministic.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<S: Clone> {
-    /// The messages. Shared with the copies that checkpoints keep.
+    /// The messages, in a vector that shares its memory with checkpoints.
     pub envelopes: PersistentVec<Envelope<S>>,
-    /// The number of sent messages, from the first one on, that all other nodes had acknowledged at the last write. It
-    /// only avoids repeats after a restart, so it needs no write of its own.
+    /// The link number up to which all other nodes had acknowledged every message at the last write. It only avoids
+    /// retransmissions after a restart, so it needs no write of its own.
     pub settled: u64,
 }
 
-// Derived, it would ask for a default stamp.
+// A derived implementation would require `S: Default`.
 impl<S: Clone> Default for Disk<S> {
     fn default() -> Self {
         Disk { envelopes: PersistentVec::default(), settled: 0 }
     }
 }
 
-/// One write: another message.
+/// A disk write that appends one message.
 #[derive(Clone, Debug)]
 pub struct Append<S> {
-    /// The message.
+    /// The message that was broadcast or received.
     pub envelope: Envelope<S>,
     /// The new value of [`Disk::settled`].
     pub settled: u64,
@@ -41,8 +41,9 @@ impl<S: Stamp> Stable for Disk<S> {
 }
 
 impl Permute for Disk<()> {
-    fn permute(&mut self, names: &NodePermutation) {
-        let renamed = |envelope: &Envelope<()>| Envelope { origin: names.node(envelope.origin), ..envelope.clone() };
+    fn permute(&mut self, permutation: &NodePermutation) {
+        let renamed =
+            |envelope: &Envelope<()>| Envelope { origin: permutation.node(envelope.origin), ..envelope.clone() };
         self.envelopes = self.envelopes.iter().map(renamed).collect();
     }
 }

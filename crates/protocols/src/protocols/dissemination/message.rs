@@ -5,11 +5,12 @@ use crate::protocol::{self, Command, Contents, Fields, MessageKind, NodeId, Node
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// The data that a protocol adds to a message to put it in order.
+/// The ordering metadata that a protocol attaches to a message, such as a vector timestamp.
 pub trait Stamp: Clone + Ord + Hash + Debug + Send + Sync + 'static {
-    /// The paper's name and the value, for the inspector; `None` if the protocol adds nothing.
+    /// Returns the stamp's name in the paper and its value as text, for the inspector, or `None` if the protocol
+    /// attaches nothing.
     fn field(&self) -> Option<(&'static str, String)>;
-    /// Returns the same as data.
+    /// Returns the stamp as structured fields.
     fn data(&self) -> Fields {
         Vec::from_iter(self.field().map(|(name, text)| (name, text.as_str().into())))
     }
@@ -21,14 +22,14 @@ impl Stamp for () {
     }
 }
 
-/// A broadcast message: the papers' *m*. Its origin and the origin's number identify it.
+/// A broadcast message: *m* in the papers. The pair of `origin` and `number` identifies it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope<S> {
     /// The node that broadcast it: sender(*m*) of Hadzilacos and Toueg.
     pub origin: NodeId,
-    /// The origin's number for it, from 1 without a gap.
+    /// The sequence number at the origin, counted from 1 without gaps.
     pub number: u64,
-    /// The data that puts it in order, besides the number.
+    /// Additional ordering metadata.
     pub stamp: S,
     /// The command to deliver.
     pub command: Command,
@@ -40,20 +41,20 @@ impl<S: Stamp> Envelope<S> {
     }
 }
 
-/// The messages. `RELAYS` says whether nodes relay the messages of other nodes.
+/// A message between nodes. `RELAYS` says whether nodes relay the messages of other nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message<S, const RELAYS: bool> {
     /// The origin sends its own message; `link` is its number on the sender's links.
     Data { link: u64, envelope: Envelope<S> },
     /// The receiver has the sender's message `link` on its disk.
     Ack { link: u64 },
-    /// A node relays another node's message. The book calls this DATA, too. With its own name, the page can show
-    /// relays.
+    /// A node relays another node's message. Cachin et al. call this DATA, too. It has a separate name so that the page
+    /// can distinguish relays.
     Relay { link: u64, envelope: Envelope<S> },
 }
 
 impl<S, const RELAYS: bool> Message<S, RELAYS> {
-    /// `envelope` as `sender` sends it.
+    /// Wraps `envelope` in `Data` if `sender` is its origin, and in `Relay` otherwise.
     pub fn carrying(sender: NodeId, link: u64, envelope: Envelope<S>) -> Self {
         if envelope.origin == sender { Message::Data { link, envelope } } else { Message::Relay { link, envelope } }
     }
@@ -93,11 +94,11 @@ impl<S: Stamp, const RELAYS: bool> protocol::Message for Message<S, RELAYS> {
     }
 }
 
-/// Not for stamps that contain node ids.
+/// Implemented only for messages without a stamp, because a stamp may contain node IDs.
 impl<const RELAYS: bool> Permute for Message<(), RELAYS> {
-    fn permute(&mut self, names: &NodePermutation) {
+    fn permute(&mut self, permutation: &NodePermutation) {
         if let Message::Data { envelope, .. } | Message::Relay { envelope, .. } = self {
-            envelope.origin = names.node(envelope.origin);
+            envelope.origin = permutation.node(envelope.origin);
         }
     }
 }

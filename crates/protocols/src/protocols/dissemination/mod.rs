@@ -6,9 +6,9 @@
 //! [`DeliveryRule`] of the protocol decides when the node delivers a message.
 //!
 //! After a restart, the protocol reads [`Disk::envelopes`] in order and applies its rule again. So it delivers the same
-//! messages in the same order from position 1. The links repeat messages that may not have arrived. A node that has
-//! lost its disk has also lost its numbers, so the other nodes ignore its next messages as duplicates. A crash-stop
-//! algorithm does not survive that.
+//! messages in the same order from position 1. The links retransmit messages that may not have arrived. A node that has
+//! lost its disk has also lost its sequence number, so the other nodes ignore its next messages as duplicates. A
+//! crash-stop algorithm does not survive that.
 
 mod clients;
 mod disk;
@@ -30,7 +30,7 @@ use crate::protocol::{
     TimingModel, Value, Variable, Variant, Wait, joined,
 };
 use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
-use outlet::Application;
+use outlet::ContextOutlet;
 use pseudocode::{self as rule, relay};
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -57,7 +57,7 @@ pub const BROADCAST: ProtocolInfo = ProtocolInfo {
 
 /// Decides when a node delivers the messages that have arrived. This is the only difference between the protocols.
 pub trait DeliveryRule: Clone + Eq + Hash + Debug + Send + Sync + 'static {
-    /// The data that a message carries to be put in order, besides its origin and its number.
+    /// The ordering metadata of a message, besides its origin and its sequence number.
     type Stamp: Stamp;
     /// The rules that a broken variant leaves out.
     type Broken: Copy + Eq + Debug + Send + Sync + 'static;
@@ -69,12 +69,12 @@ pub trait DeliveryRule: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// See [`Protocol::PSEUDOCODE`].
     const PSEUDOCODE: Option<&'static Pseudocode> = None;
 
-    /// Returns the rule of a node that has not delivered anything, in a cluster of `nodes`.
+    /// Creates the initial state for a cluster of `nodes` nodes.
     fn new(nodes: usize) -> Self;
     /// Returns the stamp of the next message that node `me` broadcasts.
     fn stamp(&self, me: NodeId) -> Self::Stamp;
     /// Handles a message that node `me` has broadcast, or received for the first time. Calls `deliver` for each command
-    /// that can be delivered now: by default at once.
+    /// that can be delivered now. The default implementation delivers the message immediately.
     fn arrives(
         &mut self,
         _broken: Option<Self::Broken>,
@@ -84,7 +84,7 @@ pub trait DeliveryRule: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     ) {
         deliver(envelope.command);
     }
-    /// Does what [`DeliveryRule::arrives`] does, and reports the rules that it applies.
+    /// Handles a message like [`DeliveryRule::arrives`], and also reports the pseudocode rules that it applies.
     fn arrives_reporting(
         &mut self,
         broken: Option<Self::Broken>,
@@ -94,7 +94,7 @@ pub trait DeliveryRule: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     ) {
         self.arrives(broken, me, envelope, |command| out.deliver(command));
     }
-    /// Returns whether nodes relay messages. Only read if the protocol has relays.
+    /// Returns whether nodes relay messages. Only called if the `RELAYS` parameter of [`Broadcast`] is true.
     fn relays(_broken: Option<Self::Broken>) -> bool {
         true
     }
@@ -108,7 +108,7 @@ pub trait DeliveryRule: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     }
 }
 
-/// Cluster size, links, and the rule that is left out.
+/// The cluster size, the link settings, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config<B> {
     nodes: usize,
@@ -116,7 +116,7 @@ pub struct Config<B> {
     broken: Option<B>,
 }
 
-/// One node. `RELAYS` says whether nodes relay what others broadcast.
+/// The state of one node. `RELAYS` says whether nodes relay the messages of other nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broadcast<R: DeliveryRule, const RELAYS: bool> {
     me: NodeId,
@@ -130,14 +130,24 @@ pub struct Broadcast<R: DeliveryRule, const RELAYS: bool> {
 }
 
 impl<R: DeliveryRule, const RELAYS: bool> Broadcast<R, RELAYS> {
-    fn send(&mut self, config: &Config<R::Broken>, envelope: &Envelope<R::Stamp>, ctx: &mut Context<'_, Self>) {
+    fn send_to_others(
+        &mut self,
+        config: &Config<R::Broken>,
+        envelope: &Envelope<R::Stamp>,
+        ctx: &mut Context<'_, Self>,
+    ) {
         let me = self.me;
         self.links.send(&config.links, self.others, |link| Message::carrying(me, link, envelope.clone()), ctx);
     }
 
-    fn arrives(&mut self, config: &Config<R::Broken>, envelope: &Envelope<R::Stamp>, ctx: &mut Context<'_, Self>) {
-        let mut application = Application { delivered: &mut self.delivered, ctx };
-        self.rule.arrives_reporting(config.broken, self.me, envelope, &mut application);
+    fn apply_delivery_rule(
+        &mut self,
+        config: &Config<R::Broken>,
+        envelope: &Envelope<R::Stamp>,
+        ctx: &mut Context<'_, Self>,
+    ) {
+        let mut outlet = ContextOutlet { delivered: &mut self.delivered, ctx };
+        self.rule.arrives_reporting(config.broken, self.me, envelope, &mut outlet);
     }
 }
 
@@ -179,7 +189,9 @@ impl<R: DeliveryRule, const RELAYS: bool> Protocol for Broadcast<R, RELAYS> {
             }
         }
         node.links.resume(&config.links, ctx);
-        disk.envelopes.iter().for_each(|envelope| node.arrives(config, envelope, ctx));
+        for envelope in disk.envelopes.iter() {
+            node.apply_delivery_rule(config, envelope, ctx);
+        }
         node
     }
 
@@ -187,15 +199,15 @@ impl<R: DeliveryRule, const RELAYS: bool> Protocol for Broadcast<R, RELAYS> {
         if !self.clients.insert(&command) {
             return ctx.report(rule::REPEATED_REQUEST, command);
         }
-        let own = &mut self.seen[self.me.index()];
-        let number = own.upto() + 1;
-        own.insert(number);
+        let own_numbers = &mut self.seen[self.me.index()];
+        let number = own_numbers.upto() + 1;
+        own_numbers.insert(number);
         ctx.report(rule::BROADCAST, (command, number));
         let envelope = Envelope { origin: self.me, number, stamp: self.rule.stamp(self.me), command };
         // Write before sending: otherwise a restarted node could use the number for another message.
         ctx.persist(Append { envelope: envelope.clone(), settled: self.links.settled() });
-        self.send(config, &envelope, ctx);
-        self.arrives(config, &envelope, ctx);
+        self.send_to_others(config, &envelope, ctx);
+        self.apply_delivery_rule(config, &envelope, ctx);
     }
 
     fn on_message(&mut self, config: &Self::Config, from: NodeId, message: Self::Message, ctx: &mut Context<'_, Self>) {
@@ -204,25 +216,25 @@ impl<R: DeliveryRule, const RELAYS: bool> Protocol for Broadcast<R, RELAYS> {
             Message::Ack { link } => return self.links.acknowledged(&config.links, from, link, ctx),
         };
         self.links.heard(&config.links, from, ctx);
-        let new = self.seen[envelope.origin.index()].insert(envelope.number);
-        let outcome = if new { rule::RECEIVE } else { rule::DUPLICATE };
+        let is_new = self.seen[envelope.origin.index()].insert(envelope.number);
+        let outcome = if is_new { rule::RECEIVE } else { rule::DUPLICATE };
         ctx.report(outcome, (envelope.command, envelope.number, envelope.origin));
-        if new {
+        if is_new {
             ctx.persist(Append { envelope: envelope.clone(), settled: self.links.settled() });
         }
         if config.links.retransmit {
-            // After the write, because the sender stops repeating the message when it is acknowledged.
+            // Acknowledge only after the write, because the sender then stops retransmitting the message.
             ctx.report(super::links::pseudocode::SEND_ACK, (from, link));
             ctx.send(from, Message::Ack { link });
         }
-        if new {
+        if is_new {
             if RELAYS && R::relays(config.broken) {
                 ctx.report(relay::RELAY, envelope.command);
-                self.send(config, &envelope, ctx);
+                self.send_to_others(config, &envelope, ctx);
             } else if RELAYS {
                 ctx.report(relay::NO_RELAY, envelope.command);
             }
-            self.arrives(config, &envelope, ctx);
+            self.apply_delivery_rule(config, &envelope, ctx);
         }
     }
 
@@ -267,11 +279,11 @@ impl<R: DeliveryRule<Stamp = ()> + Permute, const RELAYS: bool> Reductions for B
 }
 
 impl<R: DeliveryRule<Stamp = ()> + Permute, const RELAYS: bool> Permute for Broadcast<R, RELAYS> {
-    fn permute(&mut self, names: &NodePermutation) {
-        self.me = names.node(self.me);
-        self.others = names.set(self.others);
-        self.links.permute(names);
-        names.list(&mut self.seen);
-        self.rule.permute(names);
+    fn permute(&mut self, permutation: &NodePermutation) {
+        self.me = permutation.node(self.me);
+        self.others = permutation.set(self.others);
+        self.links.permute(permutation);
+        permutation.list(&mut self.seen);
+        self.rule.permute(permutation);
     }
 }

@@ -1,9 +1,10 @@
-//! Where a [`DeliveryRule`](super::DeliveryRule) puts its deliveries and its reports.
+//! The output of a [`DeliveryRule`](super::DeliveryRule).
 
 use crate::protocol::pseudocode::{Operands, TypedRule};
 use crate::protocol::{Command, Context, Protocol};
 
-/// Takes deliveries and reports. A function of one command is an outlet that drops the reports.
+/// A sink for deliveries and for reports of pseudocode rules. Any `FnMut(Command)` is an outlet that discards the
+/// reports.
 pub trait Outlet {
     /// Delivers `command` at the next position.
     fn deliver(&mut self, command: Command);
@@ -21,14 +22,14 @@ impl<F: FnMut(Command)> Outlet for F {
     }
 }
 
-/// The outlet of a running node.
-pub(super) struct Application<'a, 'c, P: Protocol> {
+/// An outlet that forwards to the context of a running node.
+pub(super) struct ContextOutlet<'a, 'c, P: Protocol> {
     /// The number of deliveries so far.
     pub delivered: &'a mut u64,
     pub ctx: &'a mut Context<'c, P>,
 }
 
-impl<P: Protocol> Outlet for Application<'_, '_, P> {
+impl<P: Protocol> Outlet for ContextOutlet<'_, '_, P> {
     fn deliver(&mut self, command: Command) {
         *self.delivered += 1;
         self.ctx.deliver(*self.delivered, command);

@@ -1,4 +1,4 @@
-//! What all broadcasts without total order share, as pseudocode, with the rules that the handlers report.
+//! The pseudocode that all broadcasts without total order share, with the rules that the handlers report.
 
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",
@@ -39,7 +39,7 @@ crate::pseudocode! {
     }
 }
 
-/// What reliable broadcast adds, and the broadcasts that build on it.
+/// The pseudocode for relaying, used by reliable broadcast and the broadcasts that build on it.
 pub mod relay {
     crate::pseudocode! {
         source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",

@@ -6,11 +6,11 @@ use crate::persistent_map::PersistentMap;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Seen {
     upto: u64,
-    beyond: PersistentMap<u64>,
+    out_of_order: PersistentMap<u64>,
 }
 
 impl Seen {
-    /// All numbers up to this one are in the set.
+    /// Returns the watermark: all numbers up to and including it are in the set.
     pub fn upto(&self) -> u64 {
         self.upto
     }
@@ -21,10 +21,10 @@ impl Seen {
             return false;
         }
         if number > self.upto + 1 {
-            return self.beyond.insert(number, ()).is_none();
+            return self.out_of_order.insert(number, ()).is_none();
         }
         self.upto = number;
-        while !self.beyond.is_empty() && self.beyond.remove(&(self.upto + 1)).is_some() {
+        while !self.out_of_order.is_empty() && self.out_of_order.remove(&(self.upto + 1)).is_some() {
             self.upto += 1;
         }
         true

@@ -5,21 +5,21 @@
 //! Number"), over eager reliable broadcast; Hadzilacos and Toueg 1994. Asynchronous, crash-stop, any number of
 //! crashes.
 //!
-//! Promised: what reliable broadcast promises, and *FIFO order*. Not promised: any order between messages of
-//! different senders. Two nodes may deliver two messages of two senders either way, and a reply may overtake the
-//! question that another node asked.
+//! Promised: what reliable broadcast promises, and *FIFO order*. Not promised: any order between messages of different
+//! senders. Two nodes may deliver such messages in different orders, and a reply may overtake the question that another
+//! node asked.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Data` | origin, number, m, link | a client asks: to all others | as `Relay` |
-//! | `Relay` | origin, number, m, link | a message of another's has come for the first time: to all others | relayed, if it is new; delivered once all before it of its origin are |
-//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops repeating it |
+//! | `Data` | origin, number, m, link | a client's command arrives; sent to all other nodes | as `Relay` |
+//! | `Relay` | origin, number, m, link | another node's message arrives for the first time; sent to all other nodes | relayed, if it is new; delivered once all earlier messages of its origin are |
+//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops retransmitting it |
 //!
-//! On the disk: every message that the node broadcast or received, in that order; the deliveries follow from it.
-//! What waits for a gap to close is there too, for it has been acknowledged.
+//! On the disk: every message that the node broadcast or received, in that order; the deliveries are derived from this
+//! list. It includes the messages that wait for a gap to close, because they have been acknowledged.
 //!
-//! Deviations from the book: those of [`super::reliable`]. The number that names
-//! a message for the layer below is also the one that it is ordered by, where the book's two layers count twice.
+//! Deviations from the book: those of [`super::reliable`]. In addition, one sequence number both identifies a message
+//! and orders it, whereas the book's two layers each have their own.
 
 pub mod pseudocode;
 mod variant;
@@ -33,7 +33,7 @@ use crate::protocol::{
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 
-/// One node.
+/// The state of one node.
 pub type Fifo = Broadcast<FifoOrder, true>;
 
 /// Delivers the messages of each node in the order of their numbers.
@@ -41,7 +41,7 @@ pub type Fifo = Broadcast<FifoOrder, true>;
 pub struct FifoOrder {
     /// For each origin, the number of the next message to deliver.
     next: Vec<u64>,
-    /// Messages that arrived early.
+    /// Messages that arrived out of order, by origin and sequence number.
     pending: PersistentMap<(NodeId, u64), Command>,
 }
 
@@ -100,12 +100,12 @@ impl DeliveryRule for FifoOrder {
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
-        let early = |((origin, number), command): (&(NodeId, u64), &Command)| {
+        let describe = |((origin, number), command): (&(NodeId, u64), &Command)| {
             format!("{origin}.{number} {}", value(command.value))
         };
         vec![
             Variable::durable("next", format!("[{}]", joined(&self.next))),
-            Variable::durable("pending", braced(self.pending.iter().map(early))),
+            Variable::durable("pending", braced(self.pending.iter().map(describe))),
         ]
     }
 
@@ -116,11 +116,11 @@ impl DeliveryRule for FifoOrder {
 }
 
 impl Permute for FifoOrder {
-    fn permute(&mut self, names: &NodePermutation) {
-        names.list(&mut self.next);
+    fn permute(&mut self, permutation: &NodePermutation) {
+        permutation.list(&mut self.next);
         let mut pending = PersistentMap::default();
         for (&(origin, number), command) in self.pending.iter() {
-            pending.insert((names.node(origin), number), *command);
+            pending.insert((permutation.node(origin), number), *command);
         }
         self.pending = pending;
     }

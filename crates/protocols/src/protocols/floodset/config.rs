@@ -1,24 +1,24 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::{LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
 use crate::protocols::flooding::{self, ROUND_MS};
 
-/// Cluster size, rounds, and which rule is left out.
+/// The validated settings of a cluster.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub n: u8,
     /// The number of rounds after which a node decides.
     pub rounds: u32,
     /// How long a round lasts, in microseconds.
     pub round_us: u64,
-    /// The rule that is left out.
+    /// The broken variant, or `None` for the correct protocol.
     pub broken: Option<Broken>,
 }
 
 impl Config {
-    /// Reads the settings.
+    /// Reads the settings. Fails if the variant is unknown, or if `f` is too large for the cluster.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
         let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
@@ -33,7 +33,6 @@ impl Config {
     }
 }
 
-/// The settings.
 const SETTINGS: &[Setting] = &[
     Setting::integer("f", 0, 0..=MAX_NODES as u64 - 1).about(
         "Number of crashes that the protocol tolerates. A decision takes f + 1 rounds. 0 means the largest number \
@@ -42,7 +41,7 @@ const SETTINGS: &[Setting] = &[
     ROUND_MS,
 ];
 
-/// The description.
+/// The protocol's name, model, guarantees, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "floodset",
     title: "FloodSet",

@@ -1,17 +1,17 @@
-//! The one message: the set W.
+//! The protocol's only message, which carries the set W.
 
 use crate::fields;
 use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKind, Purpose};
 
-/// The set W of a process at the beginning of a round. The book sends only the set, because the time of arrival tells
+/// The set W of a process at the beginning of a round. The book sends only the set, because the time of arrival implies
 /// the round.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Flood {
-    /// Which run of f + 1 rounds, from 0.
+    /// The consensus instance, counted from 0. Each instance has f + 1 rounds.
     pub instance: u32,
     /// The round, from 1.
     pub round: u32,
-    /// The set, ascending.
+    /// The values that the sender knows, in ascending order.
     pub w: Vec<Command>,
 }
 

@@ -1,9 +1,9 @@
 //! FloodSet: consensus in f + 1 rounds of the synchronous model.
 //!
 //! # What it solves
-//! Consensus where processes stop (N. Lynch, *Distributed Algorithms*, 1996, §6.2.1). Every process keeps a set W of
-//! the values it knows of, at first its own; for f + 1 rounds it sends W to all and adds what it receives. Among f + 1
-//! rounds there is one without a crash. After it, all sets are equal and stay equal. `deliver(1, command)` is the
+//! Consensus with crash-stop failures (N. Lynch, *Distributed Algorithms*, 1996, §6.2.1). Every process keeps a set W
+//! of the values it knows of, at first its own; for f + 1 rounds it sends W to all and adds what it receives. Among
+//! f + 1 rounds there is one without a crash. After it, all sets are equal and stay equal. `deliver(1, command)` is the
 //! decision.
 //!
 //! # Model
@@ -14,13 +14,13 @@
 //! assumption that did not hold.
 //!
 //! # Rounds
-//! A round is 2Δ and a microsecond: one Δ for the step, one for the message, and the message that takes all of it still
-//! comes before the round is over. Rounds are counted by timers alone, from the start of the node. Before the first
-//! there is one of its own length in which clients may propose.
+//! A round lasts 2Δ + 1 µs: one Δ for the step, one for the message, and a microsecond so that even the slowest message
+//! arrives before the round ends. Rounds are counted by timers alone, from the start of the node. Before round 1, a
+//! node waits for the length of one round, during which clients may propose.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Flood` | `instance, round, W` | a round begins: to all others, if W is not empty | W is added to the receiver's, if that is not in a later round |
+//! | `Flood` | `instance, round, W` | a round begins and W is not empty; sent to all other nodes | W is added to the receiver's set, unless the receiver is in a later round |
 //!
 //! # On the disk
 //! The number of rounds that the node has begun. A restarted node finds it there and takes no further part, because the
@@ -28,16 +28,16 @@
 //! crash, as in the book, after it has sent only some of its messages.
 //!
 //! # Deviations from the book
-//! 1. The decision is the least value of W. The book takes the only one, or a default v₀ where there are more; the
-//!    default need not have been proposed, and *Validity* as the playground watches it (Cachin et al., UC2) asks for
-//!    that. The least is that of the smallest number: what was first mentioned in the run.
-//! 2. Not every node has an input. What a client proposes later than the start of round 1 waits for the next instance:
-//!    when f + 1 rounds end with an empty W, everything begins again.
+//! 1. A node decides the smallest value of W. In the book, it decides the only value of W, or a default v₀ if there are
+//!    several. That default need not have been proposed, which would violate *Validity* as the playground checks it
+//!    (Cachin et al., UC2). Values are numbered as they first appear in the run, so the smallest is the earliest.
+//! 2. Not every node has an input. A proposal that arrives after round 1 has begun waits for the next instance, which
+//!    starts if W is still empty after f + 1 rounds.
 //! 3. A node with an empty W sends no message. In the synchronous model, silence has the same meaning.
 //! 4. In other models, a message of a later round is added at once, and a message of an earlier round is ignored.
 //!
-//! The files: [`message`] · [`stable`] the disk · [`config`] settings and description · [`variant`] the rules that can
-//! be left out.
+//! Modules: [`message`] defines the message, [`stable`] the disk, [`config`] the settings and metadata, and [`variant`]
+//! the broken variants.
 
 pub mod config;
 pub mod message;
@@ -59,31 +59,31 @@ use pseudocode as rule;
 use stable::Disk;
 use variant::Broken;
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FloodSet {
     rounds: Rounds,
-    /// The proposal of its client.
+    /// The first proposal that a client has sent to this node.
     input: Option<Command>,
-    /// W, ascending, each value once.
+    /// The set W of known values, in ascending order and without duplicates.
     w: Vec<Command>,
     /// The size of W at the beginning of the round.
-    before: usize,
+    initial_len: usize,
     decided: Option<Command>,
 }
 
 impl FloodSet {
     /// Adds a value to W.
     fn add(&mut self, command: Command) {
-        let at = self.w.partition_point(|known| known.value < command.value);
-        match self.w.get_mut(at) {
+        let index = self.w.partition_point(|known| known.value < command.value);
+        match self.w.get_mut(index) {
             // Two clients may have proposed one value: all nodes keep the command of the same client.
             Some(known) if known.value == command.value => *known = (*known).min(command),
-            _ => self.w.insert(at, command),
+            _ => self.w.insert(index, command),
         }
     }
 
-    /// In each of f + 1 rounds W goes to all others (§6.2.1).
+    /// Begins the next round, and sends W to all other nodes (§6.2.1).
     fn begin_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
         self.rounds.begin(config.round_us, ctx);
         if self.rounds.round == 1
@@ -91,11 +91,12 @@ impl FloodSet {
         {
             self.add(input);
         }
-        self.before = self.w.len();
-        let own = self.input.into_iter().collect();
+        self.initial_len = self.w.len();
         let own_only = config.broken == Some(Broken::OwnOnly);
-        let w = if own_only { own } else { self.w.clone() };
-        if self.w.iter().any(|known| self.input.is_none_or(|input| input.value != known.value)) {
+        let w = if own_only { self.input.into_iter().collect() } else { self.w.clone() };
+        let own_value = self.input.map(|input| input.value);
+        let knows_other_values = self.w.iter().any(|known| Some(known.value) != own_value);
+        if knows_other_values {
             ctx.report(if own_only { rule::OWN_ONLY } else { rule::PASS_ON }, (Set(&self.w), self.input));
         }
         if w.is_empty() {
@@ -105,23 +106,27 @@ impl FloodSet {
         self.rounds.flood(&Flood { instance: self.rounds.instance, round: self.rounds.round, w }, ctx);
     }
 
-    /// Whether the rounds are over.
-    fn is_last(&self, config: &Config, ctx: &mut Context<Self>) -> bool {
-        let last = self.rounds.round == config.rounds;
-        if last && config.broken == Some(Broken::OneRoundLess) {
+    /// Reports the end of the current round, and returns whether it was the last round of the instance.
+    fn check_last_round(&self, config: &Config, ctx: &mut Context<Self>) -> bool {
+        let is_last = self.rounds.round == config.rounds;
+        if is_last && config.broken == Some(Broken::OneRoundLess) {
             ctx.report(rule::ROUND_TOO_FEW, self.rounds.round);
         } else if self.rounds.round > 0 {
             ctx.report(rule::ROUND_OVER, (self.rounds.round, config.rounds));
         }
-        let quiet = !last && self.rounds.round > 0 && self.w.len() == self.before && !self.w.is_empty();
-        let stops = quiet && config.broken == Some(Broken::FirstQuietRound);
-        if quiet {
-            ctx.report(if stops { rule::STOP_WHEN_QUIET } else { rule::QUIET_ROUND }, self.rounds.round);
+        if is_last {
+            return true;
         }
-        last || stops
+        let learned_nothing = self.rounds.round > 0 && self.w.len() == self.initial_len && !self.w.is_empty();
+        if !learned_nothing {
+            return false;
+        }
+        let stops_early = config.broken == Some(Broken::FirstQuietRound);
+        ctx.report(if stops_early { rule::STOP_WHEN_QUIET } else { rule::QUIET_ROUND }, self.rounds.round);
+        stops_early
     }
 
-    /// After f + 1 rounds: the least value of W.
+    /// Decides the smallest value of W, unless W is empty.
     fn decide(&mut self, ctx: &mut Context<Self>) {
         self.decided = self.w.first().copied();
         if let Some(command) = self.decided {
@@ -153,15 +158,15 @@ impl Protocol for FloodSet {
         } else {
             ctx.report(rule::START, config.round_us / 1000);
         }
-        FloodSet { rounds, input: None, w: Vec::new(), before: 0, decided: None }
+        FloodSet { rounds, input: None, w: Vec::new(), initial_len: 0, decided: None }
     }
 
     fn on_message(&mut self, _: &Config, from: NodeId, message: Flood, ctx: &mut Context<Self>) {
         if self.rounds.stopped {
             return ctx.report(rule::STOPPED, ());
         }
-        let is_present = (message.instance, message.round) == (self.rounds.instance, self.rounds.round);
-        if self.rounds.is_over(message.instance, message.round) || is_present && self.decided.is_some() {
+        let is_current_round = (message.instance, message.round) == (self.rounds.instance, self.rounds.round);
+        if self.rounds.is_over(message.instance, message.round) || (is_current_round && self.decided.is_some()) {
             ctx.report(rule::LATE, (message.round, from));
             ctx.observe(Fact::Late);
         } else if self.decided.is_none() && message.instance == self.rounds.instance {
@@ -176,7 +181,7 @@ impl Protocol for FloodSet {
     }
 
     fn on_timer(&mut self, config: &Config, _: Round, ctx: &mut Context<Self>) {
-        if self.is_last(config, ctx) {
+        if self.check_last_round(config, ctx) {
             self.decide(ctx);
             if self.decided.is_some() {
                 return;
@@ -243,15 +248,15 @@ impl Inspect for FloodSet {
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
-        let command = |command: Option<Command>| FieldValue::from(command).show(value);
+        let show = |command: Option<Command>| FieldValue::from(command).show(value);
         vec![
             Variable::durable("begun", self.rounds.begun),
-            Variable::volatile("proposal", command(self.input)),
+            Variable::volatile("proposal", show(self.input)),
             Variable::volatile("instance", self.rounds.instance),
             Variable::volatile("round", self.rounds.round),
             Variable::volatile("W", super::epoch_log::set(&self.w, value)),
             Variable::volatile("heard", format!("{:?}", self.rounds.heard)),
-            Variable::volatile("decided", command(self.decided)),
+            Variable::volatile("decided", show(self.decided)),
         ]
     }
 
@@ -268,12 +273,13 @@ impl Inspect for FloodSet {
 
 impl Reductions for FloodSet {}
 
-/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use crate::protocol::NodeSet;
 
-    /// Returns the node's round and the nodes that it has heard in it, or `None` if it knows no value or has decided.
+    /// Returns the node's current round and the nodes whose sets have arrived in it, or `None` if the node has not
+    /// begun round 1, knows no value, or has decided.
     pub fn open_round(node: &super::FloodSet) -> Option<(u32, NodeSet)> {
         let is_open = node.rounds.round > 0 && !node.w.is_empty() && node.decided.is_none();
         is_open.then_some((node.rounds.round, node.rounds.heard))

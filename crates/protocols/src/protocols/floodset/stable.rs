@@ -1,3 +1,3 @@
-//! The disk of a node: whether it has been up before.
+//! The disk of a node, which records whether the node has run before.
 
 pub use crate::protocols::flooding::{Begun, Disk};

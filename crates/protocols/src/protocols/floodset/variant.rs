@@ -1,24 +1,29 @@
-//! FloodSet with one rule left out, on purpose: each differs from the correct code by one condition.
+//! Deliberately broken variants of FloodSet. Each differs from the correct code in one condition.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     /// FS1. Decides after f rounds.
     ///
-    /// f = 1. 1. In round 1 n0 reaches n1 with *a* and crashes before it reaches n2. 2. n1 decides *a*, n2, which has
-    ///    not received *a*, decides *b*. Round 2, in which no further node can fail, would have told it.
+    /// Counterexample with f = 1:
+    /// 1. In round 1, n0 sends *a* to n1 and crashes before it sends to n2.
+    /// 2. n1 decides *a*, and n2 decides *b*. n2 would have learned *a* in round 2, in which no further node can fail.
     OneRoundLess,
-    /// FS2. Sends its own value in every round, not W.
+    /// FS2. Sends only its own value in every round, instead of W.
     ///
-    /// 1. In round 1 n0 reaches n1 with *a* and crashes before it reaches n2. 2. In round 2 n1 sends *b* once more. 3.
-    ///    n1 decides *a*, n2 decides *b*.
+    /// Counterexample:
+    /// 1. In round 1, n0 sends *a* to n1 and crashes before it sends to n2.
+    /// 2. In round 2, n1 again sends only its own value *b*.
+    /// 3. n1 decides *a*, and n2 decides *b*.
     OwnOnly,
-    /// FS3. Decides as soon as a round brings nothing new.
+    /// FS3. Decides as soon as a round adds no value to W.
     ///
-    /// 1. n0 proposes *a*, n2 proposes *b*. In round 1 n0 reaches n1 and crashes before it reaches n2. 2. n2 has heard
-    ///    nothing new, and decides *b*. 3. n1 decides *a*, and its message to n2 comes too late.
+    /// Counterexample:
+    /// 1. n0 proposes *a*, and n2 proposes *b*. In round 1, n0 sends to n1 and crashes before it sends to n2.
+    /// 2. n2 has received no new value, and decides *b*.
+    /// 3. n1 decides *a*, and its message to n2 arrives too late.
     FirstQuietRound,
 }
 

@@ -1,4 +1,4 @@
-//! The one message: the set W.
+//! The protocol's only message, which carries the set W.
 
 use crate::fields;
 use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKind, Purpose};

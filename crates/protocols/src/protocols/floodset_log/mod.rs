@@ -1,18 +1,19 @@
 //! Total order broadcast in the synchronous model: FloodSet, once for each epoch.
 //!
-//! In an epoch, the nodes flood the commands that wait for f + 1 rounds (Lynch, *Distributed Algorithms*, 1996, §6.2.1). One of
-//! these rounds has no crash, so all nodes that finish the epoch know the same set. They append it to their logs, in an order
-//! that they share. This is the reduction of total order broadcast to consensus (Chandra and Toueg 1996, §7).
+//! An epoch has f + 1 rounds, in which the nodes flood their pending commands (Lynch, *Distributed Algorithms*, 1996,
+//! §6.2.1). One of these rounds has no crash, so all nodes that finish the epoch know the same set. They append it to
+//! their logs, in the same deterministic order. This is the reduction of total order broadcast to consensus (Chandra
+//! and Toueg 1996, §7).
 //!
-//! No majority is needed: by default f = n − 1, and the last node goes on alone. Agreement is uniform. A node delivers only at
-//! the end of an epoch, so the log of a node that then crashes is a prefix of all other logs.
+//! No majority is needed: by default f = n − 1, and the last surviving node continues alone. Agreement is uniform. A
+//! node delivers only at the end of an epoch, so the log of a node that then crashes is a prefix of all other logs.
 //!
 //! **Safety rests on the synchronous model**, as in [FloodSet's rounds](super::flooding). A message that comes after its round
 //! is ignored, and the logs can then diverge.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Flood` | epoch, round, W | a round begins: to all others, if W is not empty | W is added to the receiver's |
+//! | `Flood` | epoch, round, W | a round begins and W is not empty; sent to all other nodes | W is added to the receiver's set |
 //!
 //! An epoch in which every node has a command costs (f + 1) n (n − 1) messages.
 
@@ -35,7 +36,7 @@ use pseudocode as rule;
 use std::collections::BTreeSet;
 use variant::{Broken, VARIANTS};
 
-/// Cluster size, rounds, and the rule that is left out.
+/// The cluster size, the number and length of rounds, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config {
     n: u8,
@@ -45,7 +46,7 @@ pub struct Config {
     broken: Option<Broken>,
 }
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FloodSetLog {
     rounds: Rounds,
@@ -53,7 +54,7 @@ pub struct FloodSetLog {
     last_round: u32,
     /// The commands that wait for the next epoch.
     pending: BTreeSet<Command>,
-    /// The commands of this epoch, in the order of their delivery.
+    /// The set W: the known commands of this epoch, in delivery order.
     w: Vec<Command>,
     log: EpochLog,
 }
@@ -109,7 +110,7 @@ impl FloodSetLog {
         self.rounds.instance + 1
     }
 
-    /// Adds the commands to W that are neither there nor delivered.
+    /// Adds `commands` to W, except those that are already in W or in the log.
     fn add(&mut self, config: &Config, commands: impl IntoIterator<Item = Command>) {
         let mut known = BTreeSet::new();
         known.extend(self.w.iter().copied());
@@ -119,13 +120,15 @@ impl FloodSetLog {
         }
     }
 
+    /// Begins the next round, and sends W to all other nodes. Round 1 first moves the pending commands into W.
     fn begin_round(&mut self, config: &Config, ctx: &mut Context<Self>) {
         self.rounds.begin(config.round_us, ctx);
         if self.rounds.round == 1 {
             let pending = std::mem::take(&mut self.pending);
             self.add(config, pending);
         }
-        let (epoch, round) = (self.epoch(), self.rounds.round);
+        let epoch = self.epoch();
+        let round = self.rounds.round;
         if self.w.is_empty() {
             return ctx.report(rule::NOTHING_TO_SEND, (round, epoch));
         }
@@ -133,12 +136,15 @@ impl FloodSetLog {
         self.rounds.flood(&Flood { epoch, round, w: self.w.clone() }, ctx);
     }
 
+    /// Delivers the commands in W, and advances to the next epoch.
     fn end_epoch(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let epoch = self.epoch();
-        match config.broken {
-            _ if self.w.is_empty() => ctx.report(rule::EMPTY_EPOCH, epoch),
-            Some(Broken::OrderOfArrival) => ctx.report(rule::DELIVER_AS_ARRIVED, (epoch, Set(&self.w))),
-            _ => ctx.report(rule::DELIVER, (epoch, Set(&self.w))),
+        if self.w.is_empty() {
+            ctx.report(rule::EMPTY_EPOCH, epoch);
+        } else if config.broken == Some(Broken::OrderOfArrival) {
+            ctx.report(rule::DELIVER_AS_ARRIVED, (epoch, Set(&self.w)));
+        } else {
+            ctx.report(rule::DELIVER, (epoch, Set(&self.w)));
         }
         for command in std::mem::take(&mut self.w) {
             self.log.deliver(LogEntry { epoch: epoch.into(), command }, ctx);
@@ -159,7 +165,8 @@ impl Protocol for FloodSetLog {
     const PSEUDOCODE: Option<&'static Pseudocode> = Some(rule::PSEUDOCODE);
 
     fn configure(setup: &Setup<'_>) -> Result<Config, String> {
-        let (broken, f) = (setup.broken(&VARIANTS)?, INFO.faults(setup.nodes, setup.given).unwrap_or(0));
+        let broken = setup.broken(&VARIANTS)?;
+        let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if f >= setup.nodes {
             return Err(format!("f must be below the number of nodes, which is {}", setup.nodes));
         }
@@ -265,18 +272,18 @@ impl Inspect for FloodSetLog {
 }
 
 impl Reductions for FloodSetLog {
-    /// No handler reads which nodes have been heard.
+    /// Clears `heard`, which no handler reads.
     fn canonicalize(&mut self, _: &Config) {
         self.rounds.heard = NodeSet::default();
     }
 }
 
-/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use crate::protocol::NodeSet;
 
-    /// Returns the nodes whose sets have arrived during the node's present round.
+    /// Returns the nodes whose sets have arrived during the node's current round.
     pub fn heard(node: &super::FloodSetLog) -> NodeSet {
         node.rounds.heard
     }

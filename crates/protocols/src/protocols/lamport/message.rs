@@ -9,9 +9,10 @@ use crate::protocol::{self, Command, Contents, Fields, MessageKind, NodeId, Purp
 pub enum Message {
     /// A broadcast message.
     Data { number: u64, time: u64, command: Command },
-    /// The sender has taken the `Data` of `origin` with the number `of`.
+    /// Acknowledges the `Data` message of `origin` whose number is `of`.
     Ack { number: u64, time: u64, origin: NodeId, of: u64 },
-    /// The sender has taken the receiver's messages up to this number. If it `asks`, it wants a `Status` in return.
+    /// The sender has processed the receiver's messages up to the number `taken`. If `asks` is set, the receiver
+    /// replies with its own `Status`.
     Status { taken: u64, asks: bool },
 }
 

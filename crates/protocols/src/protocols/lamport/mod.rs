@@ -1,21 +1,22 @@
 //! Total order broadcast by timestamps, without a leader.
 //!
-//! Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978, uses this order for mutual exclusion, and
-//! outlines its use for a state machine, as here. Each node has a logical clock, stamps
-//! its messages with it, and acknowledges every broadcast message to all. It sorts the messages by timestamp, and those with
-//! equal timestamps by sender. The first one is delivered once every other node has been heard with a timestamp at least as
-//! high: on FIFO links, nothing that sorts before it can still arrive.
+//! Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978, uses this order for mutual
+//! exclusion, and outlines its use for a state machine, as here. Each node has a logical clock, stamps its messages
+//! with it, and acknowledges every broadcast message to all. It sorts the messages by timestamp, and those with equal
+//! timestamps by sender. The first one is delivered once every other node has sent a message with a timestamp at least
+//! as high: on FIFO links, nothing that sorts before it can still arrive.
 //!
-//! No delay harms the order or the progress. But every delivery needs every node, so one crash stops all nodes.
+//! Neither safety nor liveness depends on a bound on delays. But every delivery needs every node, so one crash stops
+//! all nodes.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Data` | number, t, m | a client asks: to all others | joins the queue, and is acknowledged |
-//! | `Ack` | number, t, origin, of | a `Data` is taken: to all others | shows how far its sender's clock is |
-//! | `Status` | taken, asks | a node has waited for too long, or answers that | the receiver repeats what the sender lacks |
+//! | `Data` | number, t, m | a client's command arrives; sent to all other nodes | joins the queue, and is acknowledged |
+//! | `Ack` | number, t, origin, of | a `Data` is processed; sent to all other nodes | announces the sender's clock |
+//! | `Status` | taken, asks | a node times out, or replies to a `Status` | the receiver retransmits what the sender lacks |
 //!
-//! A broadcast costs n(n − 1) messages. On the disk is what the node has sent. After a restart it has the others repeat their
-//! messages, and arrives at the same order.
+//! A broadcast costs n(n − 1) messages. The disk holds the messages that the node has sent. A restarted node asks the
+//! others to retransmit theirs, and derives the same order again.
 //!
 //! The paper assumes reliable FIFO links. Here a node numbers its messages, and `Status` repairs losses.
 
@@ -38,7 +39,7 @@ use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 
-/// Cluster size, the time before a repair, and the rule that is left out.
+/// The cluster size, the retransmission timeout, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config {
     nodes: usize,
@@ -64,42 +65,43 @@ impl Stable for Disk {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Queued {
-    /// Its timestamp.
+    /// The origin's logical clock when it broadcast the message.
     pub time: u64,
     /// The node that has broadcast it.
     pub origin: NodeId,
-    /// The message.
+    /// The command to deliver.
     pub command: Command,
 }
 
 /// What a node knows about another one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Peer {
-    /// All its messages up to this number are taken.
-    taken: u64,
-    /// The highest timestamp among the messages that are taken.
-    heard: u64,
-    /// The number of its last `Data` that this node has acknowledged.
+    /// The number up to which all of the peer's messages have been processed (`taken` in the pseudocode).
+    processed: u64,
+    /// The highest timestamp among the peer's processed messages (`heard` in the pseudocode).
+    latest_time: u64,
+    /// The number of the peer's last `Data` that this node has acknowledged.
     acknowledged: u64,
-    /// It has this node's messages up to this number.
-    has: u64,
+    /// The number up to which the peer has confirmed this node's messages (`has` in the pseudocode).
+    confirmed: u64,
 }
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lamport {
     me: NodeId,
     clock: u64,
     sent: PersistentVec<Message>,
-    /// The number of the last own `Data`.
+    /// The number of the last `Data` that this node has sent.
     last_data: u64,
     peers: Vec<Peer>,
-    /// The messages that have overtaken an earlier one, by sender and number. `None` if the message is taken nevertheless.
+    /// Messages that arrived out of order, by sender and number. The value is `None` if the variant `no-fifo` has
+    /// already processed the message.
     early: PersistentMap<(NodeId, u64), Option<Message>>,
     queue: Vec<Queued>,
     delivered: u64,
     clients: Clients,
-    is_armed: bool,
+    is_timer_armed: bool,
 }
 
 const INFO: &ProtocolInfo = &ProtocolInfo {
@@ -129,12 +131,12 @@ impl Lamport {
         &self.queue
     }
 
-    /// Returns the highest timestamp that this node has taken from another one.
+    /// Returns the highest timestamp among the processed messages of `node`.
     pub fn heard(&self, node: NodeId) -> u64 {
-        self.peers[node.index()].heard
+        self.peers[node.index()].latest_time
     }
 
-    /// Returns the nodes that hold the first message of the queue back.
+    /// Returns the nodes that block the first message of the queue, because their latest known timestamp is lower.
     pub fn awaited(&self) -> NodeSet {
         let time = self.queue.first().map_or(0, |first| first.time);
         self.others().iter().filter(|node| self.heard(*node) < time).collect()
@@ -148,19 +150,20 @@ impl Lamport {
         self.sent.len() as u64 + 1
     }
 
-    /// Writes an own message to the disk, and then sends it to all others.
+    /// Writes a message to the disk, and then sends it to all other nodes.
     fn send(&mut self, config: &Config, message: Message, ctx: &mut Context<Self>) {
-        self.note_sent(config, message);
+        self.record_sent(config, message);
         ctx.persist(message);
         ctx.send_each(self.others(), &message);
     }
 
-    /// Changes the state as the sending of a message does. A restart repeats this for each message on the disk.
-    fn note_sent(&mut self, config: &Config, message: Message) {
+    /// Updates the state for a message that this node sends. A restart calls this for each message on the disk.
+    fn record_sent(&mut self, config: &Config, message: Message) {
         self.sent.push(message);
         match message {
             Message::Data { number, time, command } => {
-                (self.clock, self.last_data) = (time, number);
+                self.clock = time;
+                self.last_data = number;
                 self.clients.insert(&command);
                 self.enqueue(config, Queued { time, origin: self.me, command });
             }
@@ -172,63 +175,75 @@ impl Lamport {
         }
     }
 
+    /// Inserts a message into the queue, which is sorted by timestamp and then by origin.
     fn enqueue(&mut self, config: &Config, new: Queued) {
         let breaks_ties = config.broken != Some(Broken::NoTieBreak);
-        let is_before =
-            |old: &Queued| old.time < new.time || old.time == new.time && (old.origin < new.origin || !breaks_ties);
+        let is_before = |queued: &Queued| {
+            if breaks_ties { (queued.time, queued.origin) < (new.time, new.origin) } else { queued.time <= new.time }
+        };
         self.queue.insert(self.queue.partition_point(is_before), new);
     }
 
-    /// Takes the messages of `from` in the order of their numbers.
+    /// Processes the messages of `from` in FIFO order: drops duplicates, and buffers messages that arrive early.
     fn receive(&mut self, config: &Config, from: NodeId, number: u64, message: Message, ctx: &mut Context<Self>) {
-        let next = self.peers[from.index()].taken + 1;
+        let next = self.peers[from.index()].processed + 1;
         if number < next || self.early.contains(&(from, number)) {
             return ctx.report(rule::DUPLICATE, (number, from));
         }
         if number > next {
-            let waits = config.broken != Some(Broken::NoFifo);
-            ctx.report(if waits { rule::HOLD_BACK } else { rule::OVERTAKE }, (number, from, next));
-            self.early.insert((from, number), waits.then_some(message));
-            if !waits {
-                self.take(config, from, message, ctx);
+            if config.broken == Some(Broken::NoFifo) {
+                ctx.report(rule::OVERTAKE, (number, from, next));
+                self.early.insert((from, number), None);
+                self.process(config, from, message, ctx);
+            } else {
+                ctx.report(rule::HOLD_BACK, (number, from, next));
+                self.early.insert((from, number), Some(message));
             }
             return;
         }
-        let mut due = Some(Some(message));
-        while let Some(message) = due {
-            self.peers[from.index()].taken += 1;
-            ctx.report(rule::IN_TURN, (self.peers[from.index()].taken, from));
-            message.into_iter().for_each(|message| self.take(config, from, message, ctx));
-            due = self.early.remove(&(from, self.peers[from.index()].taken + 1));
+        let mut unprocessed = Some(message);
+        loop {
+            self.peers[from.index()].processed += 1;
+            let number = self.peers[from.index()].processed;
+            ctx.report(rule::IN_TURN, (number, from));
+            if let Some(message) = unprocessed {
+                self.process(config, from, message, ctx);
+            }
+            let Some(buffered) = self.early.remove(&(from, number + 1)) else { break };
+            unprocessed = buffered;
         }
     }
 
-    fn take(&mut self, config: &Config, from: NodeId, message: Message, ctx: &mut Context<Self>) {
+    /// Advances the logical clock, and handles a `Data` or an `Ack`.
+    fn process(&mut self, config: &Config, from: NodeId, message: Message, ctx: &mut Context<Self>) {
         let (Message::Data { time, .. } | Message::Ack { time, .. }) = message else { return };
         self.clock = self.clock.max(time) + 1;
         let peer = &mut self.peers[from.index()];
-        peer.heard = peer.heard.max(time);
+        peer.latest_time = peer.latest_time.max(time);
         ctx.report(rule::ADVANCE_CLOCK, (from, time, self.clock));
         match message {
             Message::Data { number, command, .. } => {
                 self.on_data(config, number, Queued { time, origin: from, command }, ctx)
             }
             Message::Ack { origin, of, .. } if origin == self.me => {
-                peer.has = peer.has.max(of);
+                peer.confirmed = peer.confirmed.max(of);
                 ctx.report(rule::ACKNOWLEDGED, (from, of));
             }
             _ => {}
         }
     }
 
+    /// Queues a broadcast message, and acknowledges it to all other nodes.
     fn on_data(&mut self, config: &Config, number: u64, queued: Queued, ctx: &mut Context<Self>) {
         let Queued { time, origin, command } = queued;
         ctx.report(rule::ENQUEUE, (command, time, origin));
         if let Some(tied) = self.queue.iter().find(|other| other.time == time) {
-            match (config.broken, tied.origin < origin) {
-                (Some(Broken::NoTieBreak), _) => ctx.report(rule::TIE_BY_ARRIVAL, (tied.command, command, time)),
-                (_, true) => ctx.report(rule::TIE, (tied.command, command, time, tied.origin)),
-                (_, false) => ctx.report(rule::TIE, (command, tied.command, time, origin)),
+            if config.broken == Some(Broken::NoTieBreak) {
+                ctx.report(rule::TIE_BY_ARRIVAL, (tied.command, command, time));
+            } else if tied.origin < origin {
+                ctx.report(rule::TIE, (tied.command, command, time, tied.origin));
+            } else {
+                ctx.report(rule::TIE, (command, tied.command, time, origin));
             }
         }
         self.enqueue(config, queued);
@@ -242,11 +257,11 @@ impl Lamport {
         self.send(config, Message::Ack { number: self.next_number(), time: self.clock, origin, of: number }, ctx);
     }
 
-    /// Delivers what no earlier message can overtake any more, and watches over the rest.
+    /// Delivers the queued messages that no future message can precede, and updates the retransmission timer.
     fn deliver(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        let lowest = self.others().iter().map(|node| self.heard(node)).min().unwrap_or(u64::MAX);
-        let ready = self.queue.partition_point(|queued| queued.time <= lowest);
-        for Queued { time, command, .. } in self.queue.drain(..ready) {
+        let min_time = self.others().iter().map(|node| self.heard(node)).min().unwrap_or(u64::MAX);
+        let deliverable = self.queue.partition_point(|queued| queued.time <= min_time);
+        for Queued { time, command, .. } in self.queue.drain(..deliverable) {
             ctx.report(rule::DELIVER, (command, time));
             self.delivered += 1;
             ctx.deliver(self.delivered, command);
@@ -256,7 +271,7 @@ impl Lamport {
         {
             ctx.report(rule::WAIT, (first.command, first.time, self.awaited()));
         }
-        self.watch(config, ready > 0, ctx);
+        self.update_retransmit_timer(config, deliverable > 0, ctx);
     }
 }
 
@@ -288,9 +303,11 @@ impl Protocol for Lamport {
             queue: Vec::new(),
             delivered: 0,
             clients: Clients::default(),
-            is_armed: false,
+            is_timer_armed: false,
         };
-        disk.sent.iter().for_each(|message| node.note_sent(config, *message));
+        for message in disk.sent.iter() {
+            node.record_sent(config, *message);
+        }
         ctx.report(rule::START, node.clock);
         node.deliver(config, ctx);
         node
@@ -317,7 +334,7 @@ impl Protocol for Lamport {
     }
 
     fn on_timer(&mut self, config: &Config, _: Retransmit, ctx: &mut Context<Self>) {
-        self.ask_for_repairs(config, ctx);
+        self.request_retransmission(config, ctx);
     }
 }
 
@@ -340,12 +357,12 @@ impl Inspect for Lamport {
         vec![
             Variable::volatile("clock", self.clock),
             Variable::volatile("queue", format!("[{}]", joined(queue))),
-            Variable::volatile("heard[]", by_node(|peer| peer.heard)),
+            Variable::volatile("heard[]", by_node(|peer| peer.latest_time)),
             Variable::volatile("delivered", self.delivered),
             Variable::durable("sent", self.sent.len()),
-            Variable::volatile("taken[]", by_node(|peer| peer.taken)),
+            Variable::volatile("taken[]", by_node(|peer| peer.processed)),
             Variable::volatile("early", braced(early)),
-            Variable::volatile("has[]", by_node(|peer| peer.has)),
+            Variable::volatile("has[]", by_node(|peer| peer.confirmed)),
         ]
     }
 

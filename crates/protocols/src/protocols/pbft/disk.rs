@@ -1,42 +1,41 @@
-//! The disk of a replica: its view, what it has executed, and what it has said about later numbers.
+//! The disk of a replica: its view, its executed commands, and its votes on later sequence numbers.
 
 use super::message::Reports;
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{Command, LogEntry, Stable};
 use std::collections::BTreeMap;
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     pub(super) view: u64,
-    /// Whether the replica has left the earlier views, and waits for this one to begin.
+    /// Whether a view change is in progress: the replica has left all earlier views, and waits for `view` to begin.
     pub(super) changing: bool,
-    /// The reports with which this view has begun. View 0 has none.
+    /// The reports from this view's `NEW-VIEW` message. `None` in view 0 and during a view change.
     pub(super) new_view: Option<Reports>,
     /// The executed commands.
     pub(super) log: PersistentVec<LogEntry>,
-    /// By sequence number above the executed ones: the command that it has accepted in this view. It is empty during a
-    /// view change.
+    /// For each unexecuted sequence number, the command accepted in this view. Empty during a view change.
     pub(super) accepted: BTreeMap<u64, Command>,
-    /// By such a number: the last view in which it was prepared, and for which command. In this view, that is the
-    /// accepted command.
+    /// For each unexecuted sequence number, the last view in which the replica was prepared, and the command. If that
+    /// is the current view, the command equals the one in `accepted`.
     pub(super) prepared: BTreeMap<u64, (u64, Command)>,
     /// Whether this disk replaces a lost one.
     pub(super) is_replacement: bool,
 }
 
-/// One write.
+/// An atomic write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// It accepts a command for a sequence number.
+    /// Accepts a command for a sequence number.
     Accept(u64, Command),
-    /// It is prepared for a sequence number and a command.
+    /// Records that the replica is prepared for a sequence number and a command.
     Prepare(u64, Command),
-    /// It executes the next command.
+    /// Appends the next executed command to the log.
     Execute(LogEntry),
-    /// It leaves for a view.
+    /// Starts a view change to the given view.
     Leave(u64),
-    /// A view begins with these reports, and it accepts these commands for their numbers.
+    /// Enters a view, with the reports of its `NEW-VIEW` and the commands that it carries over, by sequence number.
     Begin(u64, Reports, BTreeMap<u64, Command>),
 }
 
@@ -49,19 +48,28 @@ impl Stable for Disk {
 
     fn apply(&mut self, write: &Write) {
         match write {
-            Write::Accept(number, command) => _ = self.accepted.insert(*number, *command),
-            Write::Prepare(number, command) => _ = self.prepared.insert(*number, (self.view, *command)),
+            Write::Accept(number, command) => {
+                self.accepted.insert(*number, *command);
+            }
+            Write::Prepare(number, command) => {
+                self.prepared.insert(*number, (self.view, *command));
+            }
             Write::Execute(entry) => {
                 self.log.push(*entry);
-                self.accepted.remove(&(self.log.len() as u64));
-                self.prepared.remove(&(self.log.len() as u64));
+                let number = self.log.len() as u64;
+                self.accepted.remove(&number);
+                self.prepared.remove(&number);
             }
             Write::Leave(view) => {
-                (self.view, self.changing, self.new_view) = (*view, true, None);
+                self.view = *view;
+                self.changing = true;
+                self.new_view = None;
                 self.accepted.clear();
             }
             Write::Begin(view, reports, accepted) => {
-                (self.view, self.changing, self.new_view) = (*view, false, Some(reports.clone()));
+                self.view = *view;
+                self.changing = false;
+                self.new_view = Some(reports.clone());
                 self.accepted.clone_from(accepted);
             }
         }

@@ -1,4 +1,4 @@
-//! What a replica of PBFT shows of its state.
+//! Read-only views of a replica's state, for the inspector and the stage, and the checks of its invariants.
 
 use super::{Config, Pbft, Phase, Timer, Vote};
 use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
@@ -9,46 +9,49 @@ use crate::protocol::{
 use crate::protocols::epoch_log::set;
 
 impl Pbft {
-    /// Returns the first sequence number that it has not executed, and the command that it has accepted for it.
+    /// Returns the first unexecuted sequence number and the command accepted for it, or `None` if there is no such
+    /// command.
     pub fn open(&self) -> Option<(u64, Command)> {
         let number = self.executed() + 1;
         Some((number, *self.disk.accepted.get(&number)?))
     }
 
-    /// Returns the replicas that are known to have accepted another command than its own for that number.
+    /// Returns the replicas that are known to have voted for a different command than the one that [`Pbft::open`]
+    /// returns, at the same sequence number and in the same view.
     pub fn dissenters(&self) -> NodeSet {
-        let Some((number, own)) = self.open() else { return NodeSet::default() };
-        let differs = |vote: &Vote| (vote.number, vote.view) == (number, self.disk.view) && vote.command != own;
+        let Some((number, accepted)) = self.open() else { return NodeSet::default() };
+        let differs = |vote: &Vote| (vote.number, vote.view) == (number, self.disk.view) && vote.command != accepted;
         self.votes.iter().filter(|(vote, _)| differs(vote)).flat_map(|(_, voters)| voters.iter()).collect()
     }
 
-    /// Returns the replicas that are known to have left their views, while it waits for a new one.
+    /// Returns the replicas that have sent a `VIEW-CHANGE` for this view or a later one, or `None` if no view change is
+    /// in progress.
     pub fn view_change(&self) -> Option<NodeSet> {
-        self.disk.changing.then(|| self.leavers())
+        self.disk.changing.then(|| self.view_change_senders())
     }
 }
 
 impl Inspect for Pbft {
     fn summary(&self, config: &Config) -> NodeSummary {
-        let (executed, changing) = (self.executed(), self.disk.changing);
-        let open = (executed + 1..).take_while(|number| self.disk.accepted.contains_key(number));
+        let executed = self.executed();
+        let accepted_numbers = (executed + 1..).take_while(|number| self.disk.accepted.contains_key(number));
         NodeSummary {
             role: match self.role(config) {
                 NodeRole::Electing => "view change",
                 NodeRole::Leader => "primary",
                 _ => "backup",
             },
-            leads: self.leads(),
+            leads: self.is_active_primary(),
             epoch: self.disk.view,
             first: 1,
-            last: open.last().unwrap_or(executed),
+            last: accepted_numbers.last().unwrap_or(executed),
             committed: executed,
-            leader: (!changing).then(|| self.primary()),
+            leader: if self.disk.changing { None } else { Some(self.primary()) },
         }
     }
 
     fn role(&self, _: &Config) -> NodeRole {
-        if self.leads() {
+        if self.is_active_primary() {
             NodeRole::Leader
         } else if self.disk.changing {
             NodeRole::Electing
@@ -66,14 +69,17 @@ impl Inspect for Pbft {
 
     fn log_entry(&self, position: u64) -> Option<LogEntry> {
         let accepted = self.disk.accepted.get(&position).map(|&command| LogEntry { epoch: self.disk.view, command });
-        self.disk.log.get(usize::try_from(position.checked_sub(1)?).ok()?).copied().or(accepted)
+        let offset = usize::try_from(position.checked_sub(1)?).ok()?;
+        self.disk.log.get(offset).copied().or(accepted)
     }
 
-    /// A command keeps its number once every quorum has an honest replica that is prepared for it. Among 3f + 1 replicas that
-    /// takes f + 1, which is the paper's predicate *committed* (§4.2).
+    /// Returns the condition under which a command is chosen. A command keeps its sequence number once every quorum has
+    /// an honest replica that is prepared for it. Among 3f + 1 replicas that takes f + 1, which is the paper's
+    /// predicate *committed* (§4.2).
     fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
         let (last, _) = disk.prepared.last_key_value()?;
-        let (voters, need) = (NodeSet::all(config.nodes), config.nodes - config.quorum + 1);
+        let voters = NodeSet::all(config.nodes);
+        let need = config.nodes - config.quorum + 1;
         Some(Acceptances { scope: AcceptanceScope::Slot, last: *last, voters, need })
     }
 
@@ -81,7 +87,8 @@ impl Inspect for Pbft {
         disk.prepared.get(&index).map(|&(epoch, command)| LogEntry { epoch, command })
     }
 
-    /// A replica keeps what it is prepared for through a view change, and can accept a number after a gap.
+    /// Returns the prepared and the accepted entries. They may be outside the contiguous log, because prepared entries
+    /// survive a view change, and a replica can accept a sequence number after a gap.
     fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
         let disk = &self.disk;
         let prepared = disk.prepared.iter().map(|(number, &(epoch, command))| (*number, LogEntry { epoch, command }));
@@ -101,7 +108,7 @@ impl Inspect for Pbft {
             .prepared
             .iter()
             .map(|(number, (view, command))| format!("{number}: {} in view {view}", name(command)));
-        let changes = self.changes.iter().map(|(node, (view, _))| format!("{node}: {view}"));
+        let view_changes = self.view_changes.iter().map(|(node, (view, _))| format!("{node}: {view}"));
         vec![
             Variable::durable("view", self.disk.view),
             Variable::durable("changing", self.disk.changing),
@@ -109,18 +116,19 @@ impl Inspect for Pbft {
             Variable::durable("accepted", braced(accepted)),
             Variable::durable("prepared", braced(prepared)),
             Variable::volatile("pending", set(&self.pending, value)),
-            Variable::volatile("changes", braced(changes)),
+            Variable::volatile("changes", braced(view_changes)),
         ]
     }
 
-    /// Checks what the fields of [`Pbft`] state.
+    /// Checks the invariants that are documented on the fields of [`Pbft`].
     fn check_invariants(&self, _: &Config) {
-        let (disk, executed) = (&self.disk, self.executed());
+        let disk = &self.disk;
+        let executed = self.executed();
         let first_vote = self.votes.keys().next().map(|vote| &vote.number);
         let mut lowest = [disk.accepted.keys().next(), disk.prepared.keys().next(), first_vote].into_iter().flatten();
         debug_assert!(lowest.all(|number| *number > executed), "nothing is kept about an executed number");
-        debug_assert_eq!(self.pending.len(), self.is_pending.len(), "the index has the pending commands");
-        debug_assert!(!self.leads() || self.awaited.is_none(), "a primary does not wait for itself");
+        debug_assert_eq!(self.pending.len(), self.pending_set.len(), "the index has the pending commands");
+        debug_assert!(!self.is_active_primary() || self.awaited.is_none(), "a primary does not wait for itself");
         if let Some((number, (view, command))) = disk.prepared.last_key_value()
             && *view == disk.view
         {
@@ -128,16 +136,17 @@ impl Inspect for Pbft {
         }
         if disk.changing {
             debug_assert!(disk.accepted.is_empty(), "a replica accepts nothing before its view begins");
-            debug_assert!(self.leavers().contains(self.me), "a replica counts its own VIEW-CHANGE");
+            debug_assert!(self.view_change_senders().contains(self.me), "a replica counts its own VIEW-CHANGE");
         }
     }
 
     fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum = |what, have| Wait::Quorum { what, epoch: self.disk.view, have, need: config.quorum };
         let wait = match (self.view_change(), self.open()) {
-            // It has left its view alone, and still learns what the others execute.
-            (Some(leavers), _) if leavers.len() < config.quorum && self.pending.is_empty() => return Vec::new(),
-            (Some(leavers), _) if leavers.len() < config.quorum => quorum("VIEW-CHANGE messages", leavers),
+            // The replica is not blocked: no quorum has joined its view change, but it has no pending request, and
+            // still learns what the others execute.
+            (Some(senders), _) if senders.len() < config.quorum && self.pending.is_empty() => return Vec::new(),
+            (Some(senders), _) if senders.len() < config.quorum => quorum("VIEW-CHANGE messages", senders),
             (Some(_), _) => Wait::Node { what: "NEW-VIEW", node: self.primary() },
             (None, Some((number, command))) if self.is_prepared(number) => {
                 quorum("COMMIT messages", self.voters(number, Phase::Commit, command))

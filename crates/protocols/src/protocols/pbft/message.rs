@@ -9,42 +9,43 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Phase {
-    /// No other command can be prepared for this number in this view.
+    /// Ensures that no other command can be prepared for the sequence number in this view.
     Prepare,
-    /// No later view can give this number to another command.
+    /// Ensures that no later view can assign the sequence number to another command.
     Commit,
 }
 
-/// What a replica brings into a new view. In the paper, each item comes with the signed votes that prove it.
+/// The state that a replica sends in its `VIEW-CHANGE`. In the paper, each item comes with the signed votes that prove
+/// it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Report {
     /// The executed commands, each with its view.
     pub executed: Vec<(u64, Command)>,
-    /// By later sequence number: the last view in which the replica was prepared, and for which command.
+    /// For each unexecuted sequence number, the last view in which the replica was prepared, and the command.
     pub prepared: BTreeMap<u64, (u64, Command)>,
 }
 
 /// The reports of a quorum.
 pub(super) type Reports = Arc<[(NodeId, Arc<Report>)]>;
 
-/// A message.
+/// A message between replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Message {
-    /// A replica passes a client's command on.
+    /// A replica forwards a client's command.
     Request { command: Command },
-    /// The primary of `view` gives `command` this sequence number.
+    /// The primary of `view` assigns the sequence number `number` to `command`.
     PrePrepare { view: u64, number: u64, command: Command },
-    /// A backup has accepted that.
+    /// A backup has accepted the matching `PRE-PREPARE`.
     Prepare { view: u64, number: u64, command: Command },
-    /// The sender knows that a quorum has accepted it.
+    /// The sender is prepared: it knows that a quorum has accepted the matching `PRE-PREPARE`.
     Commit { view: u64, number: u64, command: Command },
     /// The sender has left all views before `view`.
     ViewChange { view: u64, report: Arc<Report> },
-    /// `view` begins with what follows from these reports.
+    /// Starts `view`. Each replica derives the view's initial state from `reports`.
     NewView { view: u64, reports: Arc<[(NodeId, Arc<Report>)]> },
-    /// Where the sender stands. If it `asks`, it wants a `STATUS` in return.
+    /// The sender's view and progress. If `asks` is set, the receiver replies with its own `STATUS`.
     Status { view: u64, changing: bool, executed: u64, asks: bool },
     /// The sender has executed these commands, each with its view, after the number `after`.
     Executed { after: u64, entries: Vec<(u64, Command)> },
@@ -63,27 +64,27 @@ impl protocol::Message for Message {
     }
 
     fn data(&self) -> Fields {
-        let executed = |entries: &[(u64, Command)]| {
+        let entry_list = |entries: &[(u64, Command)]| {
             FieldValue::list(entries.iter().map(|(view, command)| fields!["m": command, "v": view]))
         };
-        let reported = |report: &Report| {
+        let report_fields = |report: &Report| {
             let prepared = report.prepared.iter().map(|(n, (view, command))| fields!["m": command, "n": n, "v": view]);
-            fields!["executed": executed(&report.executed), "P": FieldValue::set(prepared)]
+            fields!["executed": entry_list(&report.executed), "P": FieldValue::set(prepared)]
         };
         match self {
             Message::Request { command } => fields!["m": command],
             Message::PrePrepare { view, number, command }
             | Message::Prepare { view, number, command }
             | Message::Commit { view, number, command } => fields!["v": view, "n": number, "m": command],
-            Message::ViewChange { view, report } => [fields!["v": view], reported(report)].concat(),
+            Message::ViewChange { view, report } => [fields!["v": view], report_fields(report)].concat(),
             Message::NewView { view, reports } => {
-                let reports = reports.iter().map(|(node, report)| [fields!["i": node], reported(report)].concat());
+                let reports = reports.iter().map(|(node, report)| [fields!["i": node], report_fields(report)].concat());
                 fields!["v": view, "V": FieldValue::set(reports)]
             }
             Message::Status { view, changing, executed, asks } => {
                 fields!["v": view, "changing": changing, "executed": executed, "asks": asks]
             }
-            Message::Executed { after, entries } => fields!["after": after, "commands": executed(entries)],
+            Message::Executed { after, entries } => fields!["after": after, "commands": entry_list(entries)],
         }
     }
 

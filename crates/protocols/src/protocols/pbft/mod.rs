@@ -1,15 +1,20 @@
-//! Practical Byzantine Fault Tolerance (Castro and Liskov 1999, §4): a replicated log that survives [liars].
+//! Practical Byzantine Fault Tolerance (Castro and Liskov 1999, §4): a replicated log that tolerates [Byzantine
+//! nodes](liars).
 //!
-//! The primary of view v gives a command a sequence number (`PRE-PREPARE`). A backup accepts one command for each view and
-//! number, and tells all (`PREPARE`). With q of these, the primary's counted, a replica is *prepared*, and tells all (`COMMIT`).
-//! With q of those it executes. Among n replicas, f = ⌊(n − 1) / 3⌋ may lie, and q = ⌊(n + f) / 2⌋ + 1. Two quorums then share
-//! an honest replica. The paper's 2f + 1 is the same only if n = 3f + 1.
+//! The primary of view v assigns a sequence number to a command (`PRE-PREPARE`). A backup accepts at most one command
+//! for each view and sequence number, and broadcasts `PREPARE`. A replica that has q matching `PREPARE` messages,
+//! counting the `PRE-PREPARE` as one, is *prepared* and broadcasts `COMMIT`. After q matching `COMMIT` messages, it
+//! executes the command.
 //!
-//! It is safe under any delays, and makes progress after GST. Among four replicas, a command costs 24 messages, and one more if
-//! its client asks a backup.
+//! Among n replicas, f = ⌊(n − 1) / 3⌋ may be Byzantine, and the quorum size is q = ⌊(n + f) / 2⌋ + 1. Any two quorums
+//! then share an honest replica. The paper's quorum size, 2f + 1, assumes n = 3f + 1.
 //!
-//! Left out are signatures, digests, checkpoints, the backups' watermarks and the client's f + 1 replies. A two-faced node forges nothing, so
-//! a certificate is only named and never checked. `docs/deviations.md` has the details.
+//! The protocol is safe under any delays, and makes progress after the global stabilisation time (GST). Among four
+//! replicas, a command costs 24 messages, and one more if its client asks a backup.
+//!
+//! This implementation omits signatures, digests, checkpoints, the backups' watermarks and the client's f + 1 replies.
+//! The simulated Byzantine nodes equivocate but never forge messages, so certificates are trusted without verification.
+//! `docs/deviations.md` has the details.
 
 mod disk;
 mod inspect;
@@ -35,11 +40,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use variant::{Broken, VARIANTS};
 
-/// Cluster size, thresholds, timeouts, and the rule that is left out.
+/// The cluster size, the thresholds, the timeouts, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config {
     nodes: usize,
-    /// The number of liars that it tolerates.
+    /// The number of Byzantine replicas that the protocol tolerates.
     f: usize,
     quorum: usize,
     view_timeout: (u64, u64),
@@ -59,7 +64,7 @@ impl Config {
     }
 }
 
-/// The timers.
+/// The timers of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Timer {
@@ -73,7 +78,7 @@ impl protocol::Timer for Timer {
     const ALL: &'static [(Self, &'static str)] = &[(Timer::View, "View"), (Timer::Retry, "Retry")];
 }
 
-/// What a replica votes for.
+/// A vote for a command at a sequence number, in one view and phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Vote {
     number: u64,
@@ -84,40 +89,43 @@ struct Vote {
 
 /// What the view timer waits for. The timer starts again whenever this changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Awaited {
+struct AwaitedProgress {
     view: u64,
     /// Whether the view has begun. Until then, the timer waits for `NEW-VIEW`.
     has_begun: bool,
     /// The oldest pending request.
     oldest: Option<Command>,
-    /// Without a pending request, the number of executed commands; otherwise 0.
+    /// The number of executed commands if no request is pending, and 0 otherwise.
     executed: u64,
 }
 
-/// One replica.
+/// The state of one replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pbft {
     me: NodeId,
     /// The contents of the disk after all pending writes.
     disk: Disk,
-    /// The clients' commands that it has executed.
+    /// The last executed request of each client, for detecting duplicates.
     clients: Clients,
-    /// The commands that it knows of and has not executed, the oldest first.
+    /// The known commands that are not yet executed, oldest first.
     pending: Vec<Command>,
-    /// The same commands, to look them up.
-    is_pending: BTreeSet<Command>,
-    /// The senders of the votes on numbers that it has not executed. A `PRE-PREPARE` is the primary's vote to prepare.
+    /// The commands of `pending` as a set, for fast lookup.
+    pending_set: BTreeSet<Command>,
+    /// The senders of each vote, for sequence numbers that are not yet executed. A `PRE-PREPARE` counts as the
+    /// primary's `PREPARE`.
     votes: BTreeMap<Vote, NodeSet>,
-    /// The newest `VIEW-CHANGE` of each replica, with its view. During a view change, its own is among them.
-    changes: BTreeMap<NodeId, (u64, Arc<Report>)>,
-    /// For each replica, the highest number that it is known to have executed or to work on. `None` if it must be asked.
-    reached: Vec<Option<u64>>,
-    /// The number of views that it has left since it last executed a command.
-    failures: u8,
+    /// The newest `VIEW-CHANGE` of each replica, with its view. During a view change, this includes the replica's own.
+    view_changes: BTreeMap<NodeId, (u64, Arc<Report>)>,
+    /// For each replica, the highest sequence number that it is known to have executed or voted on, or `None` if its
+    /// status must be requested.
+    progress: Vec<Option<u64>>,
+    /// The number of views that this replica has left since it last executed a command, capped once the view timeout
+    /// stops growing.
+    failed_views: u8,
     /// What the view timer waits for, if it is armed. A primary never waits for itself.
-    awaited: Option<Awaited>,
-    /// The number of executed commands when the retry timer was armed, if it is.
-    retrying: Option<u64>,
+    awaited: Option<AwaitedProgress>,
+    /// The number of executed commands when the retry timer was armed, or `None` if it is not armed.
+    retry_armed_at: Option<u64>,
 }
 
 const INFO: &ProtocolInfo = &ProtocolInfo {
@@ -159,7 +167,7 @@ impl Pbft {
     }
 
     fn others(&self) -> NodeSet {
-        NodeSet::all(self.reached.len()).without(self.me)
+        NodeSet::all(self.progress.len()).without(self.me)
     }
 
     fn primary(&self) -> NodeId {
@@ -167,25 +175,27 @@ impl Pbft {
     }
 
     fn primary_of(&self, view: u64) -> NodeId {
-        NodeId((view % self.reached.len() as u64) as u8)
+        NodeId((view % self.progress.len() as u64) as u8)
     }
 
-    fn leads(&self) -> bool {
+    /// Returns whether this replica is the primary of its view, and no view change is in progress.
+    fn is_active_primary(&self) -> bool {
         !self.disk.changing && self.primary() == self.me
     }
 
+    /// Returns the last executed sequence number.
     fn executed(&self) -> u64 {
         self.disk.log.len() as u64
     }
 
-    /// Takes every step that is due, and sets the timers for what remains.
+    /// Takes all protocol steps that the current state enables, and updates both timers.
     fn advance(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        self.change_views(config, ctx);
+        self.advance_view_change(config, ctx);
         if !self.disk.changing {
-            self.order(config, ctx);
+            self.advance_normal_case(config, ctx);
         }
-        self.watch_view(config, ctx);
-        self.watch_losses(config, ctx);
+        self.update_view_timer(config, ctx);
+        self.update_retry_timer(config, ctx);
     }
 }
 
@@ -210,14 +220,16 @@ impl Protocol for Pbft {
     const PSEUDOCODE: Option<&'static Pseudocode> = Some(rule::PSEUDOCODE);
 
     fn configure(setup: &Setup<'_>) -> Result<Config, String> {
-        let (broken, nodes) = (setup.broken(&VARIANTS)?, setup.nodes);
+        let broken = setup.broken(&VARIANTS)?;
+        let nodes = setup.nodes;
         let f = liars::tolerable(nodes);
         let quorum = match broken {
             Some(Broken::QuorumOfTwoF) => (2 * f).max(1),
             Some(Broken::MajorityQuorum) => majority(nodes),
             _ => liars::quorum(nodes),
         };
-        let (view_timeout, retry) = (setup.timeout_us("view_timeout_ms"), setup.timeout_us("retry_ms"));
+        let view_timeout = setup.timeout_us("view_timeout_ms");
+        let retry = setup.timeout_us("retry_ms");
         Ok(Config { nodes, f, quorum, view_timeout, retry, broken })
     }
 
@@ -227,27 +239,30 @@ impl Protocol for Pbft {
             disk: disk.clone(),
             clients: Clients::default(),
             pending: Vec::new(),
-            is_pending: BTreeSet::new(),
+            pending_set: BTreeSet::new(),
             votes: BTreeMap::new(),
-            changes: BTreeMap::new(),
-            // The others still believe that it has what was on the lost disk, so they would not tell it.
-            reached: vec![(!disk.is_replacement).then_some(0); config.nodes],
-            failures: 0,
+            view_changes: BTreeMap::new(),
+            // After a disk loss, request every peer's status. The peers believe that this replica is up to date, and
+            // would not retransmit anything on their own.
+            progress: vec![if disk.is_replacement { None } else { Some(0) }; config.nodes],
+            failed_views: 0,
             awaited: None,
-            retrying: None,
+            retry_armed_at: None,
         };
         ctx.report(rule::START, (disk.view, replica.executed()));
         ctx.observe(Fact::Epoch { epoch: disk.view });
-        if replica.leads() {
+        if replica.is_active_primary() {
             ctx.observe(Fact::Leads { epoch: disk.view });
         }
-        for (position, entry) in (1..).zip(disk.log.iter()) {
+        for (number, entry) in (1..).zip(disk.log.iter()) {
             replica.clients.insert(&entry.command);
-            ctx.deliver(position, entry.command);
+            ctx.deliver(number, entry.command);
         }
-        replica.own_votes().into_iter().for_each(|vote| replica.count(vote, me));
+        for vote in replica.own_votes() {
+            replica.record_vote(vote, me);
+        }
         if disk.changing {
-            replica.changes.insert(me, (disk.view, replica.report()));
+            replica.view_changes.insert(me, (disk.view, replica.view_change_report()));
         }
         replica.advance(config, ctx);
         replica
@@ -258,7 +273,7 @@ impl Protocol for Pbft {
             ctx.report(rule::ANSWER_AGAIN, command);
             return ctx.reply(command);
         }
-        self.keep(command, ctx);
+        self.add_pending(command, ctx);
         self.forward(command, ctx);
         self.advance(config, ctx);
     }
@@ -266,7 +281,8 @@ impl Protocol for Pbft {
     fn on_message(&mut self, config: &Config, from: NodeId, message: Message, ctx: &mut Context<Self>) {
         match message {
             Message::Request { command } => {
-                if self.keep(command, ctx) && from != self.primary() {
+                let is_new = self.add_pending(command, ctx);
+                if is_new && from != self.primary() {
                     self.forward(command, ctx);
                 }
             }
@@ -282,7 +298,7 @@ impl Protocol for Pbft {
             Message::ViewChange { view, report } => self.on_view_change(from, view, report, ctx),
             Message::NewView { view, reports } => self.on_new_view(config, view, &reports, ctx),
             Message::Status { view, changing, executed, asks } => {
-                self.on_status(from, (view, changing, executed), asks, ctx)
+                self.on_status(from, view, changing, executed, asks, ctx)
             }
             Message::Executed { after, entries } => {
                 ctx.report(rule::CATCH_UP, (from, after + entries.len() as u64));
@@ -297,18 +313,19 @@ impl Protocol for Pbft {
             Timer::View => {
                 self.awaited = None;
                 ctx.report(rule::TIME_OUT, self.disk.view);
-                self.leave_for(self.disk.view + 1, ctx);
+                self.start_view_change(self.disk.view + 1, ctx);
             }
-            Timer::Retry => self.ask_for_repairs(ctx),
+            Timer::Retry => self.request_retransmission(ctx),
         }
         self.advance(config, ctx);
     }
 }
 
 impl Reductions for Pbft {
-    /// Timers are steps of a search, so neither their lengths nor what re-arms them matters.
+    /// Resets `failed_views`, which only affects the length of the view timeout. The model checker fires timers as
+    /// steps of its search, so neither their lengths nor their restarts matter.
     fn canonicalize(&mut self, _: &Config) {
-        self.failures = 0;
+        self.failed_views = 0;
     }
 
     fn is_obsolete(&self, _: &Config, from: NodeId, message: &Message) -> bool {
@@ -319,6 +336,6 @@ impl Reductions for Pbft {
             Message::ViewChange { view, .. } | Message::NewView { view, .. } => return self.has_begun(view),
             _ => return false,
         };
-        view < self.disk.view || number <= self.executed() && self.reached[from.index()] >= Some(number)
+        view < self.disk.view || (number <= self.executed() && self.progress[from.index()] >= Some(number))
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     QuorumOfTwoF,

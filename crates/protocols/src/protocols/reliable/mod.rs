@@ -11,16 +11,16 @@
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Data` | origin, number, m, link | a client asks: to all others | as `Relay` |
-//! | `Relay` | origin, number, m, link | a message of another's has come for the first time: to all others | relayed and delivered, if it is new |
-//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops repeating it |
+//! | `Data` | origin, number, m, link | a client's command arrives; sent to all other nodes | as `Relay` |
+//! | `Relay` | origin, number, m, link | another node's message arrives for the first time; sent to all other nodes | relayed and delivered, if it is new |
+//! | `Ack` | link | a `Data` or `Relay` is on the disk | its sender stops retransmitting it |
 //!
 //! On the disk: every message that the node broadcast or delivered, in the order of delivery. A node delivers its
 //! own message at once.
 //!
-//! Deviations from the book: the links repeat a message until it is acknowledged, not for ever. A relayed DATA is
-//! called `Relay`, so that the page can show the difference. A restarted node has its disk, uses no number twice,
-//! delivers again from position 1 what it had delivered, and sends again the relays that may not have arrived.
+//! Deviations from the book: the links retransmit a message until it is acknowledged, not for ever. A relayed DATA is
+//! called `Relay`, so that the page can show the difference. Nodes have a disk, so a restarted node never reuses a
+//! sequence number, repeats its earlier deliveries from position 1, and resends the relays that may not have arrived.
 
 pub mod pseudocode;
 mod variant;
@@ -29,7 +29,7 @@ use super::dissemination::{BROADCAST, Broadcast, DeliveryRule, Envelope, Outlet}
 use crate::protocol::{NodeId, NodePermutation, Permute, ProtocolInfo, Pseudocode, Variant, descriptions};
 use variant::{Broken, VARIANTS};
 
-/// One node.
+/// The state of one node.
 pub type Reliable = Broadcast<AtOnce, true>;
 
 /// Delivers each message when it arrives.

@@ -8,24 +8,24 @@ use crate::protocols::dissemination::Envelope;
 /// The node's requests to the sequencer, and the known part of the sequence.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The node's own messages, in the order of their numbers. Empty at the sequencer, whose messages are in the
-    /// sequence at once.
+    /// The node's own messages, in the order in which it broadcast them. Empty at the sequencer, which appends its own
+    /// messages directly to `orders`.
     pub requests: PersistentVec<Command>,
-    /// The sequence without gaps. The sequencer has all of it.
+    /// The known prefix of the sequence, without gaps. The sequencer has the whole sequence.
     pub orders: PersistentVec<Envelope<()>>,
-    /// Messages that arrived before earlier messages of the sequence.
+    /// Messages that arrived out of order, by sequence number.
     pub early: PersistentMap<u64, Envelope<()>>,
-    /// The number of sent messages (requests or, at the sequencer, orders), from the first one on, that all receivers
-    /// had acknowledged at the last write. It only avoids repeats after a restart.
+    /// The link number up to which all receivers had acknowledged every message (requests or, at the sequencer, orders)
+    /// at the last write. It only avoids retransmissions after a restart.
     pub settled: u64,
 }
 
-/// One write.
+/// An atomic write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// The node broadcasts one more message.
+    /// Appends one of the node's own messages.
     Request { command: Command, settled: u64 },
-    /// The message with this number is known.
+    /// Stores the message with the sequence number `seqnum`.
     Order { seqnum: u64, envelope: Envelope<()>, settled: u64 },
 }
 

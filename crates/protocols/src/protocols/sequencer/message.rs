@@ -4,11 +4,10 @@ use crate::fields;
 use crate::protocol::{self, Contents, Fields, MessageKind, Purpose, message_kinds};
 use crate::protocols::dissemination::Envelope;
 
-/// A message between nodes. The number of a `Request` on the link is the sender's number for its message, that of an
-/// `Order` is its position in the sequence.
+/// A message between nodes. An `Ack` identifies a `Request` by `envelope.number`, and an `Order` by `seqnum`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Asks the sequencer for a number.
+    /// Asks the sequencer to assign a sequence number.
     Request { envelope: Envelope<()> },
     /// The sequencer sends the message with its number `seqnum`.
     Order { seqnum: u64, envelope: Envelope<()> },
@@ -34,7 +33,7 @@ impl protocol::Message for Message {
     fn contents(&self) -> Contents {
         match self {
             Message::Request { envelope } => Contents::new(Purpose::Store).commands([(0, envelope.command)]),
-            // A number is final as soon as it is given.
+            // A sequence number is final as soon as it is assigned.
             Message::Order { seqnum, envelope } => {
                 Contents::new(Purpose::Store).commands([(*seqnum, envelope.command)]).confirmed(*seqnum)
             }

@@ -7,20 +7,20 @@
 //!
 //! Promised even if nodes crash: *No duplication*, *No creation*, *Total order* (the deliveries of every node are a
 //! prefix of one sequence). Promised as long as the sequencer is correct: *Validity* and *Agreement*, because only the
-//! sequencer can repeat a number that some nodes have missed. Not promised: *FIFO order*. The numbers follow the order
-//! in which requests reach the sequencer, and the network may reorder two requests of one sender.
+//! sequencer can retransmit a message that some nodes have missed. Not promised: *FIFO order*. The numbers follow the
+//! order in which requests reach the sequencer, and the network may reorder two requests of one sender.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Request` | origin, number, m | a client asks: to the sequencer | gets a number, if it has none |
-//! | `Order` | seqnum, origin, number, m | the sequencer has given a number: to all others | delivered once all before it are |
-//! | `Ack` | link | a `Request` has its number on the disk, or an `Order` is on the disk | its sender stops repeating it |
+//! | `Request` | origin, number, m | a client's command arrives; sent to the sequencer | gets a number, if it has none |
+//! | `Order` | seqnum, origin, number, m | the sequencer has assigned a number; sent to all other nodes | delivered after all earlier messages |
+//! | `Ack` | link | a `Request` has its number on the disk, or an `Order` is on the disk | its sender stops retransmitting it |
 //!
 //! On the disk: the node's own requests, and the known part of the sequence. The sequencer knows all of it, so it
 //! continues after a restart. Positions are sequence numbers.
 //!
-//! Deviations from the survey, which leaves links and crashes open: retransmission (see [`super::links`]); the disk;
-//! an own message that comes back with its number counts as the acknowledgement of its request.
+//! The survey does not specify links or crashes. This implementation adds retransmission (see [`super::links`]) and the
+//! disk. An `Order` for a node's own message also acknowledges the node's `Request`.
 
 mod disk;
 mod message;
@@ -42,7 +42,7 @@ use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 
-/// Cluster size, the sequencer, the links, and the rule that is left out.
+/// The cluster size, the sequencer, the link settings, and the broken variant, if any.
 #[derive(Clone, Debug)]
 pub struct Config {
     nodes: usize,
@@ -51,7 +51,7 @@ pub struct Config {
     broken: Option<Broken>,
 }
 
-/// One node.
+/// The state of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sequencer {
     me: NodeId,
@@ -59,10 +59,10 @@ pub struct Sequencer {
     /// Sends requests to the sequencer, or orders from the sequencer to all other nodes.
     links: Links<Message>,
     clients: Clients,
-    /// The number of the node's last own message.
+    /// The local sequence number: how many messages this node has broadcast.
     lsn: u64,
-    /// The node's own messages without a known sequence number.
-    open: PersistentMap<u64>,
+    /// The local numbers of the node's own messages for which no `Order` has arrived yet.
+    unnumbered: PersistentMap<u64>,
     /// At the sequencer: for each origin, the messages that have a number. The next number is `delivered + 1`, because
     /// the sequencer delivers a message as soon as it has numbered it.
     numbered: Vec<Seen>,
@@ -97,10 +97,11 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
 };
 
 impl Sequencer {
-    /// At the sequencer: gives `envelope` the next number, unless it has one, and sends it to all nodes.
-    fn give_number(&mut self, config: &Config, envelope: Envelope<()>, ctx: &mut Context<'_, Self>) {
-        let new = self.numbered[envelope.origin.index()].insert(envelope.number);
-        if !new {
+    /// Assigns the next sequence number to `envelope`, unless it has one, and sends it to all nodes. Only the sequencer
+    /// calls this.
+    fn assign_seqnum(&mut self, config: &Config, envelope: Envelope<()>, ctx: &mut Context<'_, Self>) {
+        let is_new = self.numbered[envelope.origin.index()].insert(envelope.number);
+        if !is_new {
             if config.broken != Some(Broken::SequencedTwice) {
                 return ctx.report(rule::NUMBERED_BEFORE, (envelope.command, envelope.origin));
             }
@@ -119,14 +120,14 @@ impl Sequencer {
         self.deliver(envelope.command, ctx);
     }
 
-    /// At a receiver: handles `envelope` with the number `seqnum`.
+    /// Stores an `Order` from the sequencer, and delivers all messages that no longer follow a gap.
     fn on_order(&mut self, config: &Config, seqnum: u64, envelope: Envelope<()>, ctx: &mut Context<'_, Self>) {
         if seqnum <= self.delivered || self.pending.contains(&seqnum) {
             return ctx.report(rule::DUPLICATE, seqnum);
         }
         ctx.report(rule::STORE_ORDER, seqnum);
         if envelope.origin == self.me {
-            self.open.remove(&envelope.number);
+            self.unnumbered.remove(&envelope.number);
             self.links.acknowledged(&config.links, config.sequencer, envelope.number, ctx);
         }
         ctx.persist(Write::Order { seqnum, envelope: envelope.clone(), settled: self.links.settled() });
@@ -156,15 +157,15 @@ impl Sequencer {
         }
     }
 
-    /// Restores deliveries, numbers and settled requests from the sequence on the disk.
+    /// Repeats the deliveries of the sequence on the disk, and restores which messages have a sequence number.
     fn replay(&mut self, config: &Config, disk: &Disk, ctx: &mut Context<'_, Self>) {
         let others = NodeSet::all(config.nodes).without(self.me);
         for number in 1..=disk.requests.len() as u64 {
-            self.open.insert(number, ());
+            self.unnumbered.insert(number, ());
         }
         for (envelope, seqnum) in disk.orders.iter().zip(1..) {
             if envelope.origin == self.me {
-                self.open.remove(&envelope.number);
+                self.unnumbered.remove(&envelope.number);
             }
             if self.me == config.sequencer {
                 self.numbered[envelope.origin.index()].insert(envelope.number);
@@ -179,20 +180,20 @@ impl Sequencer {
         }
         for (&seqnum, envelope) in disk.early.iter() {
             if envelope.origin == self.me {
-                self.open.remove(&envelope.number);
+                self.unnumbered.remove(&envelope.number);
             }
             self.pending.insert(seqnum, envelope.clone());
         }
     }
 
-    /// Sends the requests on the disk again that have no number yet.
-    fn ask_again(&mut self, config: &Config, disk: &Disk) {
+    /// Restores the node's own requests from the disk, and queues those without a sequence number for retransmission.
+    fn restore_requests(&mut self, config: &Config, disk: &Disk) {
         let sequencer = NodeSet::of(config.sequencer);
         for &command in disk.requests.iter() {
             self.lsn += 1;
             self.clients.insert(&command);
             let envelope = Envelope { origin: self.me, number: self.lsn, stamp: (), command };
-            let to = if self.open.contains(&self.lsn) { sequencer } else { NodeSet::default() };
+            let to = if self.unnumbered.contains(&self.lsn) { sequencer } else { NodeSet::default() };
             self.links.restore(&config.links, disk.settled, to, |_| Message::Request { envelope });
         }
     }
@@ -225,14 +226,14 @@ impl Protocol for Sequencer {
             links: Links::new(config.nodes),
             clients: Clients::default(),
             lsn: 0,
-            open: PersistentMap::default(),
+            unnumbered: PersistentMap::default(),
             numbered: vec![Seen::default(); config.nodes],
             delivered: 0,
             pending: PersistentMap::default(),
         };
         node.replay(config, disk, ctx);
         ctx.report(rule::START, node.delivered);
-        node.ask_again(config, disk);
+        node.restore_requests(config, disk);
         node.links.resume(&config.links, ctx);
         node
     }
@@ -245,10 +246,10 @@ impl Protocol for Sequencer {
         ctx.report(rule::TAKE_REQUEST, (command, self.lsn));
         let envelope = Envelope { origin: self.me, number: self.lsn, stamp: (), command };
         if self.me == config.sequencer {
-            return self.give_number(config, envelope, ctx);
+            return self.assign_seqnum(config, envelope, ctx);
         }
         ctx.report(rule::REQUEST, (config.sequencer, command));
-        self.open.insert(self.lsn, ());
+        self.unnumbered.insert(self.lsn, ());
         ctx.persist(Write::Request { command, settled: self.links.settled() });
         let to = NodeSet::of(config.sequencer);
         self.links.send(&config.links, to, |_| Message::Request { envelope }, ctx);
@@ -260,7 +261,7 @@ impl Protocol for Sequencer {
             Message::Request { envelope } => {
                 self.links.heard(&config.links, from, ctx);
                 let number = envelope.number;
-                self.give_number(config, envelope, ctx);
+                self.assign_seqnum(config, envelope, ctx);
                 self.acknowledge(config, from, number, ctx);
             }
             Message::Order { seqnum, envelope } => {
@@ -278,10 +279,10 @@ impl Protocol for Sequencer {
 
 impl Inspect for Sequencer {
     fn summary(&self, _: &Config) -> NodeSummary {
-        let counts = self.me == self.sequencer;
+        let is_sequencer = self.me == self.sequencer;
         NodeSummary {
-            role: if counts { "sequencer" } else { "process" },
-            leads: counts,
+            role: if is_sequencer { "sequencer" } else { "process" },
+            leads: is_sequencer,
             leader: Some(self.sequencer),
             first: 1,
             ..NodeSummary::default()
@@ -297,23 +298,24 @@ impl Inspect for Sequencer {
     }
 
     fn not_persisted(&self, config: &Config) -> &'static [&'static str] {
-        let forgets = self.me == self.sequencer && config.broken == Some(Broken::RestartNumbers);
-        if forgets { &["seqnum", "lsn", "delivered"] } else { &[] }
+        let is_volatile = self.me == self.sequencer && config.broken == Some(Broken::RestartNumbers);
+        if is_volatile { &["seqnum", "lsn", "delivered"] } else { &[] }
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
-        let early = |(seqnum, envelope): (&u64, &Envelope<()>)| format!("{seqnum} {}", value(envelope.command.value));
-        let mut fields = vec![
+        let describe =
+            |(seqnum, envelope): (&u64, &Envelope<()>)| format!("{seqnum} {}", value(envelope.command.value));
+        let mut variables = vec![
             Variable::durable("lsn", self.lsn),
             Variable::durable("delivered", self.delivered),
-            Variable::durable("pending", braced(self.pending.iter().map(early))),
-            Variable::durable("unnumbered", braced(self.open.iter().map(|(number, ())| number))),
+            Variable::durable("pending", braced(self.pending.iter().map(describe))),
+            Variable::durable("unnumbered", braced(self.unnumbered.iter().map(|(number, ())| number))),
             Variable::volatile("unacked", self.links.unacked()),
         ];
         if self.me == self.sequencer {
-            fields.insert(0, Variable::durable("seqnum", self.delivered + 1));
+            variables.insert(0, Variable::durable("seqnum", self.delivered + 1));
         }
-        fields
+        variables
     }
 
     fn waits(&self, config: &Config) -> Vec<Wait> {
@@ -321,7 +323,7 @@ impl Inspect for Sequencer {
         if !self.pending.is_empty() {
             waits.push(Wait::Gap { from: config.sequencer, number: self.delivered + 1 });
         }
-        if !self.open.is_empty() {
+        if !self.unnumbered.is_empty() {
             waits.push(Wait::Node { what: "order", node: config.sequencer });
         }
         waits
