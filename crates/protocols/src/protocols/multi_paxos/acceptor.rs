@@ -6,17 +6,17 @@ use crate::protocol::{Context, Fact, NodeId};
 
 impl MultiPaxos {
     /// Returns whether the node may promise and accept: only while it has the disk with its earlier promises (§2.2).
-    fn votes(&self, config: &Config, ctx: &mut Context<Self>) -> bool {
-        if !self.lost {
+    fn may_vote(&self, config: &Config, ctx: &mut Context<Self>) -> bool {
+        if !self.disk_lost {
             return true;
         }
         // In Paxos Made Live §5.1, such a node may vote again after it has observed a complete instance.
-        let votes = config.broken == Some(Broken::WipedVotes) && self.chosen > 0;
-        ctx.report(if votes { rule::VOTE_WITHOUT_DISK } else { rule::DISK_LOST }, ());
-        votes
+        let may_vote = config.broken == Some(Broken::WipedVotes) && self.chosen > 0;
+        ctx.report(if may_vote { rule::VOTE_WITHOUT_DISK } else { rule::DISK_LOST }, ());
+        may_vote
     }
 
-    /// Promises `ballot`, which must be higher than its last promise, and writes that before any answer (§2.5).
+    /// Promises `ballot`, which must be above the last promise, and persists it before any answer is sent (§2.5).
     pub(super) fn promise(&mut self, config: &Config, ballot: Ballot, ctx: &mut Context<Self>) {
         self.promised = ballot;
         let volatile = config.broken == Some(Broken::VolatilePromise);
@@ -25,11 +25,11 @@ impl MultiPaxos {
         ctx.observe(Fact::Epoch { epoch: ballot.0 });
     }
 
-    fn refuse(&self, to: NodeId, ballot: Ballot, ctx: &mut Context<Self>) {
+    fn send_nack(&self, to: NodeId, ballot: Ballot, ctx: &mut Context<Self>) {
         ctx.send(to, MultiPaxosMessage::Nack { ballot, promised: self.promised });
     }
 
-    /// Phase 1(b) for all slots from `first` on. The answer names only the slots in which something was accepted (§3).
+    /// Runs phase 1(b) for all slots from `first` on. The answer lists only the slots with an accepted proposal (§3).
     pub(super) fn on_prepare(
         &mut self,
         config: &Config,
@@ -38,34 +38,34 @@ impl MultiPaxos {
         first: Slot,
         ctx: &mut Context<Self>,
     ) {
-        if !self.votes(config, ctx) {
+        if !self.may_vote(config, ctx) {
             return;
         }
         if ballot < self.promised {
             ctx.report(rule::REFUSE_PREPARE, (ballot, self.promised));
-            return self.refuse(from, ballot, ctx);
+            return self.send_nack(from, ballot, ctx);
         }
         ctx.report(rule::PROMISE, (ballot, self.promised));
         if ballot > self.promised {
-            self.give_way(config, ctx);
+            self.yield_to_higher_ballot(config, ctx);
             self.promise(config, ballot, ctx);
         }
-        let omits = config.broken == Some(Broken::PromiseOmitsChosen);
+        let omits_chosen = config.broken == Some(Broken::PromiseOmitsChosen);
         if first <= self.chosen {
-            ctx.report(if omits { rule::OMIT_CHOSEN } else { rule::REPORT_CHOSEN }, (first, self.chosen));
+            ctx.report(if omits_chosen { rule::OMIT_CHOSEN } else { rule::REPORT_CHOSEN }, (first, self.chosen));
         }
-        let first = if omits { first.max(self.chosen + 1) } else { first };
+        let first = if omits_chosen { first.max(self.chosen + 1) } else { first };
         ctx.report(rule::REPORT_ACCEPTED, (first, self.log.last()));
         let promise = MultiPaxosMessage::Promise {
             ballot,
-            chosen: if omits { 0 } else { self.chosen },
+            chosen: if omits_chosen { 0 } else { self.chosen },
             snapshot: self.log.snapshot().filter(|snapshot| snapshot.position >= first),
             accepted: self.log.entries(first, self.log.last()),
         };
         ctx.send(from, promise);
     }
 
-    /// Phase 2(b): accepts the proposal unless a higher ballot was promised (§2.2).
+    /// Accepts the proposal unless a higher ballot was promised (§2.2, phase 2(b)).
     pub(super) fn on_accept(
         &mut self,
         config: &Config,
@@ -78,10 +78,10 @@ impl MultiPaxos {
         let ballot = proposal.ballot;
         if ballot < self.promised {
             ctx.report(rule::REFUSE_LEADER, (ballot, self.promised));
-            return self.refuse(from, ballot, ctx);
+            return self.send_nack(from, ballot, ctx);
         }
-        self.heard_leader(config, from, ctx);
-        if self.votes(config, ctx) {
+        self.on_leader_contact(config, from, ctx);
+        if self.may_vote(config, ctx) {
             ctx.report(rule::ACCEPT, (proposal.command, slot, ballot, self.promised));
             let accepted = MultiPaxosMessage::Accepted { ballot, slot };
             if config.broken == Some(Broken::AcceptWithoutPersist) {
@@ -99,24 +99,23 @@ impl MultiPaxos {
     fn accept(&mut self, config: &Config, entry: Entry, ctx: &mut Context<Self>) {
         let Entry { slot, proposal } = entry;
         // Paxos.tla, Phase2b: accepting raises maxBal as well.
-        let raised = proposal.ballot > self.promised;
+        let raises_promise = proposal.ballot > self.promised;
         self.promised = proposal.ballot;
-        // The slots of a snapshot are chosen, so the proposal has the same value.
-        let news = slot > self.log.base() && self.log.get(slot) != Some(proposal);
-        if news {
-            let early = config.broken == Some(Broken::AcceptWithoutPersist);
-            ctx.report(if early { rule::ANSWER_EARLY } else { rule::WRITE_ACCEPTED }, slot);
+        // A slot in the snapshot needs no write: it is already chosen, so the proposal must have the same value.
+        let is_new = slot > self.log.base() && self.log.get(slot) != Some(proposal);
+        if is_new {
+            let acks_early = config.broken == Some(Broken::AcceptWithoutPersist);
+            ctx.report(if acks_early { rule::ANSWER_EARLY } else { rule::WRITE_ACCEPTED }, slot);
             self.log.set(entry);
             self.write(config, Change::Accept(entry), ctx);
-        } else if raised {
+        } else if raises_promise {
             self.write(config, Change::Keep, ctx);
         }
-        if raised {
+        if raises_promise {
             ctx.observe(Fact::Epoch { epoch: proposal.ballot.0 });
         }
-        if news {
-            let (ballot, command) = (proposal.ballot.0, proposal.command);
-            ctx.observe(Fact::Accepts { position: slot, ballot, command });
+        if is_new {
+            ctx.observe(Fact::Accepts { position: slot, ballot: proposal.ballot.0, command: proposal.command });
         }
     }
 
@@ -131,9 +130,9 @@ impl MultiPaxos {
     ) {
         if ballot < self.promised {
             ctx.report(rule::REFUSE_LEADER, (ballot, self.promised));
-            return self.refuse(from, ballot, ctx);
+            return self.send_nack(from, ballot, ctx);
         }
-        self.heard_leader(config, from, ctx);
+        self.on_leader_contact(config, from, ctx);
         self.learn_up_to(config, ballot, chosen, ctx);
         ctx.report(rule::ANSWER_HEARTBEAT, self.chosen);
         ctx.send(from, MultiPaxosMessage::Alive { ballot, chosen: self.chosen, lacks: self.chosen < chosen });

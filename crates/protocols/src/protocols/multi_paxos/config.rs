@@ -1,4 +1,4 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
@@ -7,33 +7,33 @@ use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, 
 use crate::protocols::backoff::Backoff;
 use crate::protocols::log_promises;
 
-/// Cluster size, timeouts, bounds, and which rule is left out.
+/// The configuration that all nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub n: u8,
-    /// How many make a majority.
+    /// The number of nodes in a majority.
     pub quorum: usize,
-    /// How long a node waits for a leader, the longer the oftener it was preempted since it heard one.
+    /// The election timeout. It doubles with each preemption since the node last heard from a leader.
     pub election: Backoff,
-    /// Between two heartbeats, in microseconds.
+    /// The heartbeat interval, in microseconds.
     pub heartbeat: u64,
-    /// α of §3, WINDOW of PMMC: how many slots a leader proposes in ahead of the first that is not chosen.
+    /// The maximum number of slots in progress, counted from the first unchosen one: α in §3, WINDOW in PMMC.
     pub window: usize,
-    /// Slots in one Decision.
+    /// The maximum number of slots in one Decision.
     pub max_batch: u64,
     /// The number of slots after which a node takes a snapshot; 0 for never.
     pub snapshot_every: u64,
-    /// The rule that is left out.
+    /// The broken variant to run, or `None` for the correct protocol.
     pub broken: Option<Broken>,
 }
 
 impl Config {
-    /// Reads the settings.
+    /// Reads and validates the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         let broken = setup.broken(&VARIANTS)?;
-        let harm = "nodes try to replace a healthy leader";
-        let heartbeat = setup.shorter_us("heartbeat_ms", "election_timeout_ms", harm)?;
+        let consequence = "nodes try to replace a healthy leader";
+        let heartbeat = setup.shorter_us("heartbeat_ms", "election_timeout_ms", consequence)?;
         Ok(Config {
             n: setup.nodes as u8,
             quorum: majority(setup.nodes),
@@ -47,7 +47,6 @@ impl Config {
     }
 }
 
-/// The settings.
 const SETTINGS: &[Setting] = &[
     Setting::timeout("election_timeout_ms", (150, 300), 1..=600_000).about(
         "Time without a message from a leader after which a node tries to lead. It doubles each time another node \
@@ -72,7 +71,7 @@ const SETTINGS: &[Setting] = &[
     LIE_FROM_MS,
 ];
 
-/// The description.
+/// The protocol's metadata: its name, model, properties, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "multi-paxos",
     title: "Multi-Paxos",
@@ -89,8 +88,8 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default timeouts, with Δ well below them: a first leader came within 0.4 s in all of 800 clusters of up to
-    // 25 nodes with Δ = 50 ms. Preempted nodes wait up to two seconds; clients' retries and what a replica lacks, a batch
-    // with each heartbeat, come on top.
+    // This bound assumes the default timeouts and a message delay Δ well below them. With Δ = 50 ms, each of 800
+    // clusters of up to 25 nodes elected its first leader within 0.4 s. The bound also allows for a back-off of up to
+    // two seconds, for client retries, and for a lagging replica, which receives one batch per heartbeat.
     liveness_bound: (10_000, 40),
 };

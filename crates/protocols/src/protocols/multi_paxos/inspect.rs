@@ -1,7 +1,7 @@
-//! What a node shows of its state; see [`Inspect`].
+//! Read-only views of a node's state, for the user interface and diagnostics; see [`Inspect`].
 
 use super::log::Log;
-use super::message::listed;
+use super::message::entry_list;
 use super::variant::Broken;
 use super::{Ballot, Config, MultiPaxos, MultiPaxosTimer, Phase, Proposal, Slot};
 use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
@@ -10,8 +10,8 @@ use crate::protocol::{
     Datum, Inspect, LogEntry, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value, Variable, Wait,
 };
 
-/// The number of last slots that the inspector prints.
-const SHOWN: Slot = 8;
+/// How many slots at the end of the log the inspector shows.
+const MAX_SHOWN_SLOTS: Slot = 8;
 
 fn entry_at(log: &Log, slot: Slot) -> Option<LogEntry> {
     let Proposal { ballot, command } = log.get(slot)?;
@@ -22,7 +22,7 @@ impl Inspect for MultiPaxos {
     fn summary(&self, _: &Config) -> NodeSummary {
         NodeSummary {
             role: match self.phase {
-                _ if self.lost => "learner",
+                _ if self.disk_lost => "learner",
                 Phase::Following => "replica",
                 Phase::Preparing { .. } => "proposer",
                 Phase::Leading(_) => "leader",
@@ -38,7 +38,7 @@ impl Inspect for MultiPaxos {
 
     fn role(&self, _: &Config) -> NodeRole {
         match self.phase {
-            Phase::Following if self.lost => NodeRole::Learner,
+            Phase::Following if self.disk_lost => NodeRole::Learner,
             Phase::Following => NodeRole::Follower,
             Phase::Preparing { .. } => NodeRole::Candidate,
             Phase::Leading(_) => NodeRole::Leader,
@@ -68,11 +68,11 @@ impl Inspect for MultiPaxos {
         if config.broken == Some(Broken::VolatilePromise) { &["maxBal"] } else { &[] }
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        entry_at(&self.log, position)
+    fn log_entry(&self, slot: u64) -> Option<LogEntry> {
+        entry_at(&self.log, slot)
     }
 
-    /// A value is chosen when a majority has accepted it in one ballot (§2.2).
+    /// Counts acceptances per slot: a value is chosen when a majority has accepted it in one ballot (§2.2).
     fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
         let voters = NodeSet::all(config.n.into());
         Some(Acceptances { scope: AcceptanceScope::Slot, last: disk.log.last(), voters, need: config.quorum })
@@ -84,26 +84,26 @@ impl Inspect for MultiPaxos {
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
         let last = self.log.last();
-        let shown = self.log.entries(last.saturating_sub(SHOWN) + 1, last);
+        let shown = self.log.entries(last.saturating_sub(MAX_SHOWN_SLOTS) + 1, last);
         let mut fields = vec![
             Variable::durable("maxBal", Operand::from(self.promised).show(value)),
-            Variable::durable("accepted", listed(&shown).show(value)),
+            Variable::durable("accepted", entry_list(&shown).show(value)),
         ];
         if let Some(snapshot) = self.log.snapshot() {
             fields.push(Variable::durable("snapshot", format!("up to {}", snapshot.position)));
         }
-        if self.lost {
+        if self.disk_lost {
             fields.push(Variable::durable("disk", "lost"));
         }
         fields.push(Variable::volatile("slot_out", self.chosen + 1));
         fields.push(Variable::volatile("leader", Operand::from(self.leader).show(value)));
-        fields.push(Variable::volatile("seen", Operand::from(self.seen).show(value)));
+        fields.push(Variable::volatile("seen", Operand::from(self.highest_seen).show(value)));
         match &self.phase {
             Phase::Following => {}
             Phase::Preparing { ballot, promises, reports } => {
                 fields.push(Variable::volatile("ballot", ballot.0));
                 fields.push(Variable::volatile("promises", format!("{promises:?}")));
-                fields.push(Variable::volatile("reports", listed(reports).show(value)));
+                fields.push(Variable::volatile("reports", entry_list(reports).show(value)));
             }
             Phase::Leading(leadership) => {
                 let next = self.chosen + leadership.acceptors.len() as Slot + 1;
@@ -117,13 +117,13 @@ impl Inspect for MultiPaxos {
         fields
     }
 
-    /// A proposer waits for promises and a leader for acceptances. A follower with a later slot waits for the next one.
+    /// Returns what the node waits for: promises at a candidate, acceptances at a leader, or the slot at a gap in the
+    /// log.
     fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum =
             |what, ballot: Ballot, have| vec![Wait::Quorum { what, epoch: ballot.0, have, need: config.quorum }];
         let next = self.chosen + 1;
         let gap = || vec![Wait::Slot { position: next }];
-        let filled = self.log.get(next);
         match &self.phase {
             Phase::Preparing { ballot, promises, .. } => quorum("promises", *ballot, *promises),
             Phase::Leading(leadership) => match leadership.acceptors.first() {
@@ -131,18 +131,18 @@ impl Inspect for MultiPaxos {
                 Some(acceptors) if acceptors.is_empty() => gap(),
                 Some(acceptors) => quorum("acceptances", leadership.ballot, *acceptors),
             },
-            Phase::Following if filled.is_none() && self.log.last() > next => gap(),
+            Phase::Following if self.log.get(next).is_none() && self.log.last() > next => gap(),
             Phase::Following => Vec::new(),
         }
     }
 
-    /// Checks what the fields of [`MultiPaxos`] state.
+    /// Checks the invariants that are documented on the fields of [`MultiPaxos`].
     fn check_invariants(&self, config: &Config) {
         debug_assert!(
             (self.log.base()..=self.log.last()).contains(&self.chosen),
             "the chosen slots are within the log"
         );
-        debug_assert!(self.promised <= self.seen, "a node has seen what it has promised");
+        debug_assert!(self.promised <= self.highest_seen, "a node has seen what it has promised");
         debug_assert!(
             self.ballot().is_none_or(|ballot| ballot == self.promised),
             "a node gives way to what it promises"
@@ -150,15 +150,19 @@ impl Inspect for MultiPaxos {
         let Phase::Leading(leadership) = &self.phase else {
             return debug_assert_ne!(self.leader, Some(self.me), "only a leader names itself");
         };
-        let open = leadership.acceptors.len();
-        debug_assert_eq!(self.chosen + open as Slot, self.log.last(), "a leader has proposed in every open slot");
-        debug_assert!(leadership.queue.is_empty() || open >= config.window, "commands wait only for a full window");
+        let open_slots = leadership.acceptors.len();
+        debug_assert_eq!(self.chosen + open_slots as Slot, self.log.last(), "a leader has proposed in every open slot");
+        debug_assert!(
+            leadership.queue.is_empty() || open_slots >= config.window,
+            "commands wait only for a full window"
+        );
     }
 
-    fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
+    fn holders(&self, config: &Config, slot: u64) -> Option<Quorum> {
         let Phase::Leading(leadership) = &self.phase else { return None };
-        let acceptors = leadership.acceptors.get(position.checked_sub(self.chosen + 1)? as usize)?;
-        // Only a variant leaves a slot empty.
+        let offset = slot.checked_sub(self.chosen + 1)?;
+        let acceptors = leadership.acceptors.get(offset as usize)?;
+        // Only `Broken::GapNotFilled` leaves a slot without acceptors.
         (!acceptors.is_empty()).then_some(Quorum { have: *acceptors, need: config.quorum, suffices: true })
     }
 }

@@ -5,10 +5,10 @@ use super::{Ballot, Proposal, Slot};
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{Command, SnapshotRef};
 
-/// The entry of a slot without a proposal.
+/// The placeholder for a slot without a proposal.
 const EMPTY: Proposal = Proposal { ballot: Ballot::NONE, command: Command::NOOP };
 
-/// The slots, numbered from 1. Clones share all slots but the last ones.
+/// The slots, numbered from 1. Cloning is cheap, because clones share the memory of all but the last slots.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     snapshot: Option<SnapshotRef>,
@@ -17,22 +17,22 @@ pub struct Log {
 }
 
 impl Log {
-    /// The snapshot that replaces the first slots.
+    /// Returns the snapshot that replaces the first slots.
     pub fn snapshot(&self) -> Option<SnapshotRef> {
         self.snapshot
     }
 
-    /// The last slot that the snapshot includes; 0 without one.
+    /// Returns the last slot that the snapshot includes, or 0 if there is no snapshot.
     pub fn base(&self) -> Slot {
         self.snapshot.map_or(0, |snapshot| snapshot.position)
     }
 
-    /// The last slot with a proposal, or [`Log::base`].
+    /// Returns the last slot with a proposal, or [`Log::base`] if there is none.
     pub fn last(&self) -> Slot {
         self.base() + self.slots.len() as Slot
     }
 
-    /// The proposal in `slot`, if there is one, and not in the snapshot.
+    /// Returns the proposal in `slot`, or `None` if the slot is empty or compacted.
     pub fn get(&self, slot: Slot) -> Option<Proposal> {
         let index = slot.checked_sub(self.base() + 1)?;
         self.slots.get(index as usize).copied().filter(|proposal| proposal.ballot > Ballot::NONE)
@@ -47,7 +47,7 @@ impl Log {
         self.slots[index as usize] = entry.proposal;
     }
 
-    /// The proposals from `first` on, up to and including `last`.
+    /// Returns the proposals in the slots `first..=last`, skipping empty and compacted slots.
     pub fn entries(&self, first: Slot, last: Slot) -> Vec<Entry> {
         let slots = first.max(self.base() + 1)..=last.min(self.last());
         slots.filter_map(|slot| Some(Entry { slot, proposal: self.get(slot)? })).collect()

@@ -21,20 +21,19 @@ pub struct Entry {
 pub enum MultiPaxosMessage {
     /// 1a: one message for all slots from `first` on (§3).
     Prepare { ballot: Ballot, first: Slot },
-    /// 1b: the slots up to `chosen` are chosen, and these proposals were accepted from the slot `first` on.
+    /// 1b: the slots up to `chosen` are chosen. `accepted` holds the sender's proposals from the Prepare's `first` on.
     Promise { ballot: Ballot, chosen: Slot, snapshot: Option<SnapshotRef>, accepted: Vec<Entry> },
-    /// 2a in one slot. `chosen`: the leader's watermark.
+    /// 2a in one slot. `chosen` is the leader's watermark.
     Accept { ballot: Ballot, slot: Slot, command: Command, chosen: Slot },
     /// 2b in one slot, to the leader, which informs all nodes.
     Accepted { ballot: Ballot, slot: Slot },
-    /// The sender refuses `ballot`, because it has promised `promised`.
+    /// The sender rejects `ballot`, because it has promised `promised`.
     Nack { ballot: Ballot, promised: Ballot },
     /// The leader of `ballot` is alive, and knows that the slots up to `chosen` are chosen.
     Heartbeat { ballot: Ballot, chosen: Slot },
-    /// The answer to a heartbeat: the sender follows, and knows the chosen slots up to `chosen`. `lacks`: later ones
-    /// are missing.
+    /// The answer to a heartbeat. `chosen` is the sender's watermark, and `lacks` is set if it is below the leader's.
     Alive { ballot: Ballot, chosen: Slot, lacks: bool },
-    /// Chosen slots for a node that lacks them, after a snapshot if the first slots are no longer in the log.
+    /// Chosen slots for a lagging node. It includes a snapshot if the leader has compacted some of the missing slots.
     Decision { ballot: Ballot, chosen: Slot, snapshot: Option<SnapshotRef>, decided: Vec<Entry> },
 }
 
@@ -69,16 +68,18 @@ impl Message for MultiPaxosMessage {
     }
 
     fn data(&self) -> Fields {
-        let snapshot = |snapshot: &Option<SnapshotRef>| {
-            let named = |of: SnapshotRef| fields!["snapshot": fields!["slot": of.position, "of": of.taken_by]];
-            snapshot.map(named).unwrap_or_default()
+        let snapshot_fields = |snapshot: &Option<SnapshotRef>| match *snapshot {
+            Some(snapshot) => fields!["snapshot": fields!["slot": snapshot.position, "of": snapshot.taken_by]],
+            None => Fields::new(),
         };
         match self {
             Prepare { ballot, first } => fields!["bal": ballot, "first": first],
-            Promise { ballot, chosen, snapshot: taken, accepted } => {
-                [fields!["bal": ballot, "chosen": chosen], snapshot(taken), fields!["accepted": listed(accepted)]]
-                    .concat()
-            }
+            Promise { ballot, chosen, snapshot, accepted } => [
+                fields!["bal": ballot, "chosen": chosen],
+                snapshot_fields(snapshot),
+                fields!["accepted": entry_list(accepted)],
+            ]
+            .concat(),
             Accept { ballot, slot, command, chosen } => {
                 fields!["bal": ballot, "slot": slot, "val": command, "chosen": chosen]
             }
@@ -86,10 +87,12 @@ impl Message for MultiPaxosMessage {
             Nack { ballot, promised } => fields!["bal": ballot, "maxBal": promised],
             Heartbeat { ballot, chosen } => fields!["bal": ballot, "chosen": chosen],
             Alive { ballot, chosen, lacks } => fields!["bal": ballot, "chosen": chosen, "lacks": lacks],
-            Decision { ballot, chosen, snapshot: taken, decided } => {
-                [fields!["bal": ballot, "chosen": chosen], snapshot(taken), fields!["decided": listed(decided)]]
-                    .concat()
-            }
+            Decision { ballot, chosen, snapshot, decided } => [
+                fields!["bal": ballot, "chosen": chosen],
+                snapshot_fields(snapshot),
+                fields!["decided": entry_list(decided)],
+            ]
+            .concat(),
         }
     }
 
@@ -120,7 +123,7 @@ impl Message for MultiPaxosMessage {
     }
 }
 
-pub(super) fn listed(entries: &[Entry]) -> FieldValue {
+pub(super) fn entry_list(entries: &[Entry]) -> FieldValue {
     let entry =
         |Entry { slot, proposal }: &Entry| fields!["val": proposal.command, "slot": slot, "bal": proposal.ballot];
     FieldValue::list(entries.iter().map(entry))

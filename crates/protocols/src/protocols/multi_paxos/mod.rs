@@ -1,47 +1,48 @@
-//! Multi-Paxos: total order broadcast by an instance of Paxos for each position of one log, under a leader that does the
-//! first phase of all of them at once.
+//! Multi-Paxos: total order broadcast with one instance of Paxos for each slot of a log. A leader runs phase 1 once for
+//! all slots.
 //!
 //! Written from L. Lamport, *Paxos Made Simple*, 2001, cited by section (§3 is the state machine, §2 the consensus
-//! algorithm), with the practice of R. van Renesse and D. Altinbuken, *Paxos Made Moderately Complex*, ACM Computing
-//! Surveys 47(3), 2015, cited as PMMC. Every node is proposer, acceptor, learner and replica at once. A *slot* (PMMC)
-//! is an instance (§3).
+//! algorithm). Practical details follow R. van Renesse and D. Altinbuken, *Paxos Made Moderately Complex*, ACM
+//! Computing Surveys 47(3), 2015, cited as PMMC. Every node is proposer, acceptor, learner and replica at once. A
+//! *slot* (PMMC) is an instance (§3). A node's *watermark*, `chosen`, is the slot up to which it knows that all slots
+//! are chosen, like Raft's commit index.
 //!
 //! # Model
 //! Asynchronous for safety: messages may be lost, duplicated, reordered or late, nodes may crash and restart with their
 //! disks, and timers may fire at any time. Partially synchronous for liveness, with a majority of the *n* nodes up and
-//! connected: f crashes of 2f+1.
+//! connected. A cluster of 2f + 1 nodes tolerates f crashes.
 //!
 //! **A node that has lost its disk never votes again**, because an acceptor must keep its promises across a restart
-//! (§2.2). The node learns that its disk is a new one
-//! ([`Stable::lost`](crate::protocol::Stable::lost); *Paxos Made Live* §5.1 leaves a marker elsewhere for that). It
-//! follows leaders, catches up and serves its application, but it neither promises nor accepts nor leads. So there is
-//! still one order. Progress is not promised, because the other nodes must provide a majority.
+//! (§2.2). The node learns of the loss through [`Stable::lost`](crate::protocol::Stable::lost); *Paxos Made Live* §5.1
+//! stores a marker outside the disk for that purpose. The node follows leaders, catches up and serves its application,
+//! but it never promises, accepts or leads, so the total order is preserved. Progress is not guaranteed, because the
+//! other nodes alone must form a majority.
 //!
 //! # Messages
 //! | name | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Prepare` (1a) | `bal, first` | no leader is heard; again to those that did not answer | promise for all slots, or refusal |
-//! | `Promise` (1b) | `bal, chosen, accepted` (`snapshot`) | a Prepare is not below `maxBal`, and the promise is on the disk | up to `chosen` the values are chosen; after it the highest ballots count; a majority makes a leader |
-//! | `Accept` (2a) | `bal, slot, val, chosen` | the leader takes up a command, or finishes what promises reported, or fills a gap; again to those that did not answer | acceptance or refusal |
+//! | `Prepare` (1a) | `bal, first` | no leader is heard; again to those that did not answer | promise for all slots, or rejection |
+//! | `Promise` (1b) | `bal, chosen, accepted` (`snapshot`) | a Prepare is not below `maxBal`, and the promise is on the disk | the proposer learns the slots up to `chosen`, keeps the highest ballot of each later slot, and leads once it has a majority |
+//! | `Accept` (2a) | `bal, slot, val, chosen` | the leader proposes a client's command, a reported command, or a no-op for a gap; again to those that did not answer | acceptance or rejection |
 //! | `Accepted` (2b) | `bal, slot` | the acceptance is on the disk; to the leader | a majority in one ballot: chosen |
 //! | `Nack` | `bal, maxBal` | a Prepare, Accept or Heartbeat is below `maxBal` | the proposer or leader is preempted and backs off |
-//! | `Heartbeat` | `bal, chosen` | a leader's timer | the follower waits on; what it accepted in this ballot up to `chosen` is chosen |
-//! | `Alive` | `bal, chosen, lacks` | on Heartbeat | the leader knows that it is heard; to one that `lacks` something it sends a Decision |
+//! | `Heartbeat` | `bal, chosen` | the leader's timer fires | the follower resets its election timer, and executes what it accepted in this ballot up to `chosen` |
+//! | `Alive` | `bal, chosen, lacks` | on Heartbeat | the leader counts the follower as active, and sends a Decision if `lacks` is set |
 //! | `Decision` | `bal, chosen, decided` (`snapshot`) | on Alive | the replica learns and executes |
 //!
 //! # On the disk
-//! `promised` (maxBal, one for all slots), the log of accepted proposals, the snapshot that stands for its beginning.
-//! An answer waits for its write: a handler asks for the write first, effects of one node happen in order, and so
-//! nothing that a node says rests on what it could still forget. The watermark `chosen` goes along with every write and
-//! causes none.
+//! The disk holds `promised` (maxBal, one for all slots), the log of accepted proposals, and the snapshot that replaces
+//! a prefix of the log. A handler requests the write before it sends its answer, and the effects of one node happen in
+//! order, so no message depends on state that a crash could erase. The watermark is included in every write, but never
+//! causes a write of its own.
 //!
 //! # Deviations from the papers
 //! 1. `Nack` is a message of its own (§2.2 only suggests that the acceptor informs the proposer; in PMMC the answer
 //!    carries the higher ballot).
-//! 2. How leaders are found is left open (§3 assumes an election, which by §2.4 needs chance or real time): here by
-//!    heartbeats and randomised timeouts. A node that was preempted waits for the other node to lead, twice as long
-//!    each time, up to a bound (as in PMMC §3). A leader that hears from no majority for the longest timeout steps
-//!    down.
+//! 2. Leaders are elected with heartbeats and randomised timeouts. The paper leaves this open: §3 assumes an election,
+//!    which needs randomness or real time (§2.4). A preempted node waits for the other node to lead, twice as long
+//!    each time, up to a bound (as in PMMC §3). A leader steps down if it does not hear from a majority within the
+//!    upper end of the election timeout.
 //! 3. No variable stores the highest ballot tried (§2.5). The node's own acceptor promises the ballot before Prepare is
 //!    sent, and a new ballot is higher than every ballot that the node has promised or seen.
 //! 4. Unanswered Prepare and Accept are sent again under the same ballot. An acceptor answers a Prepare *equal* to its
@@ -61,12 +62,17 @@
 //!    does. Clients send commands to the leader, and other nodes redirect them there. PMMC's clients send to all
 //!    replicas.
 //! 10. A node that has lost its disk never votes again; see above.
-//! 11. Snapshots (setting `snapshot_every`): a node's own, a leader's for a replica, an acceptor's for a candidate.
-//! 12. No membership changes (§3, PMMC's reconfiguration), no leases.
+//! 11. A node compacts its log into a snapshot (setting `snapshot_every`). A leader sends its snapshot to a lagging
+//!     replica, and an acceptor sends its snapshot to a lagging candidate.
+//! 12. There are no membership changes (§3, PMMC's reconfiguration) and no leases.
 //!
-//! The files: [`super::ballot`] numbers · `message` · `log` and `stable` the disk · `election` phase 1, and giving way
-//! · `leader` phase 2, heartbeats · `acceptor` · `replica` learning and executing · `config` settings and description ·
-//! `variant` the rules that can be left out · `inspect` for the page · `reduce` for the checker.
+//! # Modules
+//! - `election` implements phase 1 and preemption, and `leader` implements phase 2 and heartbeats.
+//! - `acceptor` answers both phases, and `replica` learns and executes the chosen commands.
+//! - [`super::ballot`] defines the ballot numbers, `message` the messages, `log` and `stable` the durable state, and
+//!   `config` the settings and metadata.
+//! - `variant` lists the deliberately broken variants.
+//! - `inspect` exposes the state to the user interface, and `reduce` has the reductions for the model checker.
 
 mod acceptor;
 mod config;
@@ -94,24 +100,21 @@ use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, Protoco
 use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use leader::Leadership;
 use pseudocode as rule;
+use replica::RemoteLog;
 
 /// A slot of the log, from 1. 0 is before the first slot.
 pub type Slot = u64;
 
-/// A proposal: a number and a value.
+/// A command that was proposed in a ballot. The paper calls these the proposal's value and number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// Its number.
     pub ballot: Ballot,
-    /// Its value.
     pub command: Command,
 }
 
-/// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MultiPaxosTimer {
-    /// A node has heard no leader, or too few promises, for this time. A leader checks whether a majority still
-    /// answers.
+    /// A follower begins a ballot, a candidate repeats its Prepare, and a leader checks that a majority still answers.
     Election,
     /// The leader sends its next heartbeat.
     Heartbeat,
@@ -134,35 +137,35 @@ enum Phase {
     Leading(Leadership),
 }
 
-/// One node.
+/// The state of a Multi-Paxos node, which is proposer, acceptor and replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MultiPaxos {
     me: NodeId,
-    /// Nodes in the cluster.
-    n: u8,
-    /// Acceptor: the promise. It refuses lower ballots in every slot. Its write to the disk may be pending.
+    /// The number of nodes in the cluster.
+    cluster_size: u8,
+    /// Acceptor: the promised ballot. Lower ballots are rejected in every slot. The write to the disk may be pending.
     promised: Ballot,
     /// Acceptor and replica: the accepted and learned proposals. Their write to the disk may be pending.
     log: Log,
-    /// Replica: all slots up to this one are chosen and executed. It lies between the end of the snapshot and the end of
-    /// the log.
+    /// Replica: all slots up to this one are chosen and executed. It lies between the end of the snapshot and the end
+    /// of the log.
     chosen: Slot,
     /// Whether the node has lost its disk. It then never votes again.
-    lost: bool,
-    /// Proposer: the highest ballot that the node has seen, at least its promise.
-    seen: Ballot,
-    /// Its ballot is the one that the node's own acceptor has promised.
+    disk_lost: bool,
+    /// Proposer: the highest ballot that the node has seen. It is at least `promised`.
+    highest_seen: Ballot,
+    /// Proposer: its phase. If the phase has a ballot, that ballot equals `promised`.
     phase: Phase,
-    /// The leader from which the node has heard last. Only a leader names itself.
+    /// The leader from which the node has heard last. It is `me` only while this node leads.
     leader: Option<NodeId>,
-    /// The number of times that another ballot has preempted its own since it last heard a leader.
-    preempted: u8,
+    /// How often the node has been preempted since it last led or heard from a leader. It determines the back-off.
+    preemptions: u8,
 }
 
 impl MultiPaxos {
     /// Returns the other nodes.
     fn peers(&self) -> NodeSet {
-        NodeSet::all(self.n.into()).without(self.me)
+        NodeSet::all(self.cluster_size.into()).without(self.me)
     }
 
     /// Writes a change of the log to the disk, together with the promise and the watermark.
@@ -209,15 +212,15 @@ impl Protocol for MultiPaxos {
     fn start(config: &Config, me: NodeId, stable: &Disk, ctx: &mut Context<Self>) -> Self {
         let mut node = MultiPaxos {
             me,
-            n: config.n,
+            cluster_size: config.n,
             promised: stable.promised,
             log: stable.log.clone(),
             chosen: stable.log.base(),
-            lost: stable.lost,
-            seen: stable.promised,
+            disk_lost: stable.lost,
+            highest_seen: stable.promised,
             phase: Phase::Following,
             leader: None,
-            preempted: 0,
+            preemptions: 0,
         };
         ctx.report(rule::START, (node.promised, node.log.last()));
         if node.promised > Ballot::NONE {
@@ -227,17 +230,17 @@ impl Protocol for MultiPaxos {
             ctx.install_snapshot(snapshot);
         }
         node.execute(config, stable.chosen, ctx);
-        node.wait_for_leader(config, ctx);
+        node.reset_election_timer(config, ctx);
         node
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: MultiPaxosMessage, ctx: &mut Context<Self>) {
-        let seen = self.seen;
-        self.seen = seen.max(message.ballot());
+        let previously_seen = self.highest_seen;
+        self.highest_seen = previously_seen.max(message.ballot());
         match message {
             MultiPaxosMessage::Prepare { ballot, first } => self.on_prepare(config, from, ballot, first, ctx),
             MultiPaxosMessage::Promise { ballot, chosen, snapshot, accepted } => {
-                self.on_promise(config, from, ballot, replica::News { chosen, snapshot, entries: accepted }, ctx);
+                self.on_promise(config, from, ballot, RemoteLog { chosen, snapshot, entries: accepted }, ctx);
             }
             MultiPaxosMessage::Accept { ballot, slot, command, chosen } => {
                 let entry = Entry { slot, proposal: Proposal { ballot, command } };
@@ -250,11 +253,11 @@ impl Protocol for MultiPaxos {
                 self.on_alive(config, from, ballot, lacks.then_some(chosen), ctx);
             }
             MultiPaxosMessage::Decision { ballot, chosen, snapshot, decided } => {
-                self.on_decision(config, from, ballot, replica::News { chosen, snapshot, entries: decided }, ctx);
+                self.on_decision(config, from, ballot, RemoteLog { chosen, snapshot, entries: decided }, ctx);
             }
         }
-        if self.seen > seen {
-            ctx.report(rule::SEE_BALLOT, self.seen);
+        if self.highest_seen > previously_seen {
+            ctx.report(rule::SEE_BALLOT, self.highest_seen);
         }
     }
 
@@ -267,7 +270,7 @@ impl Protocol for MultiPaxos {
 
     fn on_request(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
         match self.phase {
-            Phase::Leading(_) => self.take_up(config, command, ctx),
+            Phase::Leading(_) => self.propose_or_queue(config, command, ctx),
             _ => {
                 ctx.report(rule::REDIRECT, self.leader);
                 ctx.redirect(command, self.leader);

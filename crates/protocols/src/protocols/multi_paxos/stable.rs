@@ -19,14 +19,13 @@ pub struct Disk {
     pub lost: bool,
 }
 
-/// One write. It becomes durable as a whole or not at all.
+/// An atomic write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// The promise, with every write.
+    /// The promised ballot, which every write includes.
     pub promised: Ballot,
-    /// The watermark, which goes with every write and needs none of its own.
+    /// The last slot of the chosen prefix. Every write includes it, but a change of it alone causes no write.
     pub chosen: Slot,
-    /// The change of the log.
     pub change: Change,
 }
 
@@ -35,7 +34,7 @@ pub struct Write {
 pub enum Change {
     /// No change.
     Keep,
-    /// An acceptance.
+    /// The node has accepted a proposal.
     Accept(Entry),
     /// Chosen commands, learned from another node.
     Learn(Vec<Entry>),

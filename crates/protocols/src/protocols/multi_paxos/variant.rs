@@ -1,42 +1,49 @@
-//! Multi-Paxos with one rule left out, on purpose: each differs from the correct code by one condition.
+//! Deliberately broken variants of Multi-Paxos. Each omits one rule, and differs from the correct code by one
+//! condition.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A broken variant. [`VARIANTS`] describes the rule that each one omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
-    /// M1a. A new leader proposes nothing in slots of which no promise reported anything.
+    /// M1a. A new leader proposes nothing in the slots for which no promise reported a proposal. For example:
     ///
-    /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2; only *blue* reaches n1. 2. n0 crashes; n1 leads with n2,
-    ///    which knows nothing of slot 1. 3. n1 goes on after slot 2, and no node ever executes it.
+    /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2. Only *blue* reaches n1.
+    /// 2. n0 crashes. n1 becomes leader with a promise from n2, which has nothing in slot 1.
+    /// 3. n1 leaves slot 1 empty and continues after slot 2, so no node ever executes *blue*.
     GapNotFilled,
-    /// M1b. A leader executes what is chosen after a slot that is not.
+    /// M1b. A leader executes a chosen slot although an earlier slot is not chosen yet. For example:
     ///
-    /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2; n1 accepts *blue* first. 2. n0 executes *blue*, slot 1 being
-    ///    left out.
+    /// 1. n0 proposes *red* in slot 1 and *blue* in slot 2. n1 accepts *blue* first.
+    /// 2. n0 executes *blue* and skips slot 1.
     GapSkipped,
-    /// M2. A promise leaves out what its acceptor knows to be chosen, and says nothing of it.
+    /// M2. A promise silently omits the slots that the acceptor knows to be chosen. For example:
     ///
-    /// 1. *red* is chosen in slot 1 by n0 and n1, and n1 hears of it. 2. n0 crashes; n2 leads by n1's promise, which
-    ///    reports nothing. 3. n2 proposes *blue* in slot 1, and n1 accepts it.
+    /// 1. n0 and n1 accept *red* in slot 1, and n1 learns that it is chosen.
+    /// 2. n0 crashes. n2 becomes leader with a promise from n1, which reports nothing.
+    /// 3. n2 proposes *blue* in slot 1, and n1 accepts it.
     PromiseOmitsChosen,
-    /// M3. A node that lost its disk votes again once it has seen an instance through.
+    /// M3. A node that lost its disk votes again once it has observed a complete instance. For example, with five
+    /// nodes:
     ///
-    /// 1. n3 of five begins ballot 8; n4 promises it, and loses its disk while the promise is under way. 2. *red* is
-    ///    chosen in slot 1 under ballot 5 by n0, n1 and n2: n4 has observed an instance. 3. n0 and n1 and n4 choose
-    ///    *blue* in slot 2 under ballot 5. 4. n4's old promise reaches n3, which leads ballot 8 by n2, n3 and n4, none
-    ///    of which reported slot 2.
+    /// 1. n3 begins ballot 8. n4 promises it, and loses its disk while the promise is in flight.
+    /// 2. n0, n1 and n2 choose *red* in slot 1 under ballot 5. n4 observes this instance.
+    /// 3. n0, n1 and n4 choose *blue* in slot 2 under ballot 5.
+    /// 4. n4's old promise arrives. n3 leads ballot 8 with promises from n2, n3 and n4, none of which reports slot 2.
     WipedVotes,
     ExecutesTwice,
-    /// M5. The promise is not on the disk.
+    /// M5. An acceptor does not write its promise to the disk. For example:
     ///
-    /// 1. n0 leads ballot 3. 2. n2 promises ballot 4 to n1, and restarts. 3. n0's *red* is chosen in slot 1 by n0 and n2.
-    ///    4. The promise reaches n1, which leads ballot 4, was told of nothing, and has *blue* chosen by n1 and n2.
+    /// 1. n0 leads ballot 3.
+    /// 2. n2 promises ballot 4 to n1, and restarts.
+    /// 3. n0 and n2 choose *red* in slot 1 under ballot 3.
+    /// 4. The promise, which reports nothing, reaches n1. n1 leads ballot 4, and n1 and n2 choose *blue* in slot 1.
     VolatilePromise,
-    /// M6. An acceptor says that it has accepted before its disk has it.
+    /// M6. An acceptor sends Accepted before the proposal is on its disk. For example:
     ///
-    /// 1. n1 accepts *red* in slot 1, says so to n0, which executes it, and crashes before the write. 2. n1 restarts and
-    ///    leads by n2's promise, neither knowing of *red*. 3. *blue* is chosen in slot 1.
+    /// 1. n1 acknowledges *red* in slot 1 and crashes before the write. The leader n0 executes *red*.
+    /// 2. n1 restarts and becomes leader with a promise from n2. Neither of them has *red*.
+    /// 3. *blue* is chosen in slot 1.
     AcceptWithoutPersist,
 }
 

@@ -1,4 +1,4 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::ballot::Ballot;
 use super::owners::Owners;
@@ -9,25 +9,25 @@ use crate::protocol::{
 };
 use crate::protocols::backoff::Backoff;
 
-/// Cluster size, timeouts, which nodes learn, and the rule that is left out.
+/// The configuration that all nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub n: u8,
-    /// How many make a majority.
+    /// The number of nodes in a majority.
     pub quorum: usize,
-    /// How long before something is sent again.
+    /// The timeout after which a node retransmits a message or tries a higher ballot.
     retry: Backoff,
     /// The proposer of each ballot.
     pub(super) owners: Owners,
-    /// Acceptors tell the proposer alone, which tells the others.
+    /// Whether acceptors send Accepted only to the proposer, which then informs the other nodes.
     pub distinguished_learner: bool,
-    /// The rule that is left out.
+    /// The broken variant to run, or `None` for the correct protocol.
     pub broken: Option<Broken>,
 }
 
 impl Config {
-    /// Reads the settings.
+    /// Reads and validates the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         if !(1..=MAX_NODES).contains(&setup.nodes) {
             return Err(format!("nodes must be 1 to {MAX_NODES}, not {}", setup.nodes));
@@ -43,25 +43,26 @@ impl Config {
         })
     }
 
-    /// The wait, from and to in microseconds, of a proposer with a ballot under way when `ballot` is the highest it
-    /// knows of: doubled in every round of ballots, up to the bound. Rounds rise by duels alone, so the number itself
-    /// remembers how much contention there was, on every node alike and across restarts.
+    /// Returns the timeout range of a proposer with a ballot in progress, in microseconds. `ballot` is the highest
+    /// ballot that the proposer has seen.
+    ///
+    /// The range doubles with every round of ballots, up to `backoff_max_ms`. Only competing proposers raise the round,
+    /// so it is a measure of contention that is the same on every node and survives restarts.
     pub fn active_wait(&self, ballot: Ballot) -> (u64, u64) {
         self.retry.wait(self.owners.round(ballot).saturating_sub(1))
     }
 
-    /// The wait of a node that lets another proposer go first: one doubling longer.
+    /// Returns the timeout range of a node that defers to another proposer: [`Config::active_wait`], doubled once more.
     pub fn standby_wait(&self, ballot: Ballot) -> (u64, u64) {
         self.retry.wait(self.owners.round(ballot).max(1))
     }
 
-    /// The longest wait.
+    /// Returns the timeout range at the maximum back-off.
     pub fn longest_wait(&self) -> (u64, u64) {
         self.retry.wait(u64::MAX)
     }
 }
 
-/// The settings.
 const SETTINGS: &[Setting] = &[
     Setting::timeout("retry_ms", (250, 500), 1..=60_000).about(
         "Time that a proposer waits for answers before it repeats a message or tries a higher ballot. It doubles when \
@@ -74,7 +75,7 @@ const SETTINGS: &[Setting] = &[
     ),
 ];
 
-/// The description.
+/// The protocol's metadata: its name, model, properties, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "paxos",
     title: "Paxos",

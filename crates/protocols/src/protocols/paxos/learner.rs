@@ -1,4 +1,4 @@
-//! The learner: notices that a proposal is chosen, and makes sure that all nodes learn it.
+//! The learner: detects that a proposal is chosen, and makes sure that all nodes learn it.
 
 use super::ballot::Ballot;
 use super::config::Config;
@@ -17,8 +17,8 @@ pub const MAX_TALLIES: usize = 8;
 pub(super) struct Tally {
     proposal: Proposal,
     pub(super) acceptors: NodeSet,
-    /// The number of repeated Accepted messages. Only the variant that counts messages reads it.
-    repeats: u8,
+    /// The number of duplicate Accepted messages. It stays 0 except in [`Broken::CountMessages`].
+    duplicates: u8,
 }
 
 impl Tally {
@@ -40,93 +40,100 @@ impl Paxos {
             return ctx.report(rule::ALREADY_DECIDED, decided.command);
         }
         let Proposal { ballot, command } = proposal;
-        let Some(at) = self.tally_of(proposal) else { return ctx.report(rule::TOO_MANY_BALLOTS, ballot) };
-        let tally = &mut self.tallies[at];
+        let Some(index) = self.find_or_insert_tally(proposal) else {
+            return ctx.report(rule::TOO_MANY_BALLOTS, ballot);
+        };
+        let tally = &mut self.tallies[index];
         if tally.acceptors.insert(from) {
             ctx.report(rule::COUNT_ACCEPTOR, (tally.acceptors, command, ballot));
         } else if config.broken == Some(Broken::CountMessages) {
             ctx.report(rule::REPEAT_COUNTED, (from, ballot));
-            tally.repeats = tally.repeats.saturating_add(1);
+            tally.duplicates = tally.duplicates.saturating_add(1);
         } else {
             ctx.report(rule::REPEATED_ACCEPTED, (from, ballot));
         }
         let acceptors = tally.acceptors;
-        let mut votes = acceptors.len() + usize::from(tally.repeats);
-        let adds_ballots = config.broken == Some(Broken::CountPerValue);
-        if (adds_ballots || ctx.is_reporting()) && self.acceptors_of_value(proposal) > acceptors.len() {
-            if adds_ballots {
-                votes = self.acceptors_of_value(proposal);
+        let mut votes = acceptors.len() + usize::from(tally.duplicates);
+        let counts_all_ballots = config.broken == Some(Broken::CountPerValue);
+        // The correct protocol needs the count over all ballots only for its report.
+        if (counts_all_ballots || ctx.is_reporting()) && self.count_acceptors_of_value(proposal) > acceptors.len() {
+            if counts_all_ballots {
+                votes = self.count_acceptors_of_value(proposal);
                 ctx.report(rule::BALLOTS_ADDED, (command, votes));
             } else {
                 ctx.report(rule::OTHER_BALLOTS, (command, ballot));
             }
         }
-        let enough = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.quorum };
+        let required_votes = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.quorum };
         if votes < config.quorum {
-            let short = if votes < enough { rule::NO_MAJORITY_YET } else { rule::MINORITY_SUFFICES };
-            ctx.report(short, (ballot, votes, config.quorum));
+            let applied_rule = if votes < required_votes { rule::NO_MAJORITY_YET } else { rule::MINORITY_SUFFICES };
+            ctx.report(applied_rule, (ballot, votes, config.quorum));
         }
-        if votes >= enough {
+        if votes >= required_votes {
             ctx.report(rule::DECIDE, (command, acceptors, ballot));
             self.decide(proposal, Some(Fact::Learns { position: 1, ballot: ballot.0, command }), ctx);
-            self.spread_after_learning(config, ballot, ctx);
+            self.schedule_announcement(config, ballot, ctx);
         }
     }
 
-    /// Returns the index of the tally of `proposal`. The tallies are in ascending order, so that equal knowledge is
-    /// equal state. If there are too many, the lowest ballot is dropped; returns `None` if that is `proposal`.
-    fn tally_of(&mut self, proposal: Proposal) -> Option<usize> {
-        let at = self.tallies.partition_point(|tally| tally.proposal < proposal);
-        if self.tallies.get(at).is_some_and(|tally| tally.proposal == proposal) {
-            return Some(at);
+    /// Returns the index of the tally of `proposal`, and inserts an empty tally if there is none.
+    ///
+    /// The tallies are sorted, so that the state does not depend on the order in which messages arrived. If the list is
+    /// full, the lowest ballot is dropped. Returns `None` if that is `proposal` itself.
+    fn find_or_insert_tally(&mut self, proposal: Proposal) -> Option<usize> {
+        let index = self.tallies.partition_point(|tally| tally.proposal < proposal);
+        if self.tallies.get(index).is_some_and(|tally| tally.proposal == proposal) {
+            return Some(index);
         }
-        let tally = Tally { proposal, acceptors: NodeSet::default(), repeats: 0 };
+        let tally = Tally { proposal, acceptors: NodeSet::default(), duplicates: 0 };
         if self.tallies.len() < MAX_TALLIES {
-            self.tallies.insert(at, tally);
-            return Some(at);
+            self.tallies.insert(index, tally);
+            return Some(index);
         }
-        let lower = at.checked_sub(1)?;
-        self.tallies[..at].rotate_left(1);
-        self.tallies[lower] = tally;
-        Some(lower)
+        // Drop the first tally, and shift the other lower ones left to make room.
+        let freed_index = index.checked_sub(1)?;
+        self.tallies[..index].rotate_left(1);
+        self.tallies[freed_index] = tally;
+        Some(freed_index)
     }
 
-    /// Returns the acceptors of the value in any ballot, which the variant P5 counts.
-    fn acceptors_of_value(&self, proposal: Proposal) -> usize {
-        let same = self.tallies.iter().filter(|tally| tally.proposal.command == proposal.command);
-        same.fold(NodeSet::default(), |all, tally| all.union(tally.acceptors)).len()
+    /// Counts the nodes that have accepted the value of `proposal` in any ballot, as [`Broken::CountPerValue`] does.
+    fn count_acceptors_of_value(&self, proposal: Proposal) -> usize {
+        let with_same_value = self.tallies.iter().filter(|tally| tally.proposal.command == proposal.command);
+        with_same_value.fold(NodeSet::default(), |acceptors, tally| acceptors.union(tally.acceptors)).len()
     }
 
-    fn decide(&mut self, chosen: Proposal, learnt: Option<Fact>, ctx: &mut Context<Self>) {
+    /// Persists and delivers the decision. `learned` is the fact to record if this node counted the acceptances itself.
+    fn decide(&mut self, chosen: Proposal, learned: Option<Fact>, ctx: &mut Context<Self>) {
         self.write(Write::Learner { decided: chosen }, ctx);
-        if let Some(fact) = learnt {
+        if let Some(fact) = learned {
             ctx.observe(fact);
         }
-        self.leave_ballot(ctx);
+        self.abandon_ballot(ctx);
         self.tallies = Vec::new();
         self.known.insert(self.me);
         ctx.deliver(1, chosen.command);
     }
 
-    /// Spreads the decision. The proposer of the chosen ballot begins, and the other nodes wait. A distinguished
-    /// learner is the only node that knows the decision at first (§2.3), so it does not wait.
-    fn spread_after_learning(&mut self, config: &Config, ballot: Ballot, ctx: &mut Context<Self>) {
-        if self.all_know() {
+    /// Schedules the announcement of the decision. The proposer of the chosen ballot has a shorter timeout than the
+    /// other nodes. A distinguished learner announces it at once, because no other node knows it yet (§2.3).
+    fn schedule_announcement(&mut self, config: &Config, ballot: Ballot, ctx: &mut Context<Self>) {
+        if self.all_know_decision() {
             ctx.cancel_timer(PaxosTimer::Retry);
         } else if config.owners.owner(ballot) != self.me {
             self.retry_after(config.standby_wait(ballot), ctx);
         } else if config.distinguished_learner {
-            self.tell_again(config, ctx);
+            self.announce_decision(config, ctx);
         } else {
             self.retry_after(config.active_wait(ballot), ctx);
         }
     }
 
-    fn all_know(&self) -> bool {
-        self.known.len() >= usize::from(self.n)
+    fn all_know_decision(&self) -> bool {
+        self.known.len() >= usize::from(self.cluster_size)
     }
 
-    /// Answers a request with the decision, if this node knows it.
+    /// Answers a request with the decision if this node knows it, and returns whether it did.
     pub(super) fn answer_with_decision(&self, to: NodeId, ctx: &mut Context<Self>) -> bool {
         let Some(chosen) = self.disk.decided else { return false };
         ctx.report(rule::ANSWER_DECIDED, (to, chosen.command));
@@ -134,18 +141,18 @@ impl Paxos {
         true
     }
 
-    /// Handles the timeout of a node that knows the decision: sends it to the nodes that may not know it.
-    pub(super) fn tell_again(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    /// Sends the decision to the nodes that may not know it, and sets the timer to repeat it.
+    pub(super) fn announce_decision(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let Some(chosen) = self.disk.decided else { return };
-        if self.all_know() {
+        if self.all_know_decision() {
             return ctx.report(rule::ALL_KNOW, ()); // The timer fired while its cancellation waited for the disk.
         }
         ctx.report(rule::REPEAT_DECIDED, self.known);
-        ctx.send_each(self.all().difference(self.known), &PaxosMessage::Decided { chosen, known: self.known });
+        ctx.send_each(self.all_nodes().difference(self.known), &PaxosMessage::Decided { chosen, known: self.known });
         self.retry_after(config.longest_wait(), ctx);
     }
 
-    /// Learns the decision from another learner, which can be trusted because no node lies (§2.3).
+    /// Learns the decision from another learner, which can be trusted because no node is Byzantine (§2.3).
     pub(super) fn on_decided(
         &mut self,
         config: &Config,
@@ -154,42 +161,44 @@ impl Paxos {
         known: NodeSet,
         ctx: &mut Context<Self>,
     ) {
-        let knew_all = self.all_know();
-        let news = self.disk.decided.is_none();
-        if news {
+        let all_knew_before = self.all_know_decision();
+        let was_undecided = self.disk.decided.is_none();
+        if was_undecided {
             ctx.report(rule::LEARN_DECISION, (chosen.command, from, chosen.ballot));
             self.decide(chosen, None, ctx);
         }
         self.known = self.known.union(known);
         self.known.insert(from);
         ctx.report(rule::NOTE_INFORMED, self.known);
-        if self.all_know() {
+        if self.all_know_decision() {
             ctx.cancel_timer(PaxosTimer::Retry);
-            if !knew_all && known.len() < usize::from(self.n) {
-                // The first node that sees that all nodes know the decision says so, and then all nodes stop sending.
+            if !all_knew_before && known.len() < usize::from(self.cluster_size) {
+                // This node has just completed the set. Broadcast it, so that the other nodes stop retransmitting.
                 let decided = PaxosMessage::Decided { chosen: self.disk.decided.unwrap_or(chosen), known: self.known };
-                return ctx.send_each(self.all().without(self.me), &decided);
+                return ctx.send_each(self.all_nodes().without(self.me), &decided);
             }
         }
-        if !known.contains(self.me) {
+        let needs_ack = !known.contains(self.me);
+        if needs_ack {
             self.answer_with_decision(from, ctx);
         }
-        if !self.all_know() && (news || !known.contains(self.me)) {
-            // The sender is spreading the decision already.
+        if !self.all_know_decision() && (was_undecided || needs_ack) {
+            // The sender is already announcing the decision, so postpone this node's announcement.
             self.retry_after(config.standby_wait(chosen.ballot), ctx);
         }
     }
 
-    /// Continues after a restart: delivers the decision again, because the application is empty, or resumes the ballot.
+    /// Resumes after a restart. Delivers a stored decision again, because the application has lost its state. Without a
+    /// decision, schedules a new ballot if the node has a value to propose.
     pub(super) fn resume(mut self, config: &Config, ctx: &mut Context<Self>) -> Self {
         if let Some(chosen) = self.disk.decided {
             self.known.insert(self.me);
             ctx.deliver(1, chosen.command);
-            if !self.all_know() {
+            if !self.all_know_decision() {
                 self.retry_after(config.standby_wait(chosen.ballot), ctx);
             }
         } else if self.own_value().is_some() {
-            self.retry_after(config.standby_wait(self.seen), ctx);
+            self.retry_after(config.standby_wait(self.highest_seen), ctx);
         }
         self
     }

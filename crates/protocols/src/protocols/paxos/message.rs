@@ -1,4 +1,4 @@
-//! The messages: 1a, 1b, 2a and 2b of the paper, the refusal, and the news of the decision.
+//! The messages: 1a, 1b, 2a and 2b of the paper, plus `Nack` and `Decided`.
 
 use super::ballot::Ballot;
 use super::stable::Proposal;
@@ -8,7 +8,7 @@ use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKin
 /// A message between nodes. Every answer carries the ballot that it answers, so that a late one is recognised (§2.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PaxosMessage {
-    /// 1a, the *prepare* request: asks for a promise to refuse lower ballots, and for the accepted proposal.
+    /// 1a, the *prepare* request: asks for a promise to reject lower ballots, and for the accepted proposal.
     Prepare { ballot: Ballot },
     /// 1b: the promise, with the last proposal that the sender has accepted (§2.2).
     Promise { ballot: Ballot, accepted: Option<Proposal> },
@@ -16,7 +16,7 @@ pub enum PaxosMessage {
     Accept { ballot: Ballot, command: Command },
     /// 2b: the sender has accepted the proposal.
     Accepted { ballot: Ballot, command: Command },
-    /// The sender refuses `ballot`, because it has promised `promised`. §2.2 suggests the message, but does not name
+    /// The sender rejects `ballot`, because it has promised `promised`. §2.2 suggests the message, but does not name
     /// it.
     Nack { ballot: Ballot, promised: Ballot },
     /// The chosen proposal. The nodes in `known` know it already.
@@ -32,7 +32,7 @@ impl Message for PaxosMessage {
         Accept => MessageKind::new("Accept", "2a"),
         Accepted => MessageKind::new("Accepted", "2b").reply(),
         Nack => MessageKind::new("Nack", "nack").reply(),
-        // It is repeated without end to a crashed node, so it must not keep a run alive by itself.
+        // Marked as a heartbeat: it is resent to a crashed node indefinitely, which must not keep a run going.
         Decided => MessageKind::new("Decided", "dec").heartbeat(),
     }
 

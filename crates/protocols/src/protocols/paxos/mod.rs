@@ -3,8 +3,8 @@
 //! # What it solves
 //! Consensus: at most one value is chosen, it is one that was proposed, and a node learns only a value that has been
 //! chosen (L. Lamport, *Paxos Made Simple*, 2001, §2.1).
-//! Every node is proposer, acceptor and learner at once (§2.5); a node is given its proposal by a client's request,
-//! and `deliver(1, command)` is its decision.
+//! Every node is proposer, acceptor and learner at once (§2.5). A node gets its proposal from a client's request, and
+//! decides by calling `deliver(1, command)`.
 //!
 //! # Model
 //! Asynchronous for safety: messages may be lost, duplicated, reordered or late, nodes may crash and restart with their
@@ -12,24 +12,24 @@
 //! connected.
 //!
 //! **Losing a disk breaks the model's assumption.** An acceptor must keep its promise and its accepted value across a
-//! restart (§2.2). A node that comes back with an empty disk takes part as if it were new, so that it may
-//! break a promise and undo an acceptance: two values can be chosen. (Even one such node is enough where its vote made
-//! the majority.)
+//! restart (§2.2). A node that comes back with an empty disk takes part as if it were new. It may then break a promise
+//! or undo an acceptance, so two values can be chosen. One such node is enough if the majority depended on its vote.
 //!
 //! # Messages
 //! | name | fields | sent when | effect |
 //! |---|---|---|---|
-//! | `Prepare` (1a) | `bal` | a proposer begins a ballot; again on `Retry` to those that did not answer | promise or refusal |
+//! | `Prepare` (1a) | `bal` | a proposer begins a ballot; again on `Retry` to those that did not answer | promise or rejection |
 //! | `Promise` (1b) | `bal, maxVBal, maxVal` | a Prepare is not below `maxBal`, and the promise is on the disk | a majority lets the proposer choose its value |
-//! | `Accept` (2a) | `bal, val` | a majority promised; again on `Retry` to those that did not answer | acceptance or refusal |
+//! | `Accept` (2a) | `bal, val` | a majority promised; again on `Retry` to those that did not answer | acceptance or rejection |
 //! | `Accepted` (2b) | `bal, val` | the acceptance is on the disk; to all learners | a majority in one ballot: chosen |
 //! | `Nack` | `bal, maxBal` | a Prepare or Accept is below `maxBal` | the proposer abandons the ballot and backs off |
 //! | `Decided` | `bal, val, known` | a Prepare or Accept reaches a node that knows the decision; on `Retry` to those that may not know it | the receiver decides, and answers unless it is in `known` |
 //!
 //! # On the disk
-//! Proposer: the highest ballot tried and the client's proposal, before Prepare leaves. Acceptor: `promised` (maxBal)
-//! and `accepted` (maxVBal, maxVal), before Promise or Accepted leave. Learner: the decision, before it is delivered;
-//! a restarted node delivers it again, its application being empty.
+//! - The proposer persists the highest ballot that it has tried and the client's proposal before it sends Prepare.
+//! - The acceptor persists `promised` (maxBal) and `accepted` (maxVBal, maxVal) before it sends Promise or Accepted.
+//! - The learner persists the decision before it delivers it. A restarted node delivers it again, because the
+//!   application's state does not survive a crash.
 //!
 //! # What Termination promises
 //! Take a time after which no node crashes, a majority is up, and the network keeps its bounds. If a node that is up
@@ -40,28 +40,32 @@
 //!
 //! # Deviations from the paper
 //! 1. `Nack` is a message of its own. §2.2 only suggests that the acceptor informs the proposer.
-//! 2. Retransmission, which the paper does not discuss: an unanswered Prepare or Accept is sent again in the same
-//!    ballot. So an acceptor answers a Prepare *equal* to its promise again (Paxos.tla: greater only), unless it has
-//!    accepted in that ballot, when no answer is needed (§2.2). An Accept that it has already accepted is answered
-//!    again without a write.
-//! 3. No distinguished proposer is elected (§2.4). Every node may propose, and a randomised back-off, which doubles
-//!    with every round of ballots, keeps all but one silent for long enough; progress needs chance or real time.
+//! 2. An unanswered Prepare or Accept is retransmitted in the same ballot, which the paper does not discuss. So an
+//!    acceptor also answers a Prepare *equal* to its promise (Paxos.tla answers only greater ones). If it has already
+//!    accepted in that ballot, no answer is needed (§2.2). A duplicate Accept is answered again without a write.
+//! 3. No distinguished proposer is elected (§2.4). Every node may propose. A randomised back-off, which doubles with
+//!    every round of ballots, eventually lets one proposer finish; progress needs either randomness or real time.
 //!    A node that promises to another proposer, or accepts from one, abandons a lower ballot of its own and postpones
-//!    the next.
+//!    its next ballot.
 //! 4. A new ballot is above every ballot that the node has *seen*, not only above those it has tried.
 //! 5. The client's proposal is on the disk too (as in logged consensus, Cachin et al. §5.6), so that a restarted
-//!    proposer goes on.
-//! 6. A node without a proposal of its own that accepted one and sees no decision tries a ballot itself. If the
-//!    promises report nothing, it asks for what it accepted itself: a proposed value like any other.
+//!    proposer continues.
+//! 6. A node that has accepted a value and sees no decision starts a ballot, even if it has no proposal of its own. If
+//!    the promises report nothing, it proposes the value that it accepted, which is valid because it was proposed
+//!    before.
 //! 7. Accept goes to all acceptors, not only to those that promised, which §2.2 allows.
 //! 8. A node that knows the decision answers Prepare and Accept with `Decided`, and no longer as an acceptor.
 //! 9. `Decided` is repeated until it is acknowledged. Its field `known` is the set of the nodes that know the decision.
 //!    Nodes merge these sets, and a node that sees all nodes in the set stops sending, so that a run ends. (The message
 //!    is *Success* in The Part-Time Parliament; the set is new.)
-//! 10. A learner counts in the [`MAX_TALLIES`] highest ballots only. Forgetting an Accepted is like losing it.
+//! 10. A learner counts acceptances only for the [`MAX_TALLIES`] highest ballots. This is safe, because discarding an
+//!     Accepted is equivalent to the network losing it.
 //!
-//! The files: [`message`] · [`stable`] the disk · `proposer`, `acceptor`, `learner` one role each · [`config`] settings
-//! and description · `owners` the proposer of each ballot · [`variant`] the rules that can be left out · `reduce` for the checker.
+//! # Modules
+//! - `proposer`, `acceptor` and `learner` implement the three roles.
+//! - [`message`] defines the messages, [`stable`] the durable state, and [`config`] the settings and metadata.
+//! - `owners` maps each ballot to its proposer.
+//! - [`variant`] lists the deliberately broken variants, and `reduce` has the reductions for the model checker.
 
 mod acceptor;
 pub mod config;
@@ -109,24 +113,24 @@ impl Timer for PaxosTimer {
 enum Phase {
     /// The proposer has no ballot.
     Idle,
-    /// Phase 1 of `ballot`: `promises` are the nodes that have promised, `best` is the highest-numbered proposal that
-    /// they reported. The promises are fewer than a quorum, and `best` is of a lower ballot.
-    Preparing { ballot: Ballot, promises: NodeSet, best: Option<Proposal> },
-    /// Phase 2 of this proposal.
+    /// Phase 1 of `ballot`. `promises` holds the nodes that have promised, which are still fewer than a quorum.
+    /// `highest` is the highest-numbered proposal that they reported; its ballot is lower than `ballot`.
+    Preparing { ballot: Ballot, promises: NodeSet, highest: Option<Proposal> },
+    /// Phase 2: the proposer has asked the acceptors to accept `proposal`.
     Accepting { proposal: Proposal },
 }
 
-/// One node.
+/// The state of a Paxos node, which is proposer, acceptor and learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Paxos {
     me: NodeId,
-    /// Nodes in the cluster.
-    n: u8,
-    /// The contents of the disk after all pending writes. Effects wait for a write, the state does not.
+    /// The number of nodes in the cluster.
+    cluster_size: u8,
+    /// The contents of the disk after all pending writes. This copy changes at once; only effects wait for a write.
     disk: Disk,
-    /// Proposer: the highest ballot that the node has seen, at least those that it has tried and promised. Volatile.
-    seen: Ballot,
-    /// Proposer: its state. Its ballot is the last one tried, and it is idle once the decision is known. Volatile.
+    /// Proposer: the highest ballot that the node has seen, including those that it has tried or promised. Volatile.
+    highest_seen: Ballot,
+    /// Proposer: the phase of the last ballot that it tried. Volatile; idle once the decision is known.
     phase: Phase,
     /// Learner: the nodes that have accepted each proposal. Volatile; empty once the decision is known.
     tallies: Vec<Tally>,
@@ -144,8 +148,8 @@ impl Paxos {
         ctx.set_timer(PaxosTimer::Retry, min, max);
     }
 
-    fn all(&self) -> NodeSet {
-        NodeSet::all(self.n.into())
+    fn all_nodes(&self) -> NodeSet {
+        NodeSet::all(self.cluster_size.into())
     }
 
     /// Returns the value that this node proposes if no promise reports another one.
@@ -189,14 +193,23 @@ impl Protocol for Paxos {
 
     fn start(config: &Config, me: NodeId, stable: &Disk, ctx: &mut Context<Self>) -> Self {
         let mut disk = stable.clone();
-        let mut seen = disk.tried.max(disk.promised);
+        let mut highest_seen = disk.tried.max(disk.promised);
         if config.broken == Some(Broken::VolatileRound) {
-            (disk.tried, disk.proposal, seen) = (Ballot::NONE, None, Ballot::NONE);
+            disk.tried = Ballot::NONE;
+            disk.proposal = None;
+            highest_seen = Ballot::NONE;
         }
         let value = |proposal: Option<Proposal>| proposal.map(|proposal| proposal.command);
         ctx.report(rule::START, (disk.promised, value(disk.accepted), disk.tried, value(disk.decided)));
-        let node =
-            Paxos { me, n: config.n, disk, seen, phase: Phase::Idle, tallies: Vec::new(), known: NodeSet::default() };
+        let node = Paxos {
+            me,
+            cluster_size: config.n,
+            disk,
+            highest_seen,
+            phase: Phase::Idle,
+            tallies: Vec::new(),
+            known: NodeSet::default(),
+        };
         if node.disk.promised > Ballot::NONE {
             ctx.observe(Fact::Epoch { epoch: node.disk.promised.0 });
         }
@@ -204,7 +217,7 @@ impl Protocol for Paxos {
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: PaxosMessage, ctx: &mut Context<Self>) {
-        let seen = self.seen;
+        let previously_seen = self.highest_seen;
         match message {
             PaxosMessage::Prepare { ballot } => self.on_prepare(config, from, ballot, ctx),
             PaxosMessage::Promise { ballot, accepted } => self.on_promise(config, from, ballot, accepted, ctx),
@@ -215,17 +228,17 @@ impl Protocol for Paxos {
             PaxosMessage::Nack { ballot, promised } => self.on_nack(config, ballot, promised, ctx),
             PaxosMessage::Decided { chosen, known } => self.on_decided(config, from, chosen, known, ctx),
         }
-        if self.seen > seen {
-            ctx.report(rule::SEE_BALLOT, self.seen);
+        if self.highest_seen > previously_seen {
+            ctx.report(rule::SEE_BALLOT, self.highest_seen);
         }
     }
 
     fn on_timer(&mut self, config: &Config, _: PaxosTimer, ctx: &mut Context<Self>) {
-        if self.disk.decided.is_some() { self.tell_again(config, ctx) } else { self.try_again(config, ctx) }
+        if self.disk.decided.is_some() { self.announce_decision(config, ctx) } else { self.retry_proposal(config, ctx) }
     }
 
     fn on_request(&mut self, config: &Config, command: Command, ctx: &mut Context<Self>) {
-        // A node proposes one value: the first one.
+        // A node proposes only the first value that a client gives it.
         if self.disk.decided.is_none() && self.disk.proposal.is_none() {
             self.propose(config, command, ctx);
         } else {
@@ -301,9 +314,9 @@ impl Inspect for Paxos {
         }
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
         let proposal = self.disk.decided.or(self.disk.accepted)?;
-        (position == 1).then_some(LogEntry { epoch: proposal.ballot.0, command: proposal.command })
+        (index == 1).then_some(LogEntry { epoch: proposal.ballot.0, command: proposal.command })
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
@@ -327,7 +340,7 @@ impl Inspect for Paxos {
             Variable::volatile("ballot", ballot(self.ballot())),
             Variable::volatile("promises", format!("{promises:?}")),
             Variable::volatile("acceptances", if tallies.is_empty() { "none".to_owned() } else { tallies.join(" ") }),
-            Variable::volatile("seen", ballot(Some(self.seen))),
+            Variable::volatile("seen", ballot(Some(self.highest_seen))),
             Variable::volatile("known", format!("{:?}", self.known)),
         ]
     }
@@ -344,32 +357,34 @@ impl Inspect for Paxos {
             Phase::Accepting { proposal } => Some(proposal),
             _ => self.disk.accepted,
         };
-        // Only a distinguished learner hears of acceptances.
-        let learner =
-            awaited.filter(|_| config.distinguished_learner).map(|proposal| config.owners.owner(proposal.ballot));
-        if let Some(node) = learner.filter(|node| *node != self.me) {
-            return vec![Wait::Node { what: "the decision", node }];
+        let Some(proposal) = awaited else { return Vec::new() };
+        if config.distinguished_learner {
+            // Only the ballot's proposer receives the acceptances, so the other nodes wait for that node.
+            let learner = config.owners.owner(proposal.ballot);
+            if learner != self.me {
+                return vec![Wait::Node { what: "the decision", node: learner }];
+            }
         }
-        Vec::from_iter(awaited.map(|proposal| quorum("acceptances", proposal.ballot, self.acceptors_of(proposal))))
+        vec![quorum("acceptances", proposal.ballot, self.acceptors_of(proposal))]
     }
 
-    /// Checks what the fields of [`Paxos`] state.
+    /// Checks the invariants that are documented on the fields of [`Paxos`].
     fn check_invariants(&self, config: &Config) {
         let Disk { tried, promised, accepted, decided, .. } = self.disk;
         debug_assert!(accepted.is_none_or(|accepted| accepted.ballot <= promised), "an acceptance is also a promise");
-        debug_assert!(tried.max(promised) <= self.seen, "a node has seen what it has tried and promised");
+        debug_assert!(tried.max(promised) <= self.highest_seen, "a node has seen what it has tried and promised");
         debug_assert!(self.ballot().is_none_or(|ballot| ballot == tried), "a proposer is in its last ballot");
         debug_assert_eq!(decided.is_some(), self.known.contains(self.me), "a node counts itself once it has decided");
         let is_idle = self.phase == Phase::Idle && self.tallies.is_empty();
         debug_assert!(decided.is_none() || is_idle, "a decision ends all ballots");
-        if let Phase::Preparing { ballot, promises, best } = self.phase {
+        if let Phase::Preparing { ballot, promises, highest } = self.phase {
             debug_assert!(promises.len() < config.quorum, "a quorum of promises ends phase 1");
-            debug_assert!(best.is_none_or(|best| best.ballot < ballot), "a promise reports earlier ballots");
+            debug_assert!(highest.is_none_or(|highest| highest.ballot < ballot), "a promise reports earlier ballots");
         }
     }
 
-    fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
+    fn holders(&self, config: &Config, index: u64) -> Option<Quorum> {
         let Phase::Accepting { proposal } = self.phase else { return None };
-        (position == 1).then(|| Quorum { have: self.acceptors_of(proposal), need: config.quorum, suffices: true })
+        (index == 1).then(|| Quorum { have: self.acceptors_of(proposal), need: config.quorum, suffices: true })
     }
 }

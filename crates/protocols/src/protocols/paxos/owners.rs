@@ -1,7 +1,7 @@
 //! The ballots that a scenario assigns to proposers, so that a run can use the numbers of an exercise.
 //!
-//! Paxos needs only that no two proposers share a number (§2.5). Up to the last assigned ballot, a node uses only the ballots
-//! that are assigned to it. Above that one, the usual rule of [`Ballot`] applies.
+//! Paxos needs only that no two proposers share a number (§2.5). Up to the last assigned ballot, a node uses only the
+//! ballots that are assigned to it. Above that one, the usual rule of [`Ballot`] applies.
 
 use super::ballot::Ballot;
 use crate::protocol::{MAX_NODES, NodeId, Setting, Setup};
@@ -14,7 +14,7 @@ const BALLOTS: Setting = Setting::integer("ballots", 1, 1..=1_000_000_000_000).a
 const PROPOSERS: Setting = Setting::integer("proposers", 0, 0..=MAX_NODES as u64 - 1)
     .about("The node that owns each of these ballots, in the same order.");
 
-/// The settings, which are lists.
+/// The settings whose values are lists.
 pub(super) const LISTS: &[Setting] = &[BALLOTS, PROPOSERS];
 
 /// The owner of every ballot of a cluster.
@@ -26,11 +26,13 @@ pub struct Owners {
 }
 
 impl Owners {
-    /// Reads the settings. An error is one sentence.
+    /// Reads the settings `ballots` and `proposers`. Returns a one-sentence error if they are invalid.
     pub fn read(setup: &Setup<'_>) -> Result<Owners, String> {
-        let (ballots, proposers) = (setup.list(BALLOTS.name), setup.list(PROPOSERS.name));
+        let ballots = setup.list(BALLOTS.name);
+        let proposers = setup.list(PROPOSERS.name);
         if ballots.len() != proposers.len() {
-            let (ballots, proposers) = (ballots.len(), proposers.len());
+            let ballots = ballots.len();
+            let proposers = proposers.len();
             return Err(format!("ballots and proposers must have the same length, not {ballots} and {proposers}"));
         }
         if let Some(pair) = ballots.windows(2).find(|pair| pair[0] >= pair[1]) {
@@ -57,7 +59,8 @@ impl Owners {
         }
     }
 
-    /// Returns the round of `ballot`, counted from the last assigned ballot: a high assigned number is no sign of a duel.
+    /// Returns the round of `ballot` for the back-off. Rounds count from the last assigned ballot, because a high
+    /// assigned number does not indicate contention.
     pub(super) fn round(&self, ballot: Ballot) -> u64 {
         ballot.round(self.nodes).saturating_sub(self.last_assigned().round(self.nodes))
     }

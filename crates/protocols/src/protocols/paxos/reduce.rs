@@ -1,4 +1,4 @@
-//! What an exhaustive search may merge or leave out; see [`Reductions`].
+//! State-space reductions for the model checker; see [`Reductions`].
 
 use super::config::Config;
 use super::message::PaxosMessage;
@@ -8,7 +8,7 @@ use super::{Paxos, Phase};
 use crate::protocol::{DeliveryEffect, Interchangeable, NodeId, NodePermutation, Permute, Reductions, Symmetry};
 
 impl Reductions for Paxos {
-    /// P5 is a mistake of learners.
+    /// Returns `true` except in the variants whose bug is in the learner, where the checker must explore learning.
     fn learning_is_passive(config: &Config) -> bool {
         !matches!(config.broken, Some(Broken::CountPerValue | Broken::CountMessages | Broken::DecideOnOne))
     }
@@ -18,64 +18,72 @@ impl Reductions for Paxos {
         (!learning).then_some(message)
     }
 
-    /// A refused proposer abandons its ballot, and later tries one above the ballot that refused it. The Prepare of that
-    /// higher ballot was sent to it, too, and has the same effect. The promise that this costs is replaced by the promise
-    /// in its next ballot.
+    /// Classifies Nack as a shortcut, which the checker need not send.
+    ///
+    /// A Nack makes the proposer abandon its ballot and later try one above the competing ballot. The Prepare of the
+    /// competing ballot was also sent to the proposer, and has the same effect. It additionally makes the node promise
+    /// that ballot, but the promise for the node's own next ballot supersedes this one.
     fn delivery_effect(config: &Config, message: &PaxosMessage) -> DeliveryEffect {
         match message {
             PaxosMessage::Prepare { .. } | PaxosMessage::Accept { .. } => DeliveryEffect::AnsweredByShortcut,
-            PaxosMessage::Nack { .. } if config.remembers() => DeliveryEffect::Shortcut,
+            PaxosMessage::Nack { .. } if config.persists_ballots() => DeliveryEffect::Shortcut,
             _ => DeliveryEffect::Essential,
         }
     }
 
-    /// Promises never decrease, and a proposer begins and leaves each of its ballots once. A message below the promise is
-    /// refused, or answered with the decision, which its sender also learns from the acceptances.
+    /// Returns whether `message` can no longer have an effect.
+    ///
+    /// Promises never decrease, and a proposer never returns to a ballot that it has left. A request below the promise
+    /// is either rejected or answered with the decision, which its sender can also learn from the acceptances.
     fn is_obsolete(&self, config: &Config, _: NodeId, message: &PaxosMessage) -> bool {
-        config.remembers()
-            && match *message {
-                PaxosMessage::Prepare { ballot } | PaxosMessage::Accept { ballot, .. } => ballot < self.disk.promised,
-                PaxosMessage::Promise { ballot, .. } => {
-                    !matches!(self.phase, Phase::Preparing { ballot: own, .. } if own == ballot)
-                }
-                PaxosMessage::Accepted { .. } => self.disk.decided.is_some(),
-                PaxosMessage::Nack { .. } | PaxosMessage::Decided { .. } => false,
+        if !config.persists_ballots() {
+            return false;
+        }
+        match *message {
+            PaxosMessage::Prepare { ballot } | PaxosMessage::Accept { ballot, .. } => ballot < self.disk.promised,
+            PaxosMessage::Promise { ballot, .. } => {
+                !matches!(self.phase, Phase::Preparing { ballot: own, .. } if own == ballot)
             }
+            PaxosMessage::Accepted { .. } => self.disk.decided.is_some(),
+            PaxosMessage::Nack { .. } | PaxosMessage::Decided { .. } => false,
+        }
     }
 
-    /// Ballots contain the ids of their proposers: only nodes that never propose are interchangeable.
+    /// Treats only nodes that never propose as interchangeable, because a ballot encodes the id of its proposer.
     fn symmetry(_: &Config) -> Option<Symmetry<Paxos>> {
         Some(Symmetry::new(Interchangeable::Silent))
     }
 }
 
 impl Config {
-    /// Whether promises and ballots survive a crash: the reductions of messages rest on it.
-    fn remembers(&self) -> bool {
+    /// Returns whether promises and ballots survive a crash. The message reductions are sound only if they do.
+    fn persists_ballots(&self) -> bool {
         self.broken != Some(Broken::VolatileRound) && self.broken != Some(Broken::PromiseWithoutPersist)
     }
 }
 
 impl Permute for Paxos {
-    fn permute(&mut self, names: &NodePermutation) {
-        self.me = names.node(self.me);
-        self.known = names.set(self.known);
-        self.tallies.iter_mut().for_each(|tally| tally.acceptors = names.set(tally.acceptors));
+    fn permute(&mut self, permutation: &NodePermutation) {
+        self.me = permutation.node(self.me);
+        self.known = permutation.set(self.known);
+        for tally in &mut self.tallies {
+            tally.acceptors = permutation.set(tally.acceptors);
+        }
         if let Phase::Preparing { promises, .. } = &mut self.phase {
-            *promises = names.set(*promises);
+            *promises = permutation.set(*promises);
         }
     }
 }
 
 impl Permute for Disk {
-    /// Commands and ballots name no node that is interchangeable.
+    /// Does nothing, because commands and ballots never refer to an interchangeable node.
     fn permute(&mut self, _: &NodePermutation) {}
 }
 
 impl Permute for PaxosMessage {
-    fn permute(&mut self, names: &NodePermutation) {
+    fn permute(&mut self, permutation: &NodePermutation) {
         if let PaxosMessage::Decided { known, .. } = self {
-            *known = names.set(*known);
+            *known = permutation.set(*known);
         }
     }
 }

@@ -3,12 +3,10 @@
 use super::ballot::Ballot;
 use crate::protocol::{Command, Stable};
 
-/// A proposal: a number and a value.
+/// A command that was proposed in a ballot. The paper calls these the proposal's value and number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// Its number.
     pub ballot: Ballot,
-    /// Its value.
     pub command: Command,
 }
 
@@ -28,14 +26,11 @@ pub struct Disk {
     pub decided: Option<Proposal>,
 }
 
-/// One write: the record of one role. It becomes durable as a whole or not at all.
+/// An atomic write, which replaces the record of one role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// The proposer's record.
     Proposer { tried: Ballot, proposal: Option<Command> },
-    /// The acceptor's record.
     Acceptor { promised: Ballot, accepted: Option<Proposal> },
-    /// The learner's record.
     Learner { decided: Proposal },
 }
 

@@ -1,26 +1,30 @@
-//! Paxos with one rule left out, on purpose: each differs from the correct code by one condition.
+//! Deliberately broken variants of Paxos. Each omits one rule, and differs from the correct code by one condition.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A broken variant. [`VARIANTS`] describes the rule that each one omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
-    /// P1. A restarted proposer does not know which numbers it has used.
+    /// P1. A restarted proposer does not know which ballots it has used. For example:
     ///
-    /// 1. n0 tries ballot 3 for *x*; its Accept leaves for n1 and n2, and n0 crashes before its own acceptance is on
-    ///    its disk. 2. n0 restarts, is asked for *y* and tries ballot 3 again; n0 and n2 promise, having accepted
-    ///    nothing. 3. n0 and n2 accept *y* in ballot 3: chosen. 4. The old Accept arrives: n1 and n2 accept *x* in
-    ///    ballot 3: chosen.
+    /// 1. n0 proposes *x* in ballot 3 and sends Accept to n1 and n2. It crashes before its own acceptance is durable.
+    /// 2. n0 restarts, gets a request for *y* and tries ballot 3 again. n0 and n2 promise, and report no value.
+    /// 3. n0 and n2 accept *y* in ballot 3, so *y* is chosen.
+    /// 4. The old Accept arrives. n1 and n2 accept *x* in ballot 3, so *x* is chosen too.
     VolatileRound,
-    /// P2. The promise leaves before it is on the disk, and never gets there.
+    /// P2. An acceptor sends a promise without writing it to the disk. For example:
     ///
-    /// 1. n1 gets promises for ballot 4 from n0 and n1. 2. n0 restarts and knows nothing of it. 3. n2 gets promises
-    ///    and acceptances for *x* in ballot 3 from n0: chosen. 4. n1 goes on with *y* in ballot 4, told of no *x*.
+    /// 1. n1 gets promises for ballot 4 from n0 and n1.
+    /// 2. n0 restarts and forgets its promise.
+    /// 3. n0 and n2 promise ballot 3 and accept *x* in it, so *x* is chosen.
+    /// 4. n1 proposes *y* in ballot 4, because none of its promises reported *x*.
     PromiseWithoutPersist,
-    /// P3. Accepting ballot *b* leaves the promise at the ballot that was promised last.
+    /// P3. Accepting a ballot does not raise the promise to that ballot. For example:
     ///
-    /// 1. n0 has promised ballot 3. 2. *y* is chosen in ballot 4 by n0 and n1. 3. A late Accept of *x* in ballot 3
-    ///    reaches n0, which still holds to its promise of 3 and overwrites *y*. 4. n0 and n2 report no *y* to ballot 8.
+    /// 1. n0 has promised ballot 3.
+    /// 2. n0 and n1 accept *y* in ballot 4, so *y* is chosen.
+    /// 3. A late Accept for *x* in ballot 3 reaches n0. Its promise is still 3, so it overwrites *y*.
+    /// 4. n0 and n2 promise ballot 8, and neither reports *y*.
     AcceptLeavesPromise,
     OwnValue,
     AnyValue,

@@ -1,29 +1,28 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
 use crate::protocols::log_promises;
 
-/// The longest view-change timeout, as a multiple of the first.
-pub(super) const LONGEST_WAIT: u32 = 4;
+/// The longest view-change timeout, as a multiple of the initial one.
+pub(super) const MAX_TIMEOUT_FACTOR: u32 = 4;
 
-/// What one cluster runs with.
+/// The configuration that all nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub nodes: u8,
-    /// The rule that is left out, if one is.
+    /// The broken variant to run, or `None` for the correct protocol.
     pub broken: Option<Broken>,
-    /// How long a backup waits to hear from the primary, local microseconds.
+    /// The range of the time that a backup waits to hear from the primary, in microseconds of the local clock.
     pub view_change: (u64, u64),
-    /// Between two COMMIT messages of an idle primary, local microseconds.
+    /// The interval between two COMMIT messages of an idle primary, in microseconds of the local clock.
     pub commit: u64,
-    /// Before something unanswered is sent again, local microseconds.
+    /// The interval at which unanswered messages are retransmitted, in microseconds of the local clock.
     pub resend: u64,
 }
 
-/// The settings as a scenario names them.
 const SETTINGS: &[Setting] = &[
     Setting::timeout("view_change_timeout_ms", (300, 600), 1..=600_000).about(
         "Time without a message from the primary after which a backup starts a view change. It grows to at most four \
@@ -42,7 +41,7 @@ const SETTINGS: &[Setting] = &[
     LIE_FROM_MS,
 ];
 
-/// The description.
+/// The protocol's metadata: its name, model, properties, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "vr",
     title: "Viewstamped Replication",
@@ -59,13 +58,13 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default timeouts: with three of seven replicas down, three view changes in a row may fail, each after a
-    // longer wait: six seconds. Recoveries and clients' retries come on top.
+    // This bound assumes the default timeouts. With three of seven replicas down, three view changes in a row may fail,
+    // each after a longer wait, which takes six seconds. The bound also allows for recoveries and client retries.
     liveness_bound: (20_000, 40),
 };
 
 impl Config {
-    /// Reads the settings.
+    /// Reads and validates the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         Ok(Config {
             nodes: setup.nodes as u8,
@@ -80,23 +79,24 @@ impl Config {
         })
     }
 
-    /// Whether the view-number is on the disk before DOVIEWCHANGE is sent. One exchange of messages would then be enough
-    /// (§8.2), so V1 also leaves this rule out: without it, V1 could do no harm.
+    /// Returns whether the view-number is written to the disk before DOVIEWCHANGE is sent.
+    ///
+    /// [`Broken::OneExchange`] omits the write too, because with it a single exchange of messages would be safe (§8.2).
     pub fn keeps_view_number(&self) -> bool {
         !matches!(self.broken, Some(Broken::AsPublished | Broken::OneExchange))
     }
 
-    /// Whether a replica that hears of a later view enters it before it has the log of that view (§5.2).
+    /// Returns whether a replica that learns of a later view enters it before it has the log of that view (§5.2).
     pub fn goes_ahead(&self) -> bool {
         matches!(self.broken, Some(Broken::AsPublished | Broken::TruncateOnGetState))
     }
 
     /// Returns the longest view-change timeout, in local microseconds.
     pub(super) fn longest_view_change(&self) -> u64 {
-        self.view_change.1 * u64::from(LONGEST_WAIT)
+        self.view_change.1 * u64::from(MAX_TIMEOUT_FACTOR)
     }
 
-    /// f + 1 of 2f + 1 replicas; in a group of an even size as many as any two such sets need to meet.
+    /// Returns the size of a majority, which is f + 1 of 2f + 1. Majorities also intersect in a group of even size.
     pub fn quorum(&self) -> usize {
         crate::protocol::majority(usize::from(self.nodes))
     }

@@ -1,11 +1,14 @@
-//! VR's messages, by the paper's names (§4.1–4.3, §5.2).
+//! VR's messages, named as in the paper (§4.1–4.3, §5.2).
 
 use super::log::{Entries, Entry};
 use super::{OpNumber, ViewNumber};
 use crate::fields;
 use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKind, NodeId, Purpose, message_kinds};
 
-/// What the replicas say to each other. The table in the module's head tells when.
+/// A message between replicas. The table in the [module documentation](super) says when each one is sent.
+///
+/// The fields are named as in the paper: `v` is a view-number, `n` an op-number, `k` the sender's commit-number, `m` a
+/// client's request, `l` a list of log entries, `x` a recovery nonce, and `i` or `j` the sender.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum VrMessage {
     /// The primary has given the request `m` the op-number `n` (§4.1).
@@ -16,33 +19,33 @@ pub enum VrMessage {
     Commit { v: ViewNumber, k: OpNumber },
     /// The sender has left all views before `v` (§4.2).
     StartViewChange { v: ViewNumber, i: NodeId },
-    /// What the primary of `v` needs to start it: the sender's log, and from which view it is (§4.2).
+    /// Gives the primary of `v` the sender's log and last normal view, which it needs to start the view (§4.2).
     DoViewChange { v: ViewNumber, report: Report, i: NodeId },
     /// View `v` begins with this log (§4.2).
     StartView { v: ViewNumber, l: Entries, k: OpNumber },
     /// The sender has crashed and asks for its state (§4.3); `v` is the view-number on its disk.
     Recovery { i: NodeId, x: u32, v: ViewNumber },
-    /// The answer; log and commit-number come from the primary of `v` alone (§4.3).
+    /// The answer to RECOVERY. Only the primary of `v` includes `state`: its log and commit-number (§4.3).
     RecoveryResponse { v: ViewNumber, x: u32, state: Option<(Entries, OpNumber)>, j: NodeId },
-    /// What is in the log of view `v` after `n` (§5.2)?
+    /// Requests the log of view `v` after op-number `n` (§5.2).
     GetState { v: ViewNumber, n: OpNumber, i: NodeId },
-    /// This is: up to op-number `n` (§5.2).
+    /// The answer to GETSTATE: the requested entries, the last of which has op-number `n` (§5.2).
     NewState { v: ViewNumber, l: Entries, n: OpNumber, k: OpNumber },
 }
 
-/// What DOVIEWCHANGE tells of its sender.
+/// The sender's state in a DOVIEWCHANGE message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Report {
     /// v′: the last view in which the sender had the status normal.
     pub normal: ViewNumber,
-    /// l, whose length is n.
+    /// The sender's whole log.
     pub l: Entries,
     /// The commit-number.
     pub k: OpNumber,
 }
 
 impl Report {
-    /// n: the op-number of the log.
+    /// Returns the op-number of the last entry, which the paper calls n.
     pub fn n(&self) -> OpNumber {
         self.l.len() as OpNumber
     }
@@ -92,28 +95,31 @@ impl Message for VrMessage {
             // The paper's heartbeat: an idle primary repeats it.
             VrMessage::Commit { v, k } => Contents::new(Purpose::Alive).epoch(*v).confirmed(*k),
             VrMessage::StartViewChange { v, .. } => Contents::new(Purpose::AskToLead).epoch(*v),
-            VrMessage::DoViewChange { v, report, .. } => {
-                Contents::new(Purpose::Support).epoch(*v).commands(up_to(report.n(), &report.l)).confirmed(report.k)
-            }
+            VrMessage::DoViewChange { v, report, .. } => Contents::new(Purpose::Support)
+                .epoch(*v)
+                .commands(numbered_commands(report.n(), &report.l))
+                .confirmed(report.k),
             VrMessage::StartView { v, l, k } => {
                 let purpose = if l.is_empty() { Purpose::Alive } else { Purpose::Store };
-                Contents::new(purpose).epoch(*v).commands(up_to(l.len() as OpNumber, l)).confirmed(*k)
+                Contents::new(purpose).epoch(*v).commands(numbered_commands(l.len() as OpNumber, l)).confirmed(*k)
             }
             VrMessage::Recovery { .. } => Contents::new(Purpose::CatchUp),
             VrMessage::RecoveryResponse { v, state: None, .. } | VrMessage::GetState { v, .. } => {
                 Contents::new(Purpose::CatchUp).epoch(*v)
             }
-            VrMessage::RecoveryResponse { v, state: Some((l, k)), .. } => {
-                Contents::new(Purpose::CatchUp).epoch(*v).commands(up_to(l.len() as OpNumber, l)).confirmed(*k)
-            }
+            VrMessage::RecoveryResponse { v, state: Some((l, k)), .. } => Contents::new(Purpose::CatchUp)
+                .epoch(*v)
+                .commands(numbered_commands(l.len() as OpNumber, l))
+                .confirmed(*k),
             VrMessage::NewState { v, l, n, k } => {
-                Contents::new(Purpose::CatchUp).epoch(*v).commands(up_to(*n, l)).confirmed(*k)
+                Contents::new(Purpose::CatchUp).epoch(*v).commands(numbered_commands(*n, l)).confirmed(*k)
             }
         }
     }
 }
 
-/// Returns the requests of a log that ends with op-number `n`.
-fn up_to(n: OpNumber, l: &[Entry]) -> impl Iterator<Item = (u64, Command)> {
-    (u64::from(n) + 1 - l.len() as u64..).zip(l.iter().map(|entry| entry.command))
+/// Pairs the command of each entry with its op-number, given the op-number `last` of the last entry.
+fn numbered_commands(last: OpNumber, entries: &[Entry]) -> impl Iterator<Item = (u64, Command)> {
+    let first = u64::from(last) + 1 - entries.len() as u64;
+    (first..).zip(entries.iter().map(|entry| entry.command))
 }

@@ -1,66 +1,79 @@
-//! Viewstamped Replication: total order broadcast under a primary whose turn comes with the number of the view.
+//! Viewstamped Replication (VR): total order broadcast under a primary that is determined by the view number.
 //!
 //! Written from B. Liskov and J. Cowling, *Viewstamped Replication Revisited*, MIT-CSAIL-TR-2012-021, 2012, cited by
 //! section.
 //!
-//! **Model.** Partially synchronous; a replica that crashes loses its log and gets it back from the others. Safe
-//! always; live after GST while f + 1 of 2f + 1 replicas are up, have recovered and are connected. A replica counts as
-//! failed until its recovery is complete (§8.2): when more than f have failed at once in this sense, the
-//! others' memories are not enough to recover from. Then nothing is delivered any more, and nothing wrong: the group
-//! stands still for ever, since what only the failed replicas knew is lost. Links may lose, duplicate and reorder.
+//! # Model
+//! The network is partially synchronous, and may lose, duplicate and reorder messages. A replica that crashes loses its
+//! log and recovers it from the others. The protocol is always safe. It is live after the global stabilisation time
+//! (GST) while f + 1 of 2f + 1 replicas are up, have recovered and are connected.
+//!
+//! A replica counts as failed until its recovery is complete (§8.2). If more than f replicas have failed at once, none
+//! of them can recover, because state that only they held is lost. The group then stops permanently, but it delivers
+//! nothing incorrect.
+//!
+//! # Messages
+//! The fields have the paper's one-letter names, which [`VrMessage`] explains.
 //!
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
-//! | PREPARE | v, m, n, k | the primary has put a client's request m into its log as number n; again while it is not prepared | backups take it, in order |
-//! | PREPAREOK | v, n, i | a backup has everything up to n | f of them commit n |
+//! | PREPARE | v, m, n, k | the primary has appended a client's request m as op-number n; again while it is not prepared | backups append it, in order |
+//! | PREPAREOK | v, n, i | a backup has all entries up to n | f of them commit n |
 //! | COMMIT | v, k | the primary is idle; a replica in view v hears from one that is behind | backups execute up to k |
-//! | STARTVIEWCHANGE | v, i | a backup hears no primary for too long; a primary commits nothing for too long; a replica hears of view change v | the receiver leaves its view for v; f of them let it send its log |
+//! | STARTVIEWCHANGE | v, i | a backup hears from no primary for too long; a primary commits nothing for too long; a replica learns of view change v | the receiver leaves its view for v; f of them let it send its log |
 //! | DOVIEWCHANGE | v, l, v′, n, k, i | f others sent STARTVIEWCHANGE for v, and v is on the disk | f + 1 of them start view v at its primary |
-//! | STARTVIEW | v, l, n, k | view v starts | the receiver takes the log and enters v |
+//! | STARTVIEW | v, l, n, k | view v starts | the receiver adopts the log and enters v |
 //! | RECOVERY | i, x, v | a replica restarts | a replica in a view before v starts the view change to v; any other answers |
-//! | RECOVERYRESPONSE | v, x, l, n, k, j (l, n, k from the primary only) | on RECOVERY, status normal | f + 1 of them, one from the primary of the latest view, end the recovery |
-//! | GETSTATE | v, n′, i | a message shows that something is missing | the answer |
-//! | NEWSTATE | v, l, n, k | on GETSTATE, when in view v | what was missing |
+//! | RECOVERYRESPONSE | v, x, l, n, k, j (l, n, k from the primary only) | on RECOVERY, in status normal | f + 1 of them, one from the primary of the latest view, end the recovery |
+//! | GETSTATE | v, n′, i | a message shows that the replica lacks entries | the receiver answers with NEWSTATE |
+//! | NEWSTATE | v, l, n, k | on GETSTATE, in view v | the receiver appends the missing entries |
 //!
-//! REQUEST and REPLY pass between the world's clients and the node without a message.
+//! The paper's REQUEST and REPLY are not messages here: the simulated clients call the node directly.
 //!
-//! **Stable**: a counter of starts, which is the nonce of a recovery, and the view-number, before DOVIEWCHANGE leaves.
-//! No log. A replica whose disk is lost recovers as well, by the paper's own protocol: its nonce is read off the clock,
-//! and it may forget that it left a view (V3), so that safety is not claimed then.
+//! # On the disk
+//! The disk holds a count of starts, which serves as the recovery nonce, and the view-number, which is written before
+//! DOVIEWCHANGE is sent. The log is not stored. A replica that has lost its disk recovers as in the paper, with a nonce
+//! from its clock. It may have forgotten that it left a view (as in [`Broken::AsPublished`]), so safety is not
+//! guaranteed after the loss of a disk.
 //!
-//! **Deviations from the paper**
+//! # Deviations from the paper
 //! - **The view-number is on the disk before DOVIEWCHANGE is sent**, and a replica never recovers in an earlier view.
-//!   Its RECOVERY contains the view, and a replica that is behind starts that view change. The paper holds that a
+//!   Its RECOVERY contains the view, and a replica that is behind starts that view change. The paper argues that a
 //!   replica which has sent DOVIEWCHANGE recovers in the new view because f + 1 replicas know of it (§8.2). But a
-//!   replica that has sent STARTVIEWCHANGE may crash as well, and forget, while its message is still in flight (V3; the
-//!   schedule is in `vr-published-flaw.json`). §8.2 names the remedy itself, which the first version of VR had. Why it
-//!   is enough:
-//!   1. A replica that has sent DOVIEWCHANGE for v never again prepares anything in a view before v: it recovers in v
-//!      or later.
-//!   2. A recovery that asks f + 1 others meets one of the f + 1 whose DOVIEWCHANGE started the latest view that the
-//!      replica was in, so it ends in that view or a later one; and the log of that view's primary, which has not
-//!      crashed since it began the view (it could not have recovered in it), has what the replica had.
-//!   3. So the f + 1 replicas that prepared an operation in v, and the f + 1 that start a later view, have one in
-//!      common that prepared first and reported then, and has not lost it. STARTVIEWCHANGE promises nothing in this
-//!      argument; it may be forgotten.
-//! - **State transfer to a later view changes nothing before NEWSTATE is there.** The paper's replica removes what it
-//!   does not know to be committed and is in the later view before it has that view's log (§5.2); a view change then
-//!   takes this log for the latest one (V2). GETSTATE names the view that is asked for.
-//! - Retransmission, which the paper leaves out (§4.1, §4.2): instead of COMMIT, the primary sends PREPARE of its last
-//!   request to every replica that has not prepared what was already waiting the last time. A view change, a recovery
-//!   or a state transfer asks again for what it waits for, and sends GETSTATE to the next replica.
-//! - A replica moves on from a view change only when f others have joined it; until then it repeats STARTVIEWCHANGE.
-//!   One that is cut off thus counts no views. After failures it waits up to four times as long.
+//!   replica that has sent STARTVIEWCHANGE may also crash and forget the view while its message is still in flight
+//!   ([`Broken::AsPublished`]; the schedule is in `www/scenarios/vr-published-flaw.json`). §8.2 itself mentions the
+//!   disk write, which the first version of VR had. The write is sufficient for these reasons:
+//!   1. A replica that has sent DOVIEWCHANGE for v never again prepares anything in a view before v, because it
+//!      recovers in v or later.
+//!   2. Consider the last view that a replica was in before it crashed. The f + 1 replicas that answer its RECOVERY
+//!      include one of the f + 1 whose DOVIEWCHANGE started that view, so it recovers in that view or a later one. The
+//!      primary that supplies the log has not crashed since it started its view, because a primary cannot recover in
+//!      its own view. So that log contains what the replica had.
+//!   3. Therefore the f + 1 replicas that prepared an operation in v and the f + 1 that start a later view share a
+//!      replica that prepared the operation before it sent DOVIEWCHANGE, and still had it then. This argument does not
+//!      rely on STARTVIEWCHANGE, so a replica may forget that it sent one.
+//! - **State transfer to a later view changes nothing until NEWSTATE arrives.** In the paper, the replica truncates its
+//!   log to its commit-number and enters the later view before it has that view's log (§5.2). A view change can then
+//!   mistake the truncated log for the latest one ([`Broken::TruncateOnGetState`]). Here, GETSTATE carries the
+//!   requested view.
+//! - Messages are retransmitted, which the paper leaves out (§4.1, §4.2). If a request has been pending since the
+//!   previous commit timer, each backup that has not prepared it gets the last PREPARE instead of COMMIT. A replica in
+//!   a view change, a recovery or a state transfer repeats its messages; each new GETSTATE goes to the next replica.
+//! - A replica gives up a view change for the next one only if f others have joined it; until then it repeats
+//!   STARTVIEWCHANGE. So an isolated replica does not keep raising its view-number. After failed view changes, the
+//!   timeout grows to at most four times its initial value.
 //! - **A primary that commits nothing for the longest view-change timeout, although a request is waiting, starts a view
-//!   change.** It may be able to send but not to receive: then its PREPARE and COMMIT messages would keep the backups
-//!   from replacing it. An idle primary expects no answers, so this gap remains while no request reaches it.
-//! - A replica in status normal answers a STARTVIEWCHANGE of a view that is past with COMMIT of its own view.
-//! - A replica that sees the view it waits for at work asks for its state instead of waiting for STARTVIEW; NEWSTATE is
-//!   acknowledged with PREPAREOK, as STARTVIEW is.
-//! - A client that asks a backup is sent to the primary; the paper's client asks all.
-//! - A log entry remembers the view in which it got its number, for the page and the properties.
-//! - In a group of even size a quorum is a majority: f + 1 of 2f + 2 would not do.
-//! - Logs are sent whole (§4.2, §4.3), as references; no checkpoints, no suffixes (§5.1, §5.3), no reconfiguration.
+//!   change.** It may be able to send but not to receive, and then its PREPARE and COMMIT messages would keep the
+//!   backups from replacing it. An idle primary expects no answers, so it cannot detect this fault until a request
+//!   reaches it.
+//! - A replica in status normal answers the STARTVIEWCHANGE of a past view with a COMMIT of its own view.
+//! - A replica in a view change that sees that the new view has already started requests a state transfer instead of
+//!   waiting for STARTVIEW. It acknowledges NEWSTATE with PREPAREOK, as it would STARTVIEW.
+//! - A backup redirects a client to the primary. The paper's client sends its request to all replicas.
+//! - A log entry records the view in which it got its op-number, for the user interface and the property checks.
+//! - In a group of even size a quorum is a majority, because two sets of f + 1 out of 2f + 2 need not intersect.
+//! - Messages carry whole logs (§4.2, §4.3), as shared references. There are no checkpoints, no log suffixes (§5.1,
+//!   §5.3) and no reconfiguration.
 
 mod config;
 mod inspect;
@@ -86,22 +99,22 @@ pub use view_change::Change;
 
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
 use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
+use normal::Prepare;
 use pseudocode as rule;
 
 /// A view-number. A run has at most two million events, so 32 bits never wrap.
 pub type ViewNumber = u32;
 
-/// A position in the log, from 1. Bounded like [`ViewNumber`].
+/// An index in the log, from 1. Like [`ViewNumber`], it never wraps.
 pub type OpNumber = u32;
 
-/// VR's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum VrTimer {
-    /// A backup waits for the primary, or a view change for its end.
+    /// The primary has been silent for too long, or a view change has not finished in time.
     ViewChange,
-    /// The primary's next COMMIT.
+    /// The primary sends its next COMMIT.
     Commit,
-    /// What was asked is asked again.
+    /// The replica retransmits the unanswered messages of a view change, a recovery or a state transfer.
     Resend,
 }
 
@@ -113,38 +126,38 @@ impl Timer for VrTimer {
 /// The status of a replica (Figure 2).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
-    /// Takes part in its view.
+    /// The replica takes part in its view.
     Normal,
-    /// Has left its view for the next one.
+    /// The replica has left its view, and the new one has not started yet.
     ViewChange(Change),
-    /// Has crashed and asks for its state: the answers so far, in the order of their senders.
+    /// The replica has restarted and is requesting its state. Holds the answers so far, sorted by sender.
     Recovering(Vec<(NodeId, Answer)>),
 }
 
-/// A replica.
+/// The state of a VR replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vr {
     me: NodeId,
     nodes: u8,
-    /// What is on the disk, or in front of it: effects after a write wait for it, the state does not.
+    /// The contents of the disk after all pending writes. This copy changes at once; only effects wait for a write.
     disk: Disk,
-    /// view-number. It is at least the one on the disk.
+    /// The view-number. It is at least the one on the disk.
     view: ViewNumber,
     /// v′: the latest view in which the status was normal. It is `view` in status normal, and lower in a view change.
-    normal: ViewNumber,
+    last_normal_view: ViewNumber,
     status: Status,
-    /// It is empty while the replica recovers.
+    /// The log is empty while the replica recovers.
     log: Log,
-    /// commit-number: all operations up to it are executed. It is at most the op-number.
+    /// The commit-number: all operations up to it are executed. It is at most the op-number.
     commit: OpNumber,
-    /// By replica: the last operation that it has prepared, which is in this log. It is empty unless this replica is the
-    /// primary of its view in status normal.
+    /// For each replica, the last op-number of this log that it has prepared. The list is empty unless this replica is
+    /// the primary of its view in status normal.
     prepared: Vec<OpNumber>,
-    /// At the primary: its op-number at the last COMMIT.
-    waited: OpNumber,
+    /// At the primary: its op-number when the commit timer last fired. Requests up to it are due for retransmission.
+    resend_up_to: OpNumber,
     /// At the primary: how many COMMIT intervals have passed without a commit while a request was waiting.
-    stalled: u64,
-    /// What is missing here, and the replica that was asked last.
+    stalled_intervals: u64,
+    /// The last state transfer that was requested. It may be complete; see [`Vr::pending_transfer`].
     transfer: Option<Transfer>,
 }
 
@@ -159,8 +172,8 @@ impl Vr {
         NodeId((view % ViewNumber::from(self.nodes)) as u8)
     }
 
-    /// Whether this is the primary of its view, and the view has started.
-    fn leads(&self) -> bool {
+    /// Returns whether this replica is the primary of its view, and the view has started.
+    fn is_primary(&self) -> bool {
         !self.prepared.is_empty()
     }
 
@@ -172,13 +185,13 @@ impl Vr {
         ctx.observe(Fact::Epoch { epoch: self.view.into() });
     }
 
-    /// Becomes the primary of the present view, whose log stands.
-    fn lead(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    /// Becomes the primary of the current view. The log must already be the view's initial log.
+    fn become_primary(&mut self, config: &Config, ctx: &mut Context<Self>) {
         self.status = Status::Normal;
-        self.normal = self.view;
+        self.last_normal_view = self.view;
         self.prepared = vec![0; usize::from(self.nodes)];
-        self.waited = 0;
-        self.stalled = 0;
+        self.resend_up_to = 0;
+        self.stalled_intervals = 0;
         ctx.observe(Fact::Leads { epoch: self.view.into() });
         ctx.cancel_timer(VrTimer::ViewChange);
         ctx.cancel_timer(VrTimer::Resend);
@@ -186,43 +199,45 @@ impl Vr {
     }
 
     fn stop_leading(&mut self, ctx: &mut Context<Self>) {
-        if self.leads() {
+        if self.is_primary() {
             self.prepared.clear();
             ctx.observe(Fact::StepsDown);
             ctx.cancel_timer(VrTimer::Commit);
         }
     }
 
-    /// Takes part in view `v` as a backup from now on, with `l` in the log after op-number `n`, and everything up to
-    /// `k` committed.
-    fn enter(
+    /// Enters `view` as a backup: replaces the log after op-number `after` with `entries`, and executes up to `commit`.
+    fn enter_as_backup(
         &mut self,
         config: &Config,
-        v: ViewNumber,
-        (n, l): (OpNumber, &[Entry]),
-        k: OpNumber,
+        view: ViewNumber,
+        after: OpNumber,
+        entries: &[Entry],
+        commit: OpNumber,
         ctx: &mut Context<Self>,
     ) {
         self.stop_leading(ctx);
-        let moved = v != self.view;
-        (self.view, self.normal, self.status) = (v, v, Status::Normal);
-        if moved {
+        let view_changed = view != self.view;
+        self.view = view;
+        self.last_normal_view = view;
+        self.status = Status::Normal;
+        if view_changed {
             self.observe_view(ctx);
         }
-        self.replace(n, l, ctx);
-        self.arm_view_change(config, ctx);
-        self.acknowledge(k, ctx);
-        self.execute(k, ctx);
+        self.replace_log_after(after, entries, ctx);
+        self.reset_view_change_timer(config, ctx);
+        self.acknowledge(commit, ctx);
+        self.execute(commit, ctx);
     }
 
-    /// Makes `l` stand after op-number `n`, and nothing after it.
-    fn replace(&mut self, n: OpNumber, l: &[Entry], ctx: &mut Context<Self>) {
-        let same = self.log.common(n, l);
-        if same < self.log.op_number() {
-            self.log.truncate(same);
-            ctx.observe(Fact::Truncates { from: u64::from(same) + 1 });
+    /// Replaces the log after op-number `after` with `entries`. A prefix that already matches is left in place.
+    fn replace_log_after(&mut self, after: OpNumber, entries: &[Entry], ctx: &mut Context<Self>) {
+        let last_matching = self.log.common(after, entries);
+        if last_matching < self.log.op_number() {
+            self.log.truncate(last_matching);
+            ctx.observe(Fact::Truncates { from: u64::from(last_matching) + 1 });
         }
-        for entry in &l[(same - n) as usize..] {
+        for entry in &entries[(last_matching - after) as usize..] {
             self.append(*entry, ctx);
         }
     }
@@ -233,29 +248,29 @@ impl Vr {
         ctx.observe(Fact::Appends { position: self.log.op_number().into(), epoch: view.into(), command });
     }
 
-    /// Sends PREPAREOK if the log has entries beyond the commit-number `k` (§4.2).
-    fn acknowledge(&self, k: OpNumber, ctx: &mut Context<Self>) {
-        let n = self.log.op_number();
-        if n > k {
-            ctx.send(self.primary(self.view), VrMessage::PrepareOk { v: self.view, n, i: self.me });
+    /// Sends PREPAREOK if the log has entries beyond the commit-number `commit` (§4.2).
+    fn acknowledge(&self, commit: OpNumber, ctx: &mut Context<Self>) {
+        let op_number = self.log.op_number();
+        if op_number > commit {
+            ctx.send(self.primary(self.view), VrMessage::PrepareOk { v: self.view, n: op_number, i: self.me });
         }
     }
 
-    /// Executes everything up to `k` that is here and was not executed before.
-    fn execute(&mut self, k: OpNumber, ctx: &mut Context<Self>) {
-        let k = k.min(self.log.op_number());
-        if k <= self.commit {
+    /// Executes the entries up to `commit` that are in the log and have not been executed yet.
+    fn execute(&mut self, commit: OpNumber, ctx: &mut Context<Self>) {
+        let commit = commit.min(self.log.op_number());
+        if commit <= self.commit {
             return;
         }
-        ctx.report(rule::EXECUTE, (self.commit, k));
-        ctx.observe(Fact::Commits { position: k.into() });
-        for n in self.commit + 1..=k {
-            if let Some(entry) = self.log.get(n) {
-                ctx.deliver(n.into(), entry.command);
+        ctx.report(rule::EXECUTE, (self.commit, commit));
+        ctx.observe(Fact::Commits { position: commit.into() });
+        for op_number in self.commit + 1..=commit {
+            if let Some(entry) = self.log.get(op_number) {
+                ctx.deliver(op_number.into(), entry.command);
             }
         }
-        self.commit = k;
-        self.stalled = 0;
+        self.commit = commit;
+        self.stalled_intervals = 0;
     }
 }
 
@@ -291,8 +306,8 @@ impl Protocol for Vr {
 
     fn start(config: &Config, me: NodeId, stable: &Disk, ctx: &mut Context<Self>) -> Self {
         let nonce = match stable.nonce {
-            // A clock that only advances gives a nonce that was never used (§4.3).
-            stable::LOST => (ctx.local_now() % u64::from(stable::LOST - 1)) as u32 + 1,
+            // The count of starts is lost, so derive an unused nonce from the monotonic clock (§4.3).
+            stable::LOST_DISK_NONCE => (ctx.local_now() % u64::from(stable::LOST_DISK_NONCE - 1)) as u32 + 1,
             starts => starts + 1,
         };
         let disk = Disk { nonce, ..*stable };
@@ -301,27 +316,27 @@ impl Protocol for Vr {
             nodes: config.nodes,
             disk,
             view: disk.view_number,
-            normal: 0,
+            last_normal_view: 0,
             status: Status::Normal,
             log: Log::default(),
             commit: 0,
             prepared: Vec::new(),
-            waited: 0,
-            stalled: 0,
+            resend_up_to: 0,
+            stalled_intervals: 0,
             transfer: None,
         };
-        // Before any message is sent: a replica that has sent something and restarts must know that it did.
+        // Persist the start before sending any message, so that after a crash the replica knows that it must recover.
         ctx.persist(disk);
         node.observe_view(ctx);
         if stable.nonce > 0 {
-            node.recover(config, ctx);
+            node.start_recovery(config, ctx);
             return node;
         }
         ctx.report(rule::START, node.primary(0));
         if me == node.primary(0) {
-            node.lead(config, ctx);
+            node.become_primary(config, ctx);
         } else {
-            node.arm_view_change(config, ctx);
+            node.reset_view_change_timer(config, ctx);
         }
         node
     }
@@ -337,7 +352,10 @@ impl Protocol for Vr {
             return;
         }
         match message {
-            VrMessage::Prepare { v, m, n, k } => self.on_prepare(config, from, v, (m, n, k), ctx),
+            VrMessage::Prepare { v, m, n, k } => {
+                let prepare = Prepare { view: v, entry: m, op_number: n, commit: k };
+                self.on_prepare(config, from, prepare, ctx);
+            }
             VrMessage::PrepareOk { v, n, .. } => self.on_prepare_ok(config, from, v, n, ctx),
             VrMessage::Commit { v, k } => self.on_commit(config, from, v, k, ctx),
             VrMessage::StartViewChange { v, .. } => self.on_start_view_change(config, from, v, ctx),
@@ -346,7 +364,7 @@ impl Protocol for Vr {
             VrMessage::Recovery { x, v, .. } => self.on_recovery(config, from, x, v, ctx),
             VrMessage::RecoveryResponse { .. } => ctx.report(rule::RECOVERY_OVER, ()),
             VrMessage::GetState { v, n, .. } => self.on_get_state(from, v, n, ctx),
-            VrMessage::NewState { v, l, n, k } => self.on_new_state(config, v, (&l, n), k, ctx),
+            VrMessage::NewState { v, l, n, k } => self.on_new_state(config, v, &l, n, k, ctx),
         }
     }
 
@@ -354,7 +372,7 @@ impl Protocol for Vr {
         match timer {
             VrTimer::ViewChange => self.on_view_change_timeout(config, ctx),
             VrTimer::Commit => self.on_commit_due(config, ctx),
-            VrTimer::Resend => self.ask_again(config, ctx),
+            VrTimer::Resend => self.on_resend_timeout(config, ctx),
         }
     }
 

@@ -1,10 +1,10 @@
-//! What a replica keeps on its disk: two numbers. Normal operation writes nothing (§4.1): the log
-//! is in memory, and in the memories of the others.
+//! The durable state of a replica: a nonce and a view-number. Normal operation writes nothing (§4.1), because the log
+//! is replicated in memory only.
 
 use super::ViewNumber;
 use crate::protocol::Stable;
 
-/// The disk of one node. Both numbers only rise.
+/// The disk of one node. Neither number ever decreases.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// How often the node has started, which is the nonce of its recovery (§4.3). 0 means that it has never started.
@@ -13,10 +13,10 @@ pub struct Disk {
     pub view_number: ViewNumber,
 }
 
-/// No replica has started as often.
-pub(super) const LOST: u32 = u32::MAX;
+/// The nonce that marks a replacement for a lost disk. No real count of starts reaches this value.
+pub(super) const LOST_DISK_NONCE: u32 = u32::MAX;
 
-/// One write: all of the disk.
+/// Each write replaces the whole disk.
 impl Stable for Disk {
     type Write = Disk;
 
@@ -24,9 +24,9 @@ impl Stable for Disk {
         *self = *write;
     }
 
-    /// A new disk says that there was another: the replica recovers, as every one does that restarts, but knows neither
-    /// nonce nor view-number.
+    /// Returns a disk that is marked as a replacement. The replica then recovers as after any restart, but without its
+    /// previous nonce and view-number.
     fn lost() -> Disk {
-        Disk { nonce: LOST, view_number: 0 }
+        Disk { nonce: LOST_DISK_NONCE, view_number: 0 }
     }
 }

@@ -1,13 +1,13 @@
-//! VR with one rule left out, on purpose, and VR as it was published.
+//! Deliberately broken variants of VR, each of which omits one rule. One of them is VR as it was published.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A broken variant. [`VARIANTS`] describes the rule that each one omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     OneExchange,
-    /// V2: a replica that asks for the state of a later view enters that view first, with only what it knows to be
-    /// committed.
+    /// V2. A replica that requests the state of a later view first enters that view and truncates its log to its
+    /// commit-number.
     TruncateOnGetState,
     AsPublished,
     AnyNonce,

@@ -1,18 +1,18 @@
 //! The channel between a follower and its leader.
 //!
 //! Zab assumes that an open channel neither loses nor reorders messages, and that all its messages belong to one
-//! iteration (§II). Its authors use a new TCP connection for each iteration. Here, a channel numbers its messages, and
-//! has a name of two parts, one from each end. An old message is ignored. A gap in the numbers breaks the channel, and
-//! all its later messages are ignored.
+//! iteration of the protocol (§II). Its authors use a new TCP connection for each iteration. Here, a channel is
+//! identified by two session ids, one from each end, and its messages have sequence numbers. A duplicate is ignored. A
+//! gap in the sequence breaks the channel, and all its later messages are ignored.
 
-/// The channel and the number of a message.
+/// The header of a message: the session ids that identify its channel, and its sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
-    /// The follower's half of the name: new for each of its attempts to join a leader.
+    /// The follower's session id, which is new for each of its attempts to join a leader.
     pub follower: u64,
-    /// The leader's half: new for each of its attempts to lead; 0 while the follower does not know it.
+    /// The leader's session id, which is new for each of its attempts to lead; 0 while the follower does not know it.
     pub leader: u64,
-    /// The number of the message in its direction, from 0.
+    /// The sequence number. Each direction counts from 0.
     pub number: u32,
 }
 
@@ -25,19 +25,19 @@ pub struct Channel {
     next_out: u32,
 }
 
-/// The position of a received message in its channel.
+/// How the sequence number of a received message compares with the expected one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
-    /// It is the next message.
+    /// The message is the expected one.
     Next,
-    /// It is an old message.
+    /// The message has been received before.
     Old,
     /// An earlier message is missing.
     Gap,
 }
 
 impl Channel {
-    /// Receives the message with this number.
+    /// Checks the sequence number of a received message, and advances the channel if it is the expected one.
     pub fn take(&mut self, number: u32) -> Fit {
         match number {
             number if number < self.next_in => Fit::Old,
@@ -49,7 +49,7 @@ impl Channel {
         }
     }
 
-    /// Returns the number of the next message to send.
+    /// Allocates the sequence number for the next outgoing message.
     pub fn give(&mut self) -> u32 {
         self.next_out += 1;
         self.next_out - 1

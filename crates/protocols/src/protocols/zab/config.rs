@@ -1,32 +1,32 @@
-//! The settings and the description.
+//! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
 use crate::protocols::log_promises;
 
-/// What one cluster runs with.
+/// The configuration that all nodes of a cluster share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Nodes in the cluster.
+    /// The number of nodes in the cluster.
     pub nodes: u8,
-    /// The rule that is left out, if one is.
+    /// The broken variant to run, or `None` for the correct protocol.
     pub broken: Option<Broken>,
-    /// Between two votes of a LOOKING node, local microseconds.
+    /// The range of the interval at which a LOOKING node repeats its vote, in microseconds of the local clock.
     pub election: (u64, u64),
-    /// How long a quorum of votes waits for a better one, local microseconds.
+    /// How long a node waits for a better vote after a quorum agrees, in microseconds of the local clock.
     pub finalize: u64,
-    /// Between two PINGs, local microseconds.
+    /// The interval between two PINGs, in microseconds of the local clock.
     pub tick: u64,
-    /// How long follower and leader do without one another, local microseconds.
+    /// The range of the time that a follower waits to hear from its leader, in microseconds of the local clock. A
+    /// leader must hear from a quorum within the upper end.
     pub sync_timeout: (u64, u64),
-    /// How long a leader may take to complete Discovery and Synchronization, local microseconds.
+    /// How long a leader may take to complete Discovery and Synchronization, in microseconds of the local clock.
     pub init_timeout: u64,
-    /// A follower that lacks more transactions gets the whole history.
+    /// The maximum number of transactions to send as a difference. A follower that lacks more gets the whole history.
     pub max_diff: u32,
 }
 
-/// The settings as a scenario names them.
 const SETTINGS: &[Setting] = &[
     Setting::timeout("election_ms", (100, 200), 1..=60_000).about("Time after which a LOOKING node repeats its vote."),
     Setting::integer("finalize_ms", 60, 0..=60_000).about(
@@ -53,7 +53,7 @@ const SETTINGS: &[Setting] = &[
     LIE_FROM_MS,
 ];
 
-/// The description.
+/// The protocol's metadata: its name, model, properties, variants and settings.
 pub const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "zab",
     title: "Zab",
@@ -76,14 +76,14 @@ pub const INFO: &ProtocolInfo = &ProtocolInfo {
     variants: &descriptions(&VARIANTS),
     settings: SETTINGS,
     restarts: true,
-    // For the default timeouts, with Δ well below them: in 1,600 clusters of up to 25 nodes with Δ up to 50 ms a first
-    // leader came within 0.32 s, and the next within 1.2 s of its crash. A synchronisation that fails takes the whole
-    // init_timeout_ms, and clients' retries come on top.
+    // This bound assumes the default timeouts and a message delay Δ well below them. With Δ up to 50 ms, 1,600 clusters
+    // of up to 25 nodes elected a first leader within 0.32 s, and the next one within 1.2 s of its crash. The bound
+    // also allows for a failed synchronisation, which takes the whole `init_timeout_ms`, and for client retries.
     liveness_bound: (10_000, 40),
 };
 
 impl Config {
-    /// Reads the settings.
+    /// Reads and validates the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         Ok(Config {
             nodes: setup.nodes as u8,
@@ -97,7 +97,7 @@ impl Config {
         })
     }
 
-    /// Nodes that make a quorum: a majority.
+    /// Returns the size of a quorum, which is a majority.
     pub fn quorum(&self) -> usize {
         crate::protocol::majority(usize::from(self.nodes))
     }

@@ -1,7 +1,7 @@
-//! Phase 1, Discovery: a new epoch, and the most recent history of a quorum.
+//! Phase 1, Discovery: the prospective leader chooses a new epoch, and adopts the most recent history of a quorum.
 
 use super::pseudocode as rule;
-use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab};
+use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab, Zxid};
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 
 impl Zab {
@@ -10,23 +10,23 @@ impl Zab {
         let State::Leading(leadership) = &mut self.state else { return };
         ctx.report(rule::OPEN_CHANNEL, (from, epoch));
         leadership.cepoch.insert(from);
-        let chosen = leadership.epoch;
+        let leader_epoch = leadership.epoch;
         self.seen_epoch = self.seen_epoch.max(epoch);
-        if chosen == 0 {
+        if leader_epoch == 0 {
+            // The leader has not chosen its epoch yet.
             self.propose_epoch(config, ctx);
-        } else if epoch > chosen {
+        } else if epoch > leader_epoch {
             // The follower has promised a later epoch to another leader, and could never follow this epoch.
-            ctx.report(rule::LATER_PROMISE, (from, epoch, chosen));
-            self.look(config, ctx);
+            ctx.report(rule::LATER_PROMISE, (from, epoch, leader_epoch));
+            self.start_election(config, ctx);
         } else {
             // Step ℓ.3.3: a follower that joins later gets the same epoch.
-            ctx.report(rule::LATE_FOLLOWER, (from, chosen));
-            self.tell(NodeSet::of(from), Body::NewEpoch { epoch: chosen }, ctx);
+            ctx.report(rule::LATE_FOLLOWER, (from, leader_epoch));
+            self.send_to_followers(NodeSet::of(from), Body::NewEpoch { epoch: leader_epoch }, ctx);
         }
     }
 
-    /// Step ℓ.1.1: with CEPOCH from a quorum Q, the prospective leader proposes to those in Q an epoch e' above all their
-    /// promises.
+    /// Proposes a new epoch once a quorum has sent CEPOCH. The epoch is above all their promises (step ℓ.1.1).
     pub(super) fn propose_epoch(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
         ctx.report(rule::COUNT_CEPOCH, (leadership.cepoch, config.quorum()));
@@ -40,7 +40,7 @@ impl Zab {
         let quorum = leadership.cepoch;
         // The leader is also its own follower, and promises first.
         self.promise(epoch, self.me, ctx);
-        self.tell(quorum, Body::NewEpoch { epoch }, ctx);
+        self.send_to_followers(quorum, Body::NewEpoch { epoch }, ctx);
         self.choose_history(config, ctx);
     }
 
@@ -52,20 +52,24 @@ impl Zab {
         ctx.observe(Fact::Votes { epoch: epoch.into(), candidate: leader });
     }
 
-    /// Step f.1.2: the follower promises an epoch e' above f.p. A follower that has promised e' promises it to no
-    /// other leader, or two leaders could have a quorum for one epoch (Z9): 1. f, in contact with ℓ and ℓ' in turn,
-    /// sends CEPOCH(0) to both; 2. both choose 1; 3. f promises 1 to ℓ, returns to ℓ', and promises 1 to it.
+    /// Promises `epoch` if it is above the follower's accepted epoch, and answers with ACK-E (step f.1.2).
+    ///
+    /// A follower promises each epoch to only one leader. Otherwise two leaders could have a quorum for the same epoch,
+    /// as in [`Broken::PromiseTwice`]:
+    ///
+    /// 1. A follower contacts two prospective leaders in turn, and sends CEPOCH(0) to both.
+    /// 2. Both choose epoch 1.
+    /// 3. The follower promises epoch 1 to the first, returns to the second, and promises epoch 1 again.
     pub(super) fn on_new_epoch(&mut self, config: &Config, epoch: Epoch, ctx: &mut Context<Self>) {
         let State::Following(following) = &mut self.state else { return };
         if epoch < self.accepted_epoch {
             ctx.report(rule::OLD_EPOCH, (epoch, self.accepted_epoch));
-            return self.look(config, ctx);
+            return self.start_election(config, ctx);
         }
         following.phase = Phase::Synchronization;
         let leader = following.leader;
-        let fresh = epoch > self.accepted_epoch;
-        let twice = config.broken == Some(Broken::PromiseTwice);
-        if fresh {
+        let promises_twice = config.broken == Some(Broken::PromiseTwice);
+        if epoch > self.accepted_epoch {
             ctx.report(rule::PROMISE, (epoch, self.accepted_epoch, self.current_epoch, self.history.last_zxid()));
             self.promise(epoch, leader, ctx);
             ctx.report(rule::ANSWER_EPOCH, leader);
@@ -73,73 +77,78 @@ impl Zab {
             ctx.report(rule::PROMISED_BEFORE, epoch);
         } else {
             ctx.report(rule::ANSWER_EPOCH, leader);
-            ctx.report(if twice { rule::PROMISE_TWICE } else { rule::PROMISED_ELSEWHERE }, (epoch, self.promised_to));
+            let applied_rule = if promises_twice { rule::PROMISE_TWICE } else { rule::PROMISED_ELSEWHERE };
+            ctx.report(applied_rule, (epoch, self.promised_to));
         }
-        let promise = self.promised_to == Some(leader) || twice;
+        let promise = self.promised_to == Some(leader) || promises_twice;
         let history = self.history.behind(0);
-        self.answer(Body::AckEpoch { current_epoch: self.current_epoch, history, promise }, ctx);
+        self.send_to_leader(Body::AckEpoch { current_epoch: self.current_epoch, history, promise }, ctx);
     }
 
-    /// Handles ACK-E of a follower. It gets the initial history once that is chosen (step ℓ.3.3).
+    /// Records a follower's ACK-E. The follower is sent the initial history as soon as that is chosen (step ℓ.3.3).
     pub(super) fn on_ack_epoch(
         &mut self,
         config: &Config,
         from: NodeId,
-        answer: (Epoch, Txns),
+        current_epoch: Epoch,
+        history: Txns,
         promise: bool,
         ctx: &mut Context<Self>,
     ) {
         let State::Leading(leadership) = &mut self.state else { return };
         ctx.report(rule::TAKE_ANSWER, from);
-        leadership.peers[from.index()].answer = Some(answer);
+        leadership.peers[from.index()].ack_epoch = Some((current_epoch, history));
         if promise {
             leadership.promised.insert(from);
         }
         if leadership.phase == Phase::Discovery {
             self.choose_history(config, ctx);
         } else {
-            self.synchronise(config, from, ctx);
+            self.send_new_leader(config, from, ctx);
         }
     }
 
-    /// Step ℓ.1.2: with ACK-E from each follower in Q, the leader takes over the history with the highest f.a, and of those the
-    /// one with the highest zxid.
+    /// Adopts the most recent history once a quorum has promised (step ℓ.1.2). Histories are compared by the current
+    /// epoch of their node, and then by their last zxid.
     fn choose_history(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
         ctx.report(rule::COUNT_PROMISES, (leadership.promised, leadership.epoch, config.quorum()));
         if leadership.promised.len() < config.quorum() {
             return;
         }
-        // Z6 only compares zxids.
-        let rank = |epoch| if config.broken == Some(Broken::HistoryByZxid) { 0 } else { epoch };
-        let mut best = (rank(self.current_epoch), self.history.last_zxid());
-        let mut chosen: Option<Txns> = None;
-        let (mut owner, mut its_epoch, mut latest) = (self.me, self.current_epoch, self.current_epoch);
+        let ignores_epoch = config.broken == Some(Broken::HistoryByZxid);
+        let rank = |epoch: Epoch, zxid: Zxid| if ignores_epoch { (0, zxid) } else { (epoch, zxid) };
+        let mut best_node = self.me;
+        let mut best_epoch = self.current_epoch;
+        let mut best_zxid = self.history.last_zxid();
+        // This stays `None` if the leader's own history is the best.
+        let mut best_history: Option<Txns> = None;
+        let mut latest_epoch = self.current_epoch;
         for follower in leadership.promised.iter() {
-            let Some((epoch, history)) = &leadership.peers[follower.index()].answer else { continue };
-            let key = (rank(*epoch), history.last().map(|txn| txn.zxid).unwrap_or_default());
-            latest = latest.max(*epoch);
-            if key > best {
-                best = key;
-                (owner, its_epoch) = (follower, *epoch);
-                chosen = Some(history.clone());
+            let Some((epoch, history)) = &leadership.peers[follower.index()].ack_epoch else { continue };
+            let last_zxid = history.last().map(|txn| txn.zxid).unwrap_or_default();
+            latest_epoch = latest_epoch.max(*epoch);
+            if rank(*epoch, last_zxid) > rank(best_epoch, best_zxid) {
+                best_node = follower;
+                best_epoch = *epoch;
+                best_zxid = last_zxid;
+                best_history = Some(history.clone());
             }
         }
-        if its_epoch == latest {
-            ctx.report(rule::LATEST_EPOCH, latest);
+        if best_epoch == latest_epoch {
+            ctx.report(rule::LATEST_EPOCH, latest_epoch);
         } else {
-            ctx.report(rule::EPOCH_IGNORED, (its_epoch, latest));
+            ctx.report(rule::EPOCH_IGNORED, (best_epoch, latest_epoch));
         }
-        ctx.report(rule::CHOOSE_HISTORY, (owner, best.1));
-        let (keep, txns) = match &chosen {
-            Some(history) => {
-                let keep = self.history.common(history);
-                (keep, &history[keep as usize..])
-            }
-            None => (self.history.last(), &[][..]),
-        };
+        ctx.report(rule::CHOOSE_HISTORY, (best_node, best_zxid));
         let epoch = leadership.epoch;
-        self.accept_history(config, epoch, keep, txns, ctx);
+        match best_history {
+            Some(history) => {
+                let keep = self.history.common(&history);
+                self.accept_history(config, epoch, keep, &history[keep as usize..], ctx);
+            }
+            None => self.accept_history(config, epoch, self.history.last(), &[], ctx),
+        }
         self.begin_synchronization(config, ctx);
     }
 }

@@ -1,10 +1,10 @@
-//! Leader election: the oracle of the paper (§IV, §V), as ZooKeeper's fast leader election, simplified.
+//! Leader election: a simplified version of ZooKeeper's fast leader election implements the paper's oracle (§IV, §V).
 //!
-//! A LOOKING node votes for the best node that it knows in the present round, by currentEpoch, last zxid and id. Safety
-//! does not depend on this choice: a leader with the best history of a quorum only saves the transfer of that history.
+//! A LOOKING node votes for the best node that it knows in the current round, by currentEpoch, last zxid and id. Safety
+//! does not depend on this choice. Electing the node with the best history only avoids transferring that history.
 //!
-//! Votes travel from node to node, so nodes can agree on one that most of them do not hear. Such a node loses the
-//! election, and in the next round a node that has lost fewer elections wins.
+//! Nodes pass on each other's votes, so they can agree on a candidate that most of them cannot reach. Such a candidate
+//! counts the election as lost, and in the next round a node that has lost fewer elections wins.
 
 use super::channel::Channel;
 use super::pseudocode as rule;
@@ -12,47 +12,54 @@ use super::{Body, Config, Election, Following, Leadership, Mode, Phase, State, V
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 use std::cmp::Reverse;
 
-/// A node that has repeated its vote this many times has lost an election if the vote is for itself, and begins a new round
-/// if it is for another node.
-pub(super) const PATIENCE: u32 = 8;
+/// How often a node repeats its vote before it gives up. If it votes for itself, it then counts a lost election. If it
+/// votes for another node, it starts a new round.
+pub(super) const MAX_VOTE_REPEATS: u32 = 8;
 
 impl Following {
-    /// Begins to follow `leader`.
+    /// Creates the state of a follower that has not heard from `leader` yet.
     pub(super) fn new(leader: NodeId, session: u64) -> Self {
-        let (channel, phase) = (Channel::default(), Phase::Discovery);
-        Following { leader, session, leader_session: None, channel, phase, synced_to: None }
+        Following {
+            leader,
+            session,
+            leader_session: None,
+            channel: Channel::default(),
+            phase: Phase::Discovery,
+            synced_to: None,
+        }
     }
 }
 
 impl Zab {
     /// Returns to LOOKING, and begins a new round of votes.
-    pub(super) fn look(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        if self.primary() {
+    pub(super) fn start_election(&mut self, config: &Config, ctx: &mut Context<Self>) {
+        if self.is_primary() {
             ctx.observe(Fact::StepsDown);
         }
         ctx.cancel_timer(ZabTimer::Tick);
         ctx.cancel_timer(ZabTimer::Timeout);
         self.round += 1;
         ctx.report(rule::LOOK, (self.round, self.current_epoch, self.history.last_zxid()));
-        self.begin_election(config);
-        self.cast(config, ctx);
+        self.reset_votes(config);
+        self.broadcast_vote(config, ctx);
     }
 
-    /// Whether the node leads in Broadcast.
-    pub(super) fn primary(&self) -> bool {
+    /// Returns whether the node is a leader that has reached the Broadcast phase.
+    pub(super) fn is_primary(&self) -> bool {
         matches!(&self.state, State::Leading(leadership) if leadership.phase == Phase::Broadcast)
     }
 
-    /// Begins an election: the node votes for itself and has heard no other vote.
-    fn begin_election(&mut self, config: &Config) {
+    /// Enters LOOKING with a vote for this node and no votes from others.
+    fn reset_votes(&mut self, config: &Config) {
         let vote = self.own_vote();
-        let heard = vec![None; usize::from(config.nodes)];
-        self.state = State::Looking(Election { vote, heard, settling: false, repeats: 0 });
+        let received_votes = vec![None; usize::from(config.nodes)];
+        self.state = State::Looking(Election { vote, received_votes, finalizing: false, repeats: 0 });
     }
 
+    /// Returns this node's vote for itself.
     #[doc(hidden)]
     pub fn own_vote(&self) -> Vote {
-        let lost = Reverse(self.repeats / PATIENCE);
+        let lost = Reverse(self.self_vote_repeats / MAX_VOTE_REPEATS);
         Vote { lost, epoch: self.current_epoch, zxid: self.history.last_zxid(), leader: self.me }
     }
 
@@ -61,66 +68,69 @@ impl Zab {
     }
 
     /// Sends the vote to all nodes, and checks whether it decides the election.
-    fn cast(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    fn broadcast_vote(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Looking(election) = &mut self.state else { return };
-        election.settling = false;
+        election.finalizing = false;
         let vote = election.vote;
         ctx.set_timer(ZabTimer::Election, config.election.0, config.election.1);
         ctx.send_each(NodeSet::all(config.nodes.into()).without(self.me), &self.notification(Mode::Looking, vote));
-        self.count(config, false, ctx);
+        self.count_votes(config, false, ctx);
     }
 
-    /// Returns whether a quorum agrees, its leader included. If all nodes agree, no better vote can arrive; otherwise
-    /// the election waits a while for one.
-    fn count(&mut self, config: &Config, waited: bool, ctx: &mut Context<Self>) {
+    /// Ends the election if a quorum that includes the candidate shares this node's vote.
+    ///
+    /// Unless the vote is unanimous, the node first waits `finalize_ms` for a better one. `has_waited` says whether
+    /// that time has passed.
+    fn count_votes(&mut self, config: &Config, has_waited: bool, ctx: &mut Context<Self>) {
         let State::Looking(election) = &mut self.state else { return };
         let vote = election.vote;
-        let agree = 1 + election.heard.iter().filter(|heard| **heard == Some(vote)).count();
-        let willing = vote.leader == self.me || election.heard[vote.leader.index()] == Some(vote);
-        if agree < config.quorum() || !willing {
+        let supporters = 1 + election.received_votes.iter().filter(|received| **received == Some(vote)).count();
+        let candidate_agrees = vote.leader == self.me || election.received_votes[vote.leader.index()] == Some(vote);
+        if supporters < config.quorum() || !candidate_agrees {
             return;
         }
-        if waited || agree == usize::from(config.nodes) {
-            ctx.report(rule::ELECTED, (agree, config.nodes, vote.leader));
+        if has_waited || supporters == usize::from(config.nodes) {
+            ctx.report(rule::ELECTED, (supporters, config.nodes, vote.leader));
             ctx.cancel_timer(ZabTimer::Election);
             if vote.leader == self.me {
-                self.lead(config, ctx);
+                self.become_leader(config, ctx);
             } else {
-                self.follow(config, vote.leader, ctx);
+                self.become_follower(config, vote.leader, ctx);
             }
-        } else if !election.settling {
-            ctx.report(rule::AWAIT_BETTER_VOTE, (agree, config.nodes, vote.leader));
-            election.settling = true;
+        } else if !election.finalizing {
+            ctx.report(rule::AWAIT_BETTER_VOTE, (supporters, config.nodes, vote.leader));
+            election.finalizing = true;
             ctx.set_timer(ZabTimer::Election, config.finalize, config.finalize);
         }
     }
 
+    /// Ends the wait for a better vote. If the election is still undecided, repeats the vote or starts a new round.
     pub(super) fn on_election_timer(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        if !matches!(self.state, State::Looking(_)) {
-            return ctx.report(rule::ELECTION_OVER, ());
-        }
-        if matches!(&self.state, State::Looking(election) if election.settling) {
-            self.count(config, true, ctx);
+        let State::Looking(election) = &self.state else { return ctx.report(rule::ELECTION_OVER, ()) };
+        if election.finalizing {
+            self.count_votes(config, true, ctx);
         }
         let State::Looking(election) = &mut self.state else { return };
         if election.vote.leader == self.me {
-            self.repeats += 1;
+            self.self_vote_repeats += 1;
         } else {
             election.repeats += 1;
-            if election.repeats > PATIENCE {
+            if election.repeats > MAX_VOTE_REPEATS {
                 ctx.report(rule::GIVE_UP_VOTE, election.vote.leader);
-                return self.look(config, ctx);
+                return self.start_election(config, ctx);
             }
         }
         ctx.report(rule::REPEAT_VOTE, (election.vote.leader, self.round));
-        self.cast(config, ctx);
+        self.broadcast_vote(config, ctx);
     }
 
     pub(super) fn on_notification(
         &mut self,
         config: &Config,
         from: NodeId,
-        (mode, round, vote): (Mode, u32, Vote),
+        mode: Mode,
+        round: u32,
+        vote: Vote,
         ctx: &mut Context<Self>,
     ) {
         match &self.state {
@@ -134,11 +144,11 @@ impl Zab {
                     return ctx.report(rule::ELECTION_OVER, ());
                 }
                 ctx.report(rule::LEADER_LOOKING, from);
-                self.look(config, ctx);
+                self.start_election(config, ctx);
             }
             State::Looking(_) if mode == Mode::Leading => {
                 ctx.report(rule::LEADER_EXISTS, from);
-                return self.follow(config, from, ctx);
+                return self.become_follower(config, from, ctx);
             }
             State::Looking(_) => {}
             _ => return ctx.report(rule::ELECTION_OVER, ()),
@@ -148,51 +158,51 @@ impl Zab {
 
     /// Handles the vote of another LOOKING node.
     fn on_vote(&mut self, config: &Config, from: NodeId, round: u32, vote: Vote, ctx: &mut Context<Self>) {
-        let newer = round > self.round;
-        if newer {
+        let is_new_round = round > self.round;
+        if is_new_round {
             self.round = round;
             ctx.report(rule::LOOK, (round, self.current_epoch, self.history.last_zxid()));
-            self.begin_election(config);
+            self.reset_votes(config);
         }
         let State::Looking(election) = &mut self.state else { return };
-        let mine = election.vote;
-        if round < self.round || vote < mine {
+        let my_vote = election.vote;
+        if round < self.round || vote < my_vote {
             // The sender does not know the better vote yet.
-            ctx.send(from, self.notification(Mode::Looking, mine));
+            ctx.send(from, self.notification(Mode::Looking, my_vote));
         }
         if round < self.round {
             return ctx.report(rule::OLD_ROUND, (round, self.round));
         }
         let State::Looking(election) = &mut self.state else { return };
-        election.heard[from.index()] = Some(vote);
-        election.vote = vote.max(mine);
-        if vote > mine {
-            ctx.report(rule::BETTER_VOTE, (vote.leader, vote.epoch, vote.zxid, mine.leader));
+        election.received_votes[from.index()] = Some(vote);
+        election.vote = vote.max(my_vote);
+        if vote > my_vote {
+            ctx.report(rule::BETTER_VOTE, (vote.leader, vote.epoch, vote.zxid, my_vote.leader));
         } else {
-            ctx.report(rule::KEEP_VOTE, (from, vote.leader, mine.leader));
+            ctx.report(rule::KEEP_VOTE, (from, vote.leader, my_vote.leader));
         }
-        if newer || vote > mine {
-            self.cast(config, ctx);
+        if is_new_round || vote > my_vote {
+            self.broadcast_vote(config, ctx);
         } else {
-            self.count(config, false, ctx);
+            self.count_votes(config, false, ctx);
         }
     }
 
-    /// FOLLOWING: the follower sends the prospective leader its last promise, CEPOCH(f.p) (step f.1.1).
-    fn follow(&mut self, config: &Config, leader: NodeId, ctx: &mut Context<Self>) {
-        self.sessions += 1;
-        self.state = State::Following(Following::new(leader, self.sessions));
+    /// Enters FOLLOWING, and sends the accepted epoch to the prospective leader in CEPOCH (step f.1.1).
+    fn become_follower(&mut self, config: &Config, leader: NodeId, ctx: &mut Context<Self>) {
+        self.last_session += 1;
+        self.state = State::Following(Following::new(leader, self.last_session));
         ctx.cancel_timer(ZabTimer::Election);
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);
         ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
         ctx.report(rule::SEND_CEPOCH, (leader, self.accepted_epoch));
-        self.answer(Body::Cepoch { epoch: self.accepted_epoch }, ctx);
+        self.send_to_leader(Body::Cepoch { epoch: self.accepted_epoch }, ctx);
     }
 
-    /// LEADING: a prospective leader, and the first of its own followers.
-    fn lead(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        self.sessions += 1;
-        let mut leadership = Leadership::new(config.nodes, self.sessions);
+    /// Enters LEADING as a prospective leader, which counts itself as its first follower.
+    fn become_leader(&mut self, config: &Config, ctx: &mut Context<Self>) {
+        self.last_session += 1;
+        let mut leadership = Leadership::new(config.nodes, self.last_session);
         leadership.cepoch.insert(self.me);
         self.state = State::Leading(leadership);
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);

@@ -9,12 +9,12 @@ use std::sync::Arc;
 /// An epoch. A run has at most two million events, so 32 bits never wrap.
 pub type Epoch = u32;
 
-/// z = ⟨e, c⟩: the name of a transaction is an epoch and a counter (§III), compared as ≺_z does: epoch first.
+/// A transaction id, z = ⟨e, c⟩ in the paper (§III). Zxids are ordered by epoch, and then by counter (the paper's ≺_z).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zxid {
-    /// epoch(z): that of the primary that broadcast it.
+    /// The epoch of the primary that broadcast the transaction.
     pub epoch: Epoch,
-    /// counter(z): its position among the transactions of that primary, from 1.
+    /// The number of the transaction within its epoch, from 1.
     pub counter: u32,
 }
 
@@ -30,19 +30,17 @@ impl From<Zxid> for Operand {
     }
 }
 
-/// ⟨v, z⟩: a transaction.
+/// A transaction, ⟨v, z⟩ in the paper, where v is the command and z the zxid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
-    /// z.
     pub zxid: Zxid,
-    /// v.
     pub command: Command,
 }
 
-/// Several transactions. Copies of a message share them.
+/// A list of transactions, which the copies of a message share.
 pub type Txns = Arc<[Txn]>;
 
-/// A history. Indices count from 1. Clones share all transactions but the last ones.
+/// A log of transactions, indexed from 1. Cloning is cheap, because clones share the memory of all but the last ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     txns: PersistentVec<Txn>,
@@ -54,7 +52,7 @@ impl History {
         self.txns.len() as Index
     }
 
-    /// The transaction at `index`.
+    /// Returns the transaction at `index`, if there is one.
     pub fn get(&self, index: Index) -> Option<&Txn> {
         self.txns.get(index.checked_sub(1)? as usize)
     }
@@ -64,7 +62,7 @@ impl History {
         self.get(index).map_or(Zxid::default(), |txn| txn.zxid)
     }
 
-    /// f.zxid: that of the last transaction.
+    /// Returns the zxid of the last transaction (the paper's f.zxid), or ⟨0,0⟩ if the history is empty.
     pub fn last_zxid(&self) -> Zxid {
         self.zxid(self.last())
     }

@@ -1,7 +1,6 @@
-//! What a node shows of its state; see [`Inspect`].
+//! Read-only views of a node's state, for the user interface and diagnostics; see [`Inspect`].
 
-use super::history::History;
-use super::history::Txn;
+use super::history::{History, Txn};
 use super::{Body, Config, Index, Leadership, Mode, Phase, State, Zab, ZabMessage, ZabTimer, Zxid};
 use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
@@ -20,12 +19,12 @@ impl Zab {
 
     /// Returns the nodes that have the leader's history up to `index`, as far as the leader knows.
     fn nodes_with(&self, leadership: &Leadership, index: Index) -> NodeSet {
-        let has = |node: &NodeId| *node == self.me || leadership.peers[node.index()].acked >= index;
-        NodeId::all(leadership.peers.len()).filter(has).collect()
+        let has_acked = |node: &NodeId| *node == self.me || leadership.peers[node.index()].acked >= index;
+        NodeId::all(leadership.peers.len()).filter(has_acked).collect()
     }
 
     /// Returns the index of the transaction `zxid`, or 0 if it is no longer in the history.
-    fn place_named(&self, zxid: Zxid) -> u64 {
+    fn index_of(&self, zxid: Zxid) -> u64 {
         let index = self.history.place_of(zxid);
         if self.history.zxid(index) == zxid { index.into() } else { 0 }
     }
@@ -40,7 +39,7 @@ impl Inspect for Zab {
     fn summary(&self, _: &Config) -> NodeSummary {
         NodeSummary {
             role: self.mode().name(),
-            leads: self.primary(),
+            leads: self.is_primary(),
             epoch: self.accepted_epoch.into(),
             first: 1,
             last: self.history.last().into(),
@@ -57,23 +56,23 @@ impl Inspect for Zab {
         match self.state {
             State::Looking(_) => NodeRole::Electing,
             State::Following(_) => NodeRole::Follower,
-            State::Leading(_) if self.primary() => NodeRole::Leader,
+            State::Leading(_) if self.is_primary() => NodeRole::Leader,
             State::Leading(_) => NodeRole::ProspectiveLeader,
         }
     }
 
     fn timer_purpose(&self, _: &Config, timer: ZabTimer) -> TimerPurpose {
         match (timer, &self.state) {
-            (ZabTimer::Election, State::Looking(election)) if !election.settling => TimerPurpose::Retransmit,
+            (ZabTimer::Election, State::Looking(election)) if !election.finalizing => TimerPurpose::Retransmit,
             (ZabTimer::Tick, State::Following(_)) => TimerPurpose::Retransmit,
             (ZabTimer::Tick, State::Leading(_)) => TimerPurpose::Heartbeat,
-            (ZabTimer::Timeout, State::Leading(_)) if self.primary() => TimerPurpose::QuorumCheck,
+            (ZabTimer::Timeout, State::Leading(_)) if self.is_primary() => TimerPurpose::QuorumCheck,
             (ZabTimer::Timeout, _) => TimerPurpose::Election,
             _ => TimerPurpose::Other,
         }
     }
 
-    /// `committed` is the position of the last committed transaction, whose text is its zxid.
+    /// Returns the variables as data. `committed` is an index here, whereas `variables` shows the zxid at that index.
     fn data(&self) -> Vec<(&'static str, Datum)> {
         let mut data = vec![
             ("acceptedEpoch", Datum::Number(self.accepted_epoch.into())),
@@ -89,11 +88,11 @@ impl Inspect for Zab {
         data
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        entry_at(&self.history, position)
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        entry_at(&self.history, index)
     }
 
-    /// A node has accepted its whole history in the epoch f.a: as the initial history, or as proposals.
+    /// Counts the whole history as accepted in the current epoch (f.a), either as its initial history or as proposals.
     fn acceptances(&self, config: &Config, disk: &Self::Stable) -> Option<Acceptances> {
         let scope = AcceptanceScope::Prefix { epoch: disk.current_epoch.into() };
         let voters = NodeSet::all(config.nodes.into());
@@ -109,7 +108,7 @@ impl Inspect for Zab {
         let mut fields = vec![
             Variable::durable("acceptedEpoch", format!("{}{promised}", self.accepted_epoch)),
             Variable::durable("currentEpoch", self.current_epoch),
-            Variable::durable("history", show(&self.history.behind(0), value)),
+            Variable::durable("history", format_history(&self.history.behind(0), value)),
             Variable::volatile("committed", self.history.zxid(self.committed)),
             Variable::volatile("state", self.mode().name()),
         ];
@@ -128,24 +127,30 @@ impl Inspect for Zab {
                 fields.push(Variable::volatile("phase", format!("{:?}", leadership.phase)));
                 fields.push(set("CEPOCH of", leadership.cepoch));
                 fields.push(set("ACK-E of", leadership.promised));
-                fields.push(set("NEWLEADER sent to", leadership.proposed));
+                fields.push(set("NEWLEADER sent to", leadership.sent_new_leader));
                 fields.push(set("ACK-LD of", leadership.synced));
             }
         }
         fields
     }
 
-    /// An election waits for votes; a leader for the quorum of its phase, then of its first transaction that is not
-    /// committed; a follower for its leader.
+    /// Returns what the node waits for. A LOOKING node waits for votes, and a follower for its leader. A leader waits
+    /// for a quorum to complete the current phase or, in Broadcast, to acknowledge the first uncommitted transaction.
     fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum =
             |what, epoch: u32, have| vec![Wait::Quorum { what, epoch: epoch.into(), have, need: config.quorum() }];
         let last = self.history.last();
         match &self.state {
             State::Looking(election) => {
-                // Not "votes": those of other protocols are given once, these change until enough agree.
-                let agrees = |node: &NodeId| *node == self.me || election.heard[node.index()] == Some(election.vote);
-                quorum("agreeing votes", self.round, NodeId::all(election.heard.len()).filter(agrees).collect())
+                // The label differs from the "votes" of other protocols, which are final. These change until enough
+                // agree.
+                let agrees =
+                    |node: &NodeId| *node == self.me || election.received_votes[node.index()] == Some(election.vote);
+                quorum(
+                    "agreeing votes",
+                    self.round,
+                    NodeId::all(election.received_votes.len()).filter(agrees).collect(),
+                )
             }
             State::Following(following) => {
                 let what = match following.phase {
@@ -167,49 +172,52 @@ impl Inspect for Zab {
         }
     }
 
-    fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
+    fn holders(&self, config: &Config, index: u64) -> Option<Quorum> {
         let State::Leading(leadership) = &self.state else { return None };
-        let index = Index::try_from(position).ok()?;
-        let open = self.committed < index && index <= self.history.last() && leadership.phase != Phase::Discovery;
-        open.then(|| Quorum { have: self.nodes_with(leadership, index), need: config.quorum(), suffices: true })
+        let index = Index::try_from(index).ok()?;
+        let is_pending = self.committed < index && index <= self.history.last() && leadership.phase != Phase::Discovery;
+        is_pending.then(|| Quorum { have: self.nodes_with(leadership, index), need: config.quorum(), suffices: true })
     }
 
-    /// Checks what the fields of [`Zab`] state.
+    /// Checks the invariants that are documented on the fields of [`Zab`] and [`Leadership`].
     fn check_invariants(&self, _: &Config) {
         debug_assert!(self.current_epoch <= self.accepted_epoch, "f.a is at most f.p");
         debug_assert!(self.history.last_zxid().epoch <= self.current_epoch, "no transaction is later than f.a");
         debug_assert!(self.committed <= self.history.last(), "the history keeps all delivered transactions");
-        let State::Leading(Leadership { phase, epoch, start, connected, proposed, synced, .. }) = self.state else {
+        let State::Leading(Leadership {
+            phase, epoch, initial_history_end, connected, sent_new_leader, synced, ..
+        }) = self.state
+        else {
             return;
         };
         debug_assert!(epoch == 0 || epoch == self.accepted_epoch, "a leader has promised its own epoch");
         debug_assert!(phase == Phase::Discovery || epoch == self.current_epoch, "a leader accepts its history first");
         debug_assert!(
-            phase != Phase::Broadcast || start <= self.committed,
+            phase != Phase::Broadcast || initial_history_end <= self.committed,
             "a primary has delivered its initial history"
         );
-        debug_assert!(proposed.is_subset(connected), "NEWLEADER belongs to an open channel");
-        debug_assert!(synced.without(self.me).is_subset(proposed), "ACK-LD answers NEWLEADER");
+        debug_assert!(sent_new_leader.is_subset(connected), "NEWLEADER belongs to an open channel");
+        debug_assert!(synced.without(self.me).is_subset(sent_new_leader), "ACK-LD answers NEWLEADER");
     }
 
     fn contents_of(&self, message: &ZabMessage) -> Contents {
         let contents = message.contents();
         let ZabMessage::Channel { body, .. } = message else { return contents };
         match body {
-            Body::Propose { txn } => contents.commands([(self.place_named(txn.zxid), txn.command)]),
-            Body::AckLeader { zxid } | Body::Ack { zxid } => contents.stored(self.place_named(*zxid)),
-            Body::CommitLeader { zxid } | Body::Commit { zxid } => contents.confirmed(self.place_named(*zxid)),
+            Body::Propose { txn } => contents.commands([(self.index_of(txn.zxid), txn.command)]),
+            Body::AckLeader { zxid } | Body::Ack { zxid } => contents.stored(self.index_of(*zxid)),
+            Body::CommitLeader { zxid } | Body::Commit { zxid } => contents.confirmed(self.index_of(*zxid)),
             _ => contents,
         }
     }
 }
 
-/// The number of transactions that the inspector prints.
-const SHOWN: usize = 12;
+/// The maximum number of transactions that the inspector shows.
+const MAX_SHOWN_TXNS: usize = 12;
 
-/// Prints the last transactions.
-fn show(txns: &[Txn], value: &dyn Fn(Value) -> String) -> String {
-    let skipped = txns.len().saturating_sub(SHOWN);
+/// Formats the last transactions, preceded by the number of omitted ones.
+fn format_history(txns: &[Txn], value: &dyn Fn(Value) -> String) -> String {
+    let skipped = txns.len().saturating_sub(MAX_SHOWN_TXNS);
     let more = (skipped > 0).then(|| format!("{skipped} more"));
     let shown = txns[skipped..].iter().map(|txn| format!("{} {}", txn.zxid, value(txn.command.value)));
     format!("[{}]", joined(more.into_iter().chain(shown)))

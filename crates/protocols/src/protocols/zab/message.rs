@@ -1,4 +1,4 @@
-//! Zab's messages by the paper's names (§IV), and the votes of the leader election.
+//! Zab's messages, named as in the paper (§IV), and the votes of the leader election.
 
 use super::channel::Link;
 use super::history::{Epoch, Txn, Txns, Zxid};
@@ -8,16 +8,16 @@ use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKin
 use std::cmp::Reverse;
 use std::hash::{Hash, Hasher};
 
-/// A vote for a node. Votes are compared in the order of the fields; the greatest one wins.
+/// A vote for a candidate. Votes are compared in the order of the fields; the greatest one wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Vote {
-    /// How many elections the node has lost in a row. Fewer are better.
+    /// How many elections the candidate has lost in a row. Fewer are better.
     pub lost: Reverse<u32>,
-    /// Its currentEpoch.
+    /// The candidate's current epoch.
     pub epoch: Epoch,
-    /// The last zxid of its history.
+    /// The last zxid of the candidate's history.
     pub zxid: Zxid,
-    /// The node itself.
+    /// The candidate.
     pub leader: NodeId,
 }
 
@@ -34,22 +34,23 @@ impl Hash for Vote {
 /// How NEWLEADER brings a follower's history in line with the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sync {
-    /// The follower's history is a prefix of the leader's. The rest follows.
+    /// The follower's history is a prefix of the leader's. The message carries the rest.
     Diff,
-    /// The follower removes its transactions after this index. The rest follows.
+    /// The follower must truncate its history to the common prefix. The message carries the rest.
     Trunc,
-    /// The whole history.
+    /// The message carries the whole history.
     Snap,
 }
 
 /// A message on a channel.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Body {
-    /// A follower joins, with its last promise f.p (step f.1.1).
+    /// A follower joins, and reports the last epoch that it has promised (step f.1.1).
     Cepoch { epoch: Epoch },
-    /// The prospective leader proposes epoch e' (step ℓ.1.1).
+    /// The prospective leader proposes a new epoch (step ℓ.1.1).
     NewEpoch { epoch: Epoch },
-    /// The follower's f.a and history (step f.1.2); a `promise` unless it gave one for e' to another before.
+    /// The follower reports its current epoch and history (step f.1.2). `promise` is false if it has already promised
+    /// the new epoch to another leader.
     AckEpoch { current_epoch: Epoch, history: Txns, promise: bool },
     /// The leader's history (step ℓ.2.1): the `txns` that follow `after`.
     NewLeader { epoch: Epoch, sync: Sync, after: Index, txns: Txns },
@@ -59,9 +60,9 @@ pub enum Body {
     CommitLeader { zxid: Zxid },
     /// The leader broadcasts a transaction (step ℓ.3.1).
     Propose { txn: Txn },
-    /// The follower has accepted it (step f.3.2).
+    /// The follower has accepted the transaction (step f.3.2).
     Ack { zxid: Zxid },
-    /// A quorum has accepted it (step ℓ.3.2).
+    /// A quorum has accepted the transaction (step ℓ.3.2).
     Commit { zxid: Zxid },
     /// The leader is alive.
     Ping,
@@ -69,12 +70,12 @@ pub enum Body {
     Pong,
 }
 
-/// A message between nodes. The table in the documentation of the module says when it is sent.
+/// A message between nodes. The table in the [module documentation](super) says when each one is sent.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ZabMessage {
     /// A vote of the leader election.
     Notification { mode: Mode, round: u32, vote: Vote },
-    /// On a channel between a follower and its leader.
+    /// A message on the channel between a follower and its leader.
     Channel { link: Link, body: Body },
 }
 
@@ -124,13 +125,13 @@ impl Message for ZabMessage {
             }
             ZabMessage::Channel { link, body } => (link, body),
         };
-        let own = match body {
+        let body_fields = match body {
             Body::Cepoch { epoch } | Body::NewEpoch { epoch } => fields!["epoch": epoch],
             Body::AckEpoch { current_epoch, history, promise } => {
-                fields!["currentEpoch": current_epoch, "history": listed(history), "promise": promise]
+                fields!["currentEpoch": current_epoch, "history": txn_list(history), "promise": promise]
             }
             Body::NewLeader { epoch, sync, after, txns } => {
-                fields!["epoch": epoch, "sync": sync.name(), "after": after, "history": listed(txns)]
+                fields!["epoch": epoch, "sync": sync.name(), "after": after, "history": txn_list(txns)]
             }
             Body::Propose { txn } => fields!["zxid": txn.zxid, "transaction": txn.command],
             Body::AckLeader { zxid } | Body::CommitLeader { zxid } | Body::Ack { zxid } | Body::Commit { zxid } => {
@@ -138,17 +139,20 @@ impl Message for ZabMessage {
             }
             Body::Ping | Body::Pong => Vec::new(),
         };
-        [own, fields!["channel": FieldValue::Tuple(vec![link.follower, link.leader]), "number": link.number]].concat()
+        let link_fields =
+            fields!["channel": FieldValue::Tuple(vec![link.follower, link.leader]), "number": link.number];
+        [body_fields, link_fields].concat()
     }
 
-    /// Only the sender knows the index of a zxid in its history: see `contents_of` in `inspect.rs`.
+    /// Describes the message without mapping zxids to indices. That needs the sender's history, so `contents_of` in
+    /// `inspect.rs` adds them.
     fn contents(&self) -> Contents {
         let body = match self {
             ZabMessage::Notification { mode: Mode::Leading, .. } => return Contents::new(Purpose::Alive),
             ZabMessage::Notification { .. } => return Contents::new(Purpose::AskToLead),
             ZabMessage::Channel { body, .. } => body,
         };
-        // In the first epoch, the initial history is empty.
+        // If there is nothing to synchronise, as in the first epoch, a message only shows that its sender is alive.
         let unless_empty = |purpose, empty| Contents::new(if empty { Purpose::Alive } else { purpose });
         match body {
             Body::Cepoch { .. } => Contents::new(Purpose::Support),
@@ -175,7 +179,7 @@ impl Message for ZabMessage {
 }
 
 impl Sync {
-    /// As ZooKeeper calls it.
+    /// Returns the name that ZooKeeper uses.
     pub fn name(self) -> &'static str {
         match self {
             Sync::Diff => "DIFF",
@@ -190,7 +194,7 @@ fn commands_after(after: Index, txns: &[Txn]) -> impl Iterator<Item = (u64, Comm
     (u64::from(after) + 1..).zip(txns.iter().map(|txn| txn.command))
 }
 
-fn listed(txns: &[Txn]) -> FieldValue {
+fn txn_list(txns: &[Txn]) -> FieldValue {
     FieldValue::list(txns.iter().map(|txn| fields!["transaction": txn.command, "zxid": txn.zxid]))
 }
 

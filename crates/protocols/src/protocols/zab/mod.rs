@@ -1,17 +1,32 @@
-//! Zab: a primary broadcasts state changes in the order in which it made them, epoch after epoch.
+//! Zab, ZooKeeper's atomic broadcast: the primary of each epoch broadcasts state changes in the order that it made
+//! them.
 //!
 //! Written from F. Junqueira, B. Reed and M. Serafini, *Zab: High-performance broadcast for primary-backup systems*,
 //! DSN 2011, cited by section and by the steps of its phases (f.1.1, ℓ.1.1, …). Rules that the paper leaves open follow
 //! ZooKeeper, and say so.
 //!
-//! **Model.** Partially synchronous; crash and recovery with the disk kept; channels that keep order as long as they
-//! stand (see [`channel`]: here they may break, too). Safe always, live after GST while a majority is up and connected
-//! and message delays stay well below the timeouts. Tolerates f crashed nodes of 2f+1.
+//! # Model
+//! The network is partially synchronous, and nodes may crash and restart with their disks. A [`channel`] delivers its
+//! messages in order until it breaks. The protocol is always safe. It is live after the global stabilisation time (GST)
+//! while a majority is up and connected, and message delays stay well below the timeouts. A cluster of 2f + 1 nodes
+//! tolerates f crashes.
 //!
-//! **States and phases.** LOOKING (the paper's ELECTION, §V): leader election, which the paper takes from an oracle.
-//! FOLLOWING or LEADING: Discovery, then Synchronization, then Broadcast; a leader in Broadcast is the primary of its
-//! epoch. A node that loses its leader or its quorum returns to LOOKING.
+//! # Notation
+//! | paper | meaning |
+//! |---|---|
+//! | f.p | `accepted_epoch`: the last epoch that the follower f has promised |
+//! | f.a | `current_epoch`: the last epoch whose initial history f has accepted |
+//! | h_f | `history`: the log of the transactions that f has accepted |
+//! | ⟨v, z⟩ | a transaction, with its command v and its id z, the *zxid* |
+//! | e' | the new epoch that the leader ℓ proposes |
+//! | Q | the leader's quorum of followers |
 //!
+//! # States and phases
+//! A LOOKING node (the paper's ELECTION, §V) runs the leader election, which the paper leaves to an oracle. A FOLLOWING
+//! or LEADING node goes through Discovery, Synchronization and Broadcast; one such pass is an *iteration*. A leader in
+//! Broadcast is the *primary* of its epoch. A node that loses its leader or its quorum returns to LOOKING.
+//!
+//! # Messages
 //! | message | fields | sent when | effect |
 //! |---|---|---|---|
 //! | Notification | state, round, vote (leader, its currentEpoch and last zxid) | LOOKING, from time to time; LEADING, to every node that is LOOKING | the best vote of a quorum wins; a node that hears a leader follows it |
@@ -24,34 +39,36 @@
 //! | PROPOSE | ⟨v, z⟩ | a client asks the primary (ℓ.3.1) | appended to the history (f.3.2) |
 //! | ACK | z | on PROPOSE | a quorum commits it |
 //! | COMMIT | z | a quorum has sent ACK (ℓ.3.2) | delivered (f.3.3) |
-//! | PING, PONG | – | every tick by the leader; on PING | either end knows that the other is there |
+//! | PING, PONG | – | every tick by the leader; on PING | each end learns that the other is alive |
 //!
-//! **Stable**: f.p (acceptedEpoch) and the leader to which it was promised, f.a (currentEpoch), the history, and how
-//! often the node has started. An answer waits for its write, because the effects of one node happen in order.
+//! # On the disk
+//! The disk holds f.p and the leader to which it was promised, f.a, the history, and how often the node has started. An
+//! answer is sent only after the preceding write is durable, because the effects of one node happen in order.
 //!
-//! **Open points of the paper, settled**
-//! - Z1. Which followers are sent a transaction while another one joins? Those in Q (ℓ.3.1), and Q grows with the
-//!   follower's ACK-LD (ℓ.3.4). But then the follower would miss the transactions that are proposed between NEWLEADER
-//!   and ACK-LD. Here, a follower is sent every PROPOSE from its NEWLEADER on.
-//! - Z2. What does COMMIT-LD commit for a follower that joins (ℓ.3.4)? All that the leader has committed by then: the
-//!   COMMITs that were sent between NEWLEADER and ACK-LD did not go to it.
+//! # Points that the paper leaves open
+//! - A joining follower is sent every PROPOSE from its NEWLEADER on. The paper sends proposals to Q (ℓ.3.1), and adds
+//!   the follower to Q only on its ACK-LD (ℓ.3.4). The follower would then miss the transactions that are proposed
+//!   between NEWLEADER and ACK-LD; see [`Broken::ProposeToSynced`] (Z1).
+//! - The COMMIT-LD for a joining follower (ℓ.3.4) covers everything that the leader has committed by then, because the
+//!   follower was not sent the COMMITs between NEWLEADER and ACK-LD; see [`Broken::CommitLdEchoes`] (Z2).
 //!
-//! **Deviations from the paper**
-//! - Leader election is an oracle there (§IV), preferably one that prefers the latest epoch and the highest zxid (§V).
+//! # Deviations from the paper
+//! - The paper elects leaders by an oracle (§IV), ideally one that prefers the latest epoch and the highest zxid (§V).
 //!   Here it is ZooKeeper's fast leader election, simplified: nodes exchange votes (currentEpoch, zxid, node) in rounds
-//!   until a quorum agrees, and a node that hears from a leader follows it at once. Nodes that have lost fewer elections
-//!   come first: the best history is of no use at a node that does not reach a quorum.
-//! - Channels are no TCP connections: a channel numbers its messages, and a missing one breaks it. The follower's end
-//!   goes back to LOOKING, the leader's forgets the follower; both learn of a silent break by their timeouts.
+//!   until a quorum agrees, and a node that hears from a leader follows it at once. Nodes that have lost fewer
+//!   elections are preferred, because even the node with the best history cannot lead if it does not reach a quorum.
+//! - Channels are not TCP connections: a channel numbers its messages, and a missing one breaks it. A follower that
+//!   detects the gap returns to LOOKING, and a leader drops the follower. Both detect a silent break by their timeouts.
 //! - CEPOCH is sent again until the leader answers. Nothing else is sent twice.
-//! - f.p = e' is acknowledged, too (f.1.2 wants f.p < e'): as a promise if e' was promised to this leader, otherwise
-//!   without one, and the follower is synchronised nevertheless. Without that, a follower that lost its channel could
-//!   not return to the leader of its epoch.
-//! - A leader that hears of a later promise than its own epoch (CEPOCH(e), e > e') starts a new iteration with an epoch
-//!   above it: that follower could not follow it.
-//! - NEWLEADER carries the history as a difference from what ACK-E showed (DIFF, or TRUNC where the follower's tail has
-//!   to go), an optimisation that §V suggests, and whole (SNAP) only when much is missing (setting `max_diff`).
-//! - A leader appends and writes a transaction before it proposes it, and counts itself.
+//! - A follower also acknowledges NEWEPOCH if f.p = e', whereas f.1.2 requires f.p < e'. The answer counts as a promise
+//!   only if e' was promised to this leader, but the follower is synchronised either way. Without this rule, a follower
+//!   that lost its channel could not return to the leader of its epoch.
+//! - A leader that receives CEPOCH(e) with e > e' starts a new iteration with an epoch above e, because that follower
+//!   could never join e'.
+//! - NEWLEADER carries only the difference from the history in ACK-E, an optimisation that §V suggests: DIFF, or TRUNC
+//!   if the follower must drop a suffix. It carries the whole history (SNAP) only if the follower lacks more than
+//!   `max_diff` transactions.
+//! - A leader appends and writes a transaction before it proposes it, and counts itself towards the quorum.
 //! - An index counts through the whole history. The counter of the zxid starts again in every epoch.
 //! - There are no observers, and requests are not forwarded: a node that does not lead sends the client to the leader.
 
@@ -85,7 +102,6 @@ use pseudocode as rule;
 /// An index in a history, from 1. 0 is before the first transaction.
 pub type Index = u32;
 
-/// Zab's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ZabTimer {
     /// A LOOKING node repeats its vote, or ends the election.
@@ -105,26 +121,27 @@ impl Timer for ZabTimer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Zab {
     me: NodeId,
-    /// f.p.
+    /// The last epoch that the node has promised (f.p).
     accepted_epoch: Epoch,
-    /// The leader to which it was promised.
+    /// The leader to which `accepted_epoch` was promised.
     promised_to: Option<NodeId>,
-    /// f.a. It is at most f.p.
+    /// The last epoch whose initial history the node has accepted (f.a). It is at most `accepted_epoch`.
     current_epoch: Epoch,
-    /// h_f. No transaction has a later epoch than f.a.
+    /// The accepted transactions (h_f). None has a later epoch than `current_epoch`.
     history: History,
     /// The last delivered index. It lies within the history.
     committed: Index,
-    /// The name of the last channel, or leadership, that the node began.
-    sessions: u64,
+    /// The id of the node's last session, which is one attempt to follow or to lead. The upper 32 bits hold the count
+    /// of starts, so that ids keep increasing across restarts.
+    last_session: u64,
     /// The round of the election, ZooKeeper's logical clock.
     round: u32,
     /// How many times the node has repeated the vote for itself since it last took part in an established epoch.
-    repeats: u32,
-    /// The highest f.p that the node has seen while leading.
+    self_vote_repeats: u32,
+    /// The highest accepted epoch that a follower has reported to this node in CEPOCH.
     seen_epoch: Epoch,
-    /// For the variant Z8: the first and the last index that its differences omit.
-    unlisted: (Index, Index),
+    /// For [`Broken::HoleInDiff`]: the first and the last index that NEWLEADER omits. The range is initially empty.
+    omitted_range: (Index, Index),
     state: State,
 }
 
@@ -133,35 +150,36 @@ impl Zab {
         ctx.observe(Fact::Epoch { epoch: self.accepted_epoch.into() });
     }
 
-    /// Reports the transactions after `index` to the properties.
-    fn observe_after(&self, index: Index, ctx: &mut Context<Self>) {
-        for index in index + 1..=self.history.last() {
+    /// Reports the transactions after the index `after` to the property checks.
+    fn observe_appends_after(&self, after: Index, ctx: &mut Context<Self>) {
+        for index in after + 1..=self.history.last() {
             let Txn { zxid, command } = *self.history.get(index).expect("a place in the history");
             ctx.observe(Fact::Appends { position: index.into(), epoch: zxid.epoch.into(), command });
         }
     }
 
-    /// Sends a message to the leader.
-    fn answer(&mut self, body: Body, ctx: &mut Context<Self>) {
+    fn send_to_leader(&mut self, body: Body, ctx: &mut Context<Self>) {
         let State::Following(following) = &mut self.state else { return };
-        let (follower, leader) = (following.session, following.leader_session.unwrap_or(0));
-        let link = Link { follower, leader, number: following.channel.give() };
+        let link = Link {
+            follower: following.session,
+            leader: following.leader_session.unwrap_or(0),
+            number: following.channel.give(),
+        };
         ctx.send(following.leader, ZabMessage::Channel { link, body });
     }
 
-    /// Sends a message to each of `followers`.
-    fn tell(&mut self, followers: NodeSet, body: Body, ctx: &mut Context<Self>) {
+    /// Sends a message on the channel to each of `followers`, except this node itself.
+    fn send_to_followers(&mut self, followers: NodeSet, body: Body, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
         for to in followers.without(self.me).iter() {
             let peer = &mut leadership.peers[to.index()];
-            let (follower, leader) = (peer.session, leadership.session);
-            let link = Link { follower, leader, number: peer.channel.give() };
+            let link = Link { follower: peer.session, leader: leadership.session, number: peer.channel.give() };
             ctx.send(to, ZabMessage::Channel { link, body: body.clone() });
         }
     }
 
-    /// Handles a message of the leader.
-    fn hear_leader(&mut self, config: &Config, from: NodeId, link: Link, body: Body, ctx: &mut Context<Self>) {
+    /// Handles a channel message at a follower, if it is the next one on the channel from its leader.
+    fn on_leader_message(&mut self, config: &Config, from: NodeId, link: Link, body: Body, ctx: &mut Context<Self>) {
         let State::Following(following) = &mut self.state else { return };
         if from != following.leader || link.follower != following.session {
             return ctx.report(rule::OTHER_CHANNEL, ());
@@ -179,32 +197,32 @@ impl Zab {
             // A message is missing: the channel is broken, and its later messages must be ignored.
             Fit::Gap => {
                 ctx.report(rule::BROKEN_CHANNEL, (from, link.number));
-                return self.look(config, ctx);
+                return self.start_election(config, ctx);
             }
         }
         ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
         match body {
             Body::NewEpoch { epoch } => self.on_new_epoch(config, epoch, ctx),
             Body::NewLeader { epoch, sync, after, txns } => {
-                self.on_new_leader(config, epoch, (sync, after, txns), ctx);
+                self.on_new_leader(config, epoch, sync, after, &txns, ctx);
             }
             Body::CommitLeader { zxid } => self.on_commit_leader(config, zxid, ctx),
             Body::Propose { txn } => self.on_propose(txn, ctx),
             Body::Commit { zxid } => self.on_commit(zxid, ctx),
             Body::Ping => {
                 ctx.report(rule::ANSWER_PING, from);
-                self.answer(Body::Pong, ctx);
+                self.send_to_leader(Body::Pong, ctx);
             }
             _ => ctx.report(rule::OTHER_CHANNEL, ()),
         }
     }
 
-    /// Handles a message of a follower, or of a node that wants to follow.
-    fn hear_follower(&mut self, config: &Config, from: NodeId, link: Link, body: Body, ctx: &mut Context<Self>) {
+    /// Handles a channel message at a leader, from a follower or from a node that wants to follow.
+    fn on_follower_message(&mut self, config: &Config, from: NodeId, link: Link, body: Body, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
         let peer = &mut leadership.peers[from.index()];
         if let Body::Cepoch { epoch } = body {
-            // A later attempt of the follower replaces an earlier one. A copy has no effect.
+            // A later session of the follower replaces an earlier one. A duplicate has no effect.
             if link.follower > peer.session {
                 leadership.open(from, link);
                 self.on_cepoch(config, from, epoch, ctx);
@@ -213,8 +231,8 @@ impl Zab {
             }
             return;
         }
-        let same = link.follower == peer.session && link.leader == leadership.session;
-        if !same || !leadership.connected.contains(from) {
+        let is_current_channel = link.follower == peer.session && link.leader == leadership.session;
+        if !is_current_channel || !leadership.connected.contains(from) {
             return ctx.report(rule::OTHER_CHANNEL, ());
         }
         match peer.channel.take(link.number) {
@@ -228,7 +246,7 @@ impl Zab {
         leadership.heard.insert(from);
         match body {
             Body::AckEpoch { current_epoch, history, promise } => {
-                self.on_ack_epoch(config, from, (current_epoch, history), promise, ctx);
+                self.on_ack_epoch(config, from, current_epoch, history, promise, ctx);
             }
             Body::AckLeader { zxid } => self.on_ack_leader(config, from, zxid, ctx),
             Body::Ack { zxid } => self.on_ack(from, zxid, ctx),
@@ -236,7 +254,7 @@ impl Zab {
         }
     }
 
-    /// Handles the tick.
+    /// Repeats CEPOCH at a follower that has no answer yet, and sends PING at a leader.
     fn on_tick(&mut self, config: &Config, ctx: &mut Context<Self>) {
         match &self.state {
             State::Looking(_) => return ctx.report(rule::OLD_TIMER, ()),
@@ -250,34 +268,35 @@ impl Zab {
             State::Leading(leadership) => {
                 let followers = leadership.connected.without(self.me);
                 ctx.report(rule::PING, followers);
-                self.tell(followers, Body::Ping, ctx);
+                self.send_to_followers(followers, Body::Ping, ctx);
             }
         }
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);
     }
 
-    /// A leader that does not hear from a quorum within the timeout, and a follower that does not hear from its
-    /// leader, begin a new iteration (§V).
+    /// Starts a new election, unless this node is a primary that has heard from a quorum since the last timeout (§V).
     fn on_timeout(&mut self, config: &Config, ctx: &mut Context<Self>) {
-        if let State::Leading(leadership) = &mut self.state {
-            if leadership.phase != Phase::Broadcast {
-                // It could have repeated its vote this many times.
-                self.repeats += (config.init_timeout / config.election.1.max(1)) as u32;
+        match &mut self.state {
+            State::Leading(leadership) if leadership.phase == Phase::Broadcast => {
+                leadership.heard.insert(self.me);
+                let heard = std::mem::take(&mut leadership.heard);
+                if heard.len() >= config.quorum() {
+                    ctx.report(rule::QUORUM_ANSWERS, (heard, config.quorum()));
+                    ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
+                    return;
+                }
+                ctx.report(rule::QUORUM_SILENT, (heard, config.quorum()));
+            }
+            State::Leading(_) => {
+                // Count the failed attempt towards a lost election, as if the node had spent that time repeating its
+                // vote.
+                self.self_vote_repeats += (config.init_timeout / config.election.1.max(1)) as u32;
                 ctx.report(rule::NEVER_ESTABLISHED, ());
-                return self.look(config, ctx);
             }
-            leadership.heard.insert(self.me);
-            let heard = std::mem::take(&mut leadership.heard);
-            let answers = heard.len() >= config.quorum();
-            ctx.report(if answers { rule::QUORUM_ANSWERS } else { rule::QUORUM_SILENT }, (heard, config.quorum()));
-            if answers {
-                ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
-                return;
-            }
-        } else if let State::Following(_) = self.state {
-            ctx.report(rule::LEADER_SILENT, ());
+            State::Following(_) => ctx.report(rule::LEADER_SILENT, ()),
+            State::Looking(_) => {}
         }
-        self.look(config, ctx);
+        self.start_election(config, ctx);
     }
 }
 
@@ -317,30 +336,31 @@ impl Protocol for Zab {
             current_epoch: stable.current_epoch,
             history: stable.history.clone(),
             committed: 0,
-            sessions: u64::from(stable.starts + 1) << 32,
+            last_session: u64::from(stable.starts + 1) << 32,
             round: 0,
-            repeats: 0,
+            self_vote_repeats: 0,
             seen_epoch: 0,
-            unlisted: (1, 0),
+            omitted_range: (1, 0),
+            // A placeholder, which `start_election` replaces below.
             state: State::Following(Following::new(me, 0)),
         };
         ctx.report(rule::START, (node.accepted_epoch, node.current_epoch, node.history.last_zxid()));
         ctx.persist(Write { start: true, ..Write::default() });
         node.observe_epoch(ctx);
-        node.observe_after(0, ctx);
-        node.look(config, ctx);
+        node.observe_appends_after(0, ctx);
+        node.start_election(config, ctx);
         node
     }
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: ZabMessage, ctx: &mut Context<Self>) {
         match message {
             ZabMessage::Notification { mode, round, vote } => {
-                self.on_notification(config, from, (mode, round, vote), ctx);
+                self.on_notification(config, from, mode, round, vote, ctx);
             }
             ZabMessage::Channel { link, body } => match self.state {
                 State::Looking(_) => ctx.report(rule::OTHER_CHANNEL, ()),
-                State::Following(_) => self.hear_leader(config, from, link, body, ctx),
-                State::Leading(_) => self.hear_follower(config, from, link, body, ctx),
+                State::Following(_) => self.on_leader_message(config, from, link, body, ctx),
+                State::Leading(_) => self.on_follower_message(config, from, link, body, ctx),
             },
         }
     }

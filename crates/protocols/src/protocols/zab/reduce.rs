@@ -1,23 +1,28 @@
-//! What an exhaustive search may merge or leave out; see [`Reductions`].
+//! State-space reductions for the model checker; see [`Reductions`].
 
 use super::{Body, Broken, Config, Phase, State, Zab, ZabMessage};
 use crate::protocol::{NodeId, NodeSet, Reductions};
 
 impl Reductions for Zab {
-    /// - Of the votes that a node has heard, only those equal to its own count, and its own vote never becomes lower.
-    /// - `cepoch` is read until the epoch is chosen, and `promised` until the history is chosen.
-    /// - `acked` is read where it exceeds the committed position.
-    /// - `repeats` measures time, which a search does not have.
+    /// Normalises the fields that do not affect which states are reachable:
+    ///
+    /// - A received vote counts only if it equals the node's own, which never decreases. So the others can be dropped.
+    /// - `cepoch` is not read once the epoch is chosen, nor `promised` once the history is chosen.
+    /// - `acked` matters only if it exceeds the commit index.
+    /// - The counts of repeated votes measure time, which the checker does not model.
     fn canonicalize(&mut self, config: &Config) {
-        self.repeats = 0;
+        self.self_vote_repeats = 0;
         if self.seen_epoch <= self.accepted_epoch {
             self.seen_epoch = 0;
         }
         match &mut self.state {
             State::Looking(election) => {
                 election.repeats = 0;
-                let vote = Some(election.vote);
-                election.heard.iter_mut().filter(|heard| **heard != vote).for_each(|heard| *heard = None);
+                for received in &mut election.received_votes {
+                    if *received != Some(election.vote) {
+                        *received = None;
+                    }
+                }
             }
             State::Following(following) => {
                 following.phase = Phase::Discovery;
@@ -32,13 +37,17 @@ impl Reductions for Zab {
                 if leadership.phase != Phase::Discovery {
                     leadership.promised = NodeSet::default();
                 }
-                let committed = self.committed;
-                leadership.peers.iter_mut().filter(|peer| peer.acked <= committed).for_each(|peer| peer.acked = 0);
+                for peer in &mut leadership.peers {
+                    if peer.acked <= self.committed {
+                        peer.acked = 0;
+                    }
+                }
             }
         }
     }
 
-    /// Session numbers only increase, also over restarts. A node reads nothing from a channel whose other end is closed.
+    /// Returns whether `message` belongs to a closed channel. Such a channel never opens again, because session ids
+    /// only increase, even across restarts.
     fn is_obsolete(&self, _: &Config, from: NodeId, message: &ZabMessage) -> bool {
         let ZabMessage::Channel { link, body } = message else { return false };
         let from_leader = matches!(
@@ -55,7 +64,7 @@ impl Reductions for Zab {
                 State::Following(following) if following.session == link.follower => {
                     following.leader != from || following.leader_session.is_some_and(|session| session != link.leader)
                 }
-                _ => link.follower <= self.sessions,
+                _ => link.follower <= self.last_session,
             };
         }
         if let Body::Cepoch { .. } = body {
@@ -64,20 +73,21 @@ impl Reductions for Zab {
         match &self.state {
             State::Leading(leadership) if leadership.session == link.leader => {
                 let session = leadership.peers[from.index()].session;
-                link.follower < session || link.follower == session && !leadership.connected.contains(from)
+                link.follower < session || (link.follower == session && !leadership.connected.contains(from))
             }
-            _ => link.leader <= self.sessions,
+            _ => link.leader <= self.last_session,
         }
     }
 
-    /// A link keeps only the last vote, as the queues of ZooKeeper's elections do (so that no outdated vote
-    /// is sent: QuorumCnxManager, SEND_CAPACITY), and only the last attempt of a follower to join: a new connection
-    /// replaces the old one.
+    /// Keeps only the last vote and the last CEPOCH on each link.
+    ///
+    /// ZooKeeper's election queues also drop outdated votes (`SEND_CAPACITY` in `QuorumCnxManager`). A later CEPOCH
+    /// corresponds to a new connection, which replaces the old one.
     fn supersedes(_: &Config, later: &ZabMessage, earlier: &ZabMessage) -> bool {
-        let joins = |message: &ZabMessage| matches!(message, ZabMessage::Channel { body: Body::Cepoch { .. }, .. });
+        let is_cepoch = |message: &ZabMessage| matches!(message, ZabMessage::Channel { body: Body::Cepoch { .. }, .. });
         match (later, earlier) {
             (ZabMessage::Notification { .. }, ZabMessage::Notification { .. }) => true,
-            _ => joins(later) && joins(earlier),
+            _ => is_cepoch(later) && is_cepoch(earlier),
         }
     }
 }

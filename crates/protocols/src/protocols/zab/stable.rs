@@ -1,4 +1,4 @@
-//! The disk of a Zab node: f.p, f.a and h_f (§IV).
+//! The durable state of a Zab node: its accepted epoch, current epoch and history (§IV).
 
 use super::Index;
 use super::history::{Epoch, History, Txns};
@@ -7,38 +7,39 @@ use crate::protocol::{NodeId, Stable};
 /// The disk of one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ZabStable {
-    /// The number of times that the node has started. It makes the names of its channels unique.
+    /// The number of times that the node has started. It keeps session ids unique across restarts.
     pub starts: u32,
-    /// f.p: the last NEWEPOCH that it acknowledged.
+    /// The epoch of the last NEWEPOCH that the node acknowledged (f.p in the paper).
     pub accepted_epoch: Epoch,
-    /// The leader to which it was promised.
+    /// The leader to which `accepted_epoch` was promised.
     pub promised_to: Option<NodeId>,
-    /// f.a: the last NEWLEADER that it acknowledged.
+    /// The epoch of the last NEWLEADER that the node acknowledged (f.a in the paper).
     pub current_epoch: Epoch,
-    /// h_f.
+    /// The accepted transactions (h_f in the paper).
     pub history: History,
 }
 
-/// One write. It becomes durable as a whole or not at all.
+/// An atomic write to the disk.
 #[derive(Clone, Debug, Default)]
 pub struct Write {
-    /// The node starts.
+    /// Whether to increment the count of starts.
     pub start: bool,
-    /// f.p, and the leader to which it was promised.
+    /// The new accepted epoch, and the leader to which it was promised.
     pub promise: Option<(Epoch, NodeId)>,
-    /// f.a.
+    /// The new current epoch.
     pub current_epoch: Option<Epoch>,
-    /// These transactions replace all transactions after this index.
+    /// An index, and the transactions that replace the history after it.
     pub txns: Option<(Index, Txns)>,
 }
 
 impl Stable for ZabStable {
     type Write = Write;
 
-    /// Keeps the number of starts, because a new TCP connection is never mistaken for an old one, whatever is on the disk.
+    /// Returns an empty disk that keeps the count of starts. Session ids model TCP connections, and a new connection is
+    /// never mistaken for an old one, even after the loss of a disk.
     fn replacement_disk(&self) -> Self {
-        // A node that has started only once counts from 0 again, as in released recordings. It repeats the names of its first
-        // life, and rejoins once its attempts have passed them.
+        // For compatibility with released recordings, a node that has started only once counts from 0 again. It then
+        // reuses its earlier session ids, and can rejoin only once its new ids exceed them.
         let starts = if self.starts > 1 { self.starts } else { 0 };
         ZabStable { starts, ..ZabStable::default() }
     }
@@ -46,7 +47,8 @@ impl Stable for ZabStable {
     fn apply(&mut self, write: &Write) {
         self.starts += u32::from(write.start);
         if let Some((epoch, leader)) = write.promise {
-            (self.accepted_epoch, self.promised_to) = (epoch, Some(leader));
+            self.accepted_epoch = epoch;
+            self.promised_to = Some(leader);
         }
         if let Some(epoch) = write.current_epoch {
             self.current_epoch = epoch;

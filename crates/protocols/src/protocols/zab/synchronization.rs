@@ -1,11 +1,13 @@
 //! Phase 2, Synchronization: a quorum accepts the leader's history. A follower that joins later goes through it, too.
 
 use super::pseudocode as rule;
-use super::{Body, Broken, Config, Epoch, Index, Phase, State, Sync, Txn, Txns, Write, Zab, ZabTimer, Zxid};
+use super::{
+    Body, Broken, Config, Epoch, Index, Leadership, Phase, State, Sync, Txn, Txns, Write, Zab, ZabTimer, Zxid,
+};
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 
 impl Zab {
-    /// Keeps the history up to `keep`, puts `txns` after it, and makes f.a ← `epoch`, all in one write (step f.2.1).
+    /// Replaces the history after the index `keep` with `txns` and sets the current epoch, in one write (step f.2.1).
     pub(super) fn accept_history(
         &mut self,
         config: &Config,
@@ -23,9 +25,9 @@ impl Zab {
         ctx.report(rule::ACCEPT_HISTORY, (epoch, self.history.last_zxid()));
         let mut write = Write { current_epoch: Some(epoch), ..Write::default() };
         if keep < last || !txns.is_empty() {
-            let apart = config.broken == Some(Broken::EpochBeforeHistory);
-            ctx.report(if apart { rule::WRITE_EPOCH_FIRST } else { rule::WRITE_TOGETHER }, epoch);
-            if apart {
+            let writes_separately = config.broken == Some(Broken::EpochBeforeHistory);
+            ctx.report(if writes_separately { rule::WRITE_EPOCH_FIRST } else { rule::WRITE_TOGETHER }, epoch);
+            if writes_separately {
                 ctx.persist(std::mem::take(&mut write));
             }
             write.txns = Some((keep, txns.into()));
@@ -34,68 +36,72 @@ impl Zab {
         if keep < last {
             ctx.observe(Fact::Truncates { from: u64::from(keep) + 1 });
         }
-        self.observe_after(keep, ctx);
+        self.observe_appends_after(keep, ctx);
     }
 
-    /// Step ℓ.2.1: the leader, which has accepted the initial history itself, proposes it to those in Q.
+    /// Proposes the initial history, which the leader has already accepted, to its followers (step ℓ.2.1).
     pub(super) fn begin_synchronization(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
         leadership.phase = Phase::Synchronization;
-        leadership.start = self.history.last();
+        leadership.initial_history_end = self.history.last();
         leadership.synced.insert(self.me);
         let connected = leadership.connected;
         for follower in connected.iter() {
-            self.synchronise(config, follower, ctx);
+            self.send_new_leader(config, follower, ctx);
         }
-        self.establish(config, ctx);
+        self.try_become_primary(config, ctx);
     }
 
-    /// NEWLEADER for one follower whose ACK-E is there: the shortest way from its history to the leader's.
-    pub(super) fn synchronise(&mut self, config: &Config, follower: NodeId, ctx: &mut Context<Self>) {
+    /// Sends NEWLEADER to `follower` if its ACK-E has arrived, with the changes that turn its history into the
+    /// leader's.
+    pub(super) fn send_new_leader(&mut self, config: &Config, follower: NodeId, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
-        let Some((_, theirs)) = leadership.peers[follower.index()].answer.take() else { return };
-        // From now on the follower is sent every proposal (Z1).
-        leadership.proposed.insert(follower);
+        let Some((_, follower_history)) = leadership.peers[follower.index()].ack_epoch.take() else { return };
+        // From now on the follower must get every proposal, because NEWLEADER covers only the history so far.
+        leadership.sent_new_leader.insert(follower);
         let epoch = leadership.epoch;
-        let common = self.history.common(&theirs);
+        let common = self.history.common(&follower_history);
         let (sync, after) = if self.history.last() - common > config.max_diff {
             (Sync::Snap, 0)
-        } else if theirs.len() as Index > common {
+        } else if follower_history.len() as Index > common {
             (Sync::Trunc, common)
         } else {
             (Sync::Diff, common)
         };
         let txns: Txns = if config.broken == Some(Broken::HoleInDiff) {
-            let (first, last) = self.unlisted;
+            let (first, last) = self.omitted_range;
             let indices = after + 1..=self.history.last();
-            let listed = indices.filter(|index| *index < first || *index > last);
-            listed.filter_map(|index| self.history.get(index).copied()).collect()
+            let included = indices.filter(|index| *index < first || *index > last);
+            included.filter_map(|index| self.history.get(index).copied()).collect()
         } else {
             self.history.behind(after)
         };
-        let lacking = self.history.last() - after;
-        if (txns.len() as Index) < lacking {
-            ctx.report(rule::HOLE_IN_DIFF, (follower, txns.len(), lacking));
+        let missing = self.history.last() - after;
+        if (txns.len() as Index) < missing {
+            ctx.report(rule::HOLE_IN_DIFF, (follower, txns.len(), missing));
         } else {
             ctx.report(rule::SEND_HISTORY, (follower, common, self.history.last()));
         }
-        self.tell(NodeSet::of(follower), Body::NewLeader { epoch, sync, after, txns }, ctx);
+        self.send_to_followers(NodeSet::of(follower), Body::NewLeader { epoch, sync, after, txns }, ctx);
     }
 
-    /// Step f.2.1: the follower accepts and acknowledges the epoch and the history, if that is the epoch that it has promised.
+    /// Accepts and acknowledges the leader's history, if `epoch` is the one that the follower has promised (step
+    /// f.2.1).
     pub(super) fn on_new_leader(
         &mut self,
         config: &Config,
         epoch: Epoch,
-        (sync, after, txns): (Sync, Index, Txns),
+        sync: Sync,
+        after: Index,
+        mut txns: &[Txn],
         ctx: &mut Context<Self>,
     ) {
         if epoch != self.accepted_epoch || after > self.history.last() {
             ctx.report(rule::OTHER_EPOCH, (epoch, self.accepted_epoch));
-            return self.look(config, ctx);
+            return self.start_election(config, ctx);
         }
         ctx.report(rule::PROMISED_EPOCH, epoch);
-        let (mut keep, mut txns) = (after, &txns[..]);
+        let mut keep = after;
         if sync == Sync::Snap {
             // Do not write the common prefix again.
             keep = self.history.common(txns);
@@ -106,14 +112,14 @@ impl Zab {
             keep = self.history.last();
         }
         let zxid = txns.last().map_or(self.history.zxid(keep), |txn| txn.zxid);
-        let early = config.broken == Some(Broken::AckLdBeforeFsync);
-        if early {
-            self.answer(Body::AckLeader { zxid }, ctx);
+        let acks_early = config.broken == Some(Broken::AckLdBeforeFsync);
+        if acks_early {
+            self.send_to_leader(Body::AckLeader { zxid }, ctx);
         }
         self.accept_history(config, epoch, keep, txns, ctx);
-        ctx.report(if early { rule::ACK_EARLY } else { rule::ACK_AFTER_WRITE }, zxid);
-        if !early {
-            self.answer(Body::AckLeader { zxid }, ctx);
+        ctx.report(if acks_early { rule::ACK_EARLY } else { rule::ACK_AFTER_WRITE }, zxid);
+        if !acks_early {
+            self.send_to_leader(Body::AckLeader { zxid }, ctx);
         }
         if let State::Following(following) = &mut self.state {
             following.synced_to = Some(self.history.last());
@@ -127,13 +133,14 @@ impl Zab {
         leadership.peers[from.index()].acked = index;
         if leadership.phase != Phase::Broadcast {
             leadership.synced.insert(from);
-            return self.establish(config, ctx);
+            return self.try_become_primary(config, ctx);
         }
-        // Its acceptance may commit transactions. It learns these from COMMIT-LD, and later ones from COMMIT.
-        self.commit_by_counting(ctx);
+        // This acknowledgement may commit transactions. The follower learns of them from COMMIT-LD, and of later ones
+        // from COMMIT.
+        self.advance_commit(ctx);
         let State::Leading(leadership) = &mut self.state else { return };
         leadership.synced.insert(from);
-        // Z2: it has not received the COMMITs that were sent since its NEWLEADER.
+        // The follower has missed the COMMITs since its NEWLEADER, so COMMIT-LD must cover them.
         let committed = self.history.zxid(self.committed);
         let zxid = if config.broken == Some(Broken::CommitLdEchoes) { zxid.min(committed) } else { committed };
         if zxid == committed {
@@ -141,37 +148,37 @@ impl Zab {
         } else {
             ctx.report(rule::COMMIT_ECHO, (zxid, committed));
         }
-        self.tell(NodeSet::of(from), Body::CommitLeader { zxid }, ctx);
+        self.send_to_followers(NodeSet::of(from), Body::CommitLeader { zxid }, ctx);
     }
 
-    /// Step ℓ.2.2: with ACK-LD from a quorum the leader sends them the commit message, and is the primary of its epoch:
-    /// ready(e') (step f.3.1).
-    fn establish(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    /// Becomes the primary once a quorum has sent ACK-LD, and sends that quorum COMMIT-LD (step ℓ.2.2). This is the
+    /// paper's ready(e') (step f.3.1).
+    fn try_become_primary(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Leading(leadership) = &mut self.state else { return };
-        let short = leadership.synced.len() < config.quorum();
-        let skips = short && config.broken == Some(Broken::BroadcastUnsynced);
-        ctx.report(if skips { rule::SKIP_QUORUM } else { rule::COUNT_SYNCED }, (leadership.synced, config.quorum()));
-        if short && !skips {
+        let Leadership { epoch, synced, .. } = *leadership;
+        let has_quorum = synced.len() >= config.quorum();
+        let skips_quorum = !has_quorum && config.broken == Some(Broken::BroadcastUnsynced);
+        ctx.report(if skips_quorum { rule::SKIP_QUORUM } else { rule::COUNT_SYNCED }, (synced, config.quorum()));
+        if !has_quorum && !skips_quorum {
             return;
         }
         leadership.phase = Phase::Broadcast;
-        self.repeats = 0;
-        let (epoch, synced) = (leadership.epoch, leadership.synced);
+        self.self_vote_repeats = 0;
         ctx.report(rule::ESTABLISH, (epoch, self.history.last_zxid()));
-        self.tell(synced, Body::CommitLeader { zxid: self.history.last_zxid() }, ctx);
+        self.send_to_followers(synced, Body::CommitLeader { zxid: self.history.last_zxid() }, ctx);
         self.deliver_up_to(self.history.last(), ctx);
         ctx.observe(Fact::Leads { epoch: epoch.into() });
         ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
     }
 
-    /// Step f.2.2: the follower delivers the initial history in the order of zxids.
+    /// Delivers the follower's history up to `zxid`, in order, and enters Broadcast (step f.2.2).
     pub(super) fn on_commit_leader(&mut self, config: &Config, zxid: Zxid, ctx: &mut Context<Self>) {
         let State::Following(following) = &mut self.state else { return };
         following.phase = Phase::Broadcast;
         ctx.report(rule::COMMIT_HISTORY, zxid);
-        self.repeats = 0;
+        self.self_vote_repeats = 0;
         if config.broken == Some(Broken::HoleInDiff) {
-            self.unlisted = (following.synced_to.unwrap_or(0) + 1, self.history.last());
+            self.omitted_range = (following.synced_to.unwrap_or(0) + 1, self.history.last());
         }
         self.deliver_up_to(self.history.place_of(zxid), ctx);
     }

@@ -1,8 +1,8 @@
-//! Zab with one rule left out, on purpose. Each variant differs from the correct code by one condition.
+//! Deliberately broken variants of Zab. Each omits one rule, and differs from the correct code by one condition.
 
 use crate::protocol::Variant;
 
-/// The rule that is left out.
+/// A broken variant. [`VARIANTS`] describes the rule that each one omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     ProposeToSynced,
