@@ -23,6 +23,8 @@ export async function shareWithFrames(url, compile) {
   if (!host) return compile();
   // An object of this frame would keep all its memory after it has been removed.
   const programs = (host[PROGRAMS] ??= new host.Map());
-  if (!programs.has(url)) programs.set(url, host.structuredClone(await compile()));
+  // Another frame may have finished since this one began to preload the file. The browser warns of an unused preload.
+  const isPreloaded = [...document.querySelectorAll("link")].some(({ href }) => href === url);
+  if (isPreloaded || !programs.has(url)) programs.set(url, host.structuredClone(await compile()));
   return structuredClone(programs.get(url));
 }
