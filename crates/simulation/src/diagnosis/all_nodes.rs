@@ -1,26 +1,38 @@
-//! A broadcast in which every delivery needs a message from every node.
+//! Diagnoses a stalled broadcast protocol in which a node must hear from every other node before it delivers a message.
 
-use super::{Cause, Diagnosis, be, names, revive};
+use super::{Cause, Diagnosis, is_or_are, names, revive};
 use crate::scenario::Verb;
 use crate::simulation::World;
-use consensus_protocols::protocol::NodeSet;
 
-/// Finds the nodes that are down or paused, or else a node that does not hear another one.
+/// Reports the members that are down or paused and the first blocked link, or returns `None` if there are none.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let (all, running) = (world.members(), world.running());
-    let deaf = all.iter().find_map(|to| Some((all.iter().find(|from| world.network().blocked(*from, to))?, to)));
-    let absent = all.difference(running);
-    let (down, paused) = (absent.difference(world.up()), absent.intersection(world.up()));
-    let state = |nodes: NodeSet, state| (!nodes.is_empty()).then(|| format!("{} {} {state}", names(nodes), be(nodes)));
-    let unheard = deaf.map(|(from, to)| format!("no message of {from} reaches {to}"));
-    let reasons: Vec<String> = [state(down, "down"), state(paused, "paused"), unheard].into_iter().flatten().collect();
-    if reasons.is_empty() {
+    let members = world.members();
+    let blocked_link = members.iter().find_map(|to| {
+        let from = members.iter().find(|from| world.network().blocked(*from, to))?;
+        Some((from, to))
+    });
+    let absent = members.difference(world.running());
+    if absent.is_empty() && blocked_link.is_none() {
         return None;
     }
+
+    let down = absent.difference(world.up());
+    let paused = absent.intersection(world.up());
+    let mut reasons = Vec::new();
+    for (nodes, state) in [(down, "down"), (paused, "paused")] {
+        if !nodes.is_empty() {
+            reasons.push(format!("{} {} {state}", names(nodes), is_or_are(nodes)));
+        }
+    }
+    let mut involved = absent;
+    let mut change = Vec::new();
+    if let Some((from, to)) = blocked_link {
+        reasons.push(format!("no message of {from} reaches {to}"));
+        involved.insert(from);
+        change.push(Verb::Heal);
+    }
+    change.extend(absent.iter().filter_map(|node| revive(world, node)));
     let why =
         format!("A node must hear from every other node before it delivers a message, but {}.", reasons.join(", and "));
-    let change =
-        deaf.map(|_| Verb::Heal).into_iter().chain(absent.iter().filter_map(|node| revive(world, node))).collect();
-    let nodes = absent.iter().chain(deaf.map(|(from, _)| from)).collect();
-    Some(Diagnosis::stuck(Cause::NodeMissing, why, nodes, change))
+    Some(Diagnosis::stuck(Cause::NodeMissing, why, involved, change))
 }

@@ -1,4 +1,7 @@
-//! The causes of a stall.
+//! The reasons why a simulated run can stall, and their names in reports.
+//!
+//! An *epoch* is a term, ballot or view, depending on the protocol. A *sequencer* is a fixed node that orders
+//! broadcasts.
 
 /// Why a run makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -10,9 +13,9 @@ pub enum Cause {
     SequencerDown,
     /// The sequencer is paused.
     SequencerPaused,
-    /// Some running nodes do not reach the sequencer. The others go on.
+    /// Some running nodes cannot reach the sequencer. The others still make progress.
     SequencerCutOff,
-    /// Nodes give up before an answer can arrive.
+    /// Nodes time out before a reply can arrive.
     ShortTimeouts,
     /// Proposers preempt each other.
     Duel,
@@ -22,64 +25,64 @@ pub enum Cause {
     SplitVotes,
     /// Messages that a round waits for do not arrive.
     IncompleteRound,
-    /// The leader leaves a position empty.
+    /// The leader proposes nothing for a log slot, which blocks all later slots.
     Gap,
-    /// Too few followers have taken over the leader's history.
+    /// Too few followers have adopted the leader's history.
     Unsynchronized,
     /// A follower has missed a commit that is not sent again.
     ForgottenCommit,
-    /// A node that cannot hear the others ends each epoch.
+    /// A node that can send but not receive keeps starting new epochs.
     DisturbedElections,
-    /// A message waits for a person or an adversary.
+    /// A message is held until the user or an adversary lets it through.
     HeldMessage,
-    /// A node holds messages back behind one that no node sends again.
+    /// A node buffers messages until an earlier one arrives, and no node retransmits that one.
     MissingMessage,
-    /// A node has delivered less than another one, and no node sends the rest; or no node tries to decide.
+    /// The cluster is idle, although a node lacks messages that another has delivered or no value is decided.
     NothingInFlight,
-    /// A timer waits for a person or an adversary.
+    /// A timer waits for the user or an adversary to fire it.
     HeldTimer,
-    /// The answer of one node does not come.
+    /// A node is waiting for the reply of one particular node.
     SilentNode,
-    /// Too few answers have come.
+    /// A node has fewer replies than a quorum.
     SilentQuorum,
-    /// Writes take so long that nodes give up before an answer can arrive.
+    /// Disk writes take so long that nodes time out before a reply can arrive.
     SlowDisks,
-    /// Nodes have lost their disks, and with them what progress needs.
+    /// Nodes have lost persistent state that is needed for progress.
     LostDisk,
     /// A leader can send but not receive, and is not replaced.
     DeafLeader,
     /// A client does not reach the leader.
     ClientCutOff,
-    /// The nodes that lack something are paused or cut off.
+    /// The nodes that still have to make progress are paused or cut off.
     LeftOut,
-    /// The network keeps no bound on delays at present.
+    /// Messages are slowed down, or their delays are currently unbounded.
     LateMessages,
     /// Each fault comes before the nodes have recovered from the last one.
     RepeatedFaults,
-    /// Leaders follow each other without a new command.
+    /// The leader keeps changing, and no new command is delivered.
     LeaderChanges,
-    /// Timers, messages or writes take long.
+    /// Timeouts, message delays or disk writes are long enough to explain the wait.
     LongDelays,
-    /// No fault and no setting explains it.
+    /// No fault or setting explains the stall.
     NoProgress,
-    /// The protocol needs every node, and one is down, paused or not heard.
+    /// The protocol needs every node, and one is down, paused or cut off.
     NodeMissing,
-    /// There are more liars than the protocol tolerates, or too few honest nodes beside them.
+    /// There are more Byzantine nodes than the protocol tolerates, or too few honest nodes are available.
     Liars,
     /// The leader has only entries of older epochs, which it commits together with one of its own.
     OlderEntry,
-    /// The steps of a manual run have ended, and only its clients go on.
+    /// The script of a manually scheduled run has ended, and only client retries still happen.
     ClientRetries,
-    /// It is the turn of a primary that is down, paused, recovering or cut off.
+    /// The next primary in the rotation is down, paused, recovering or cut off.
     UnavailablePrimary,
-    /// A leader without a quorum is still heard, so its followers do not replace it.
+    /// A leader has lost its quorum, but followers still receive its heartbeats and do not replace it.
     OldLeader,
     /// The only nodes that reach a quorum have older logs than their voters.
     OutdatedLog,
 }
 
 impl Cause {
-    /// Returns its name in reports and in conditions.
+    /// Returns the name that reports and `stalled` conditions use for this cause.
     pub fn name(self) -> &'static str {
         match self {
             Cause::NoQuorum => "no quorum reachable",

@@ -1,36 +1,40 @@
-//! Elections that disturb each other: epochs begin and end without a delivery.
+//! Diagnoses a stall caused by a disruptive node: one that can send but not receive, and therefore keeps starting new
+//! epochs (terms, ballots or views) before any command is delivered.
 
 use super::{Cause, Diagnosis, names};
 use crate::scenario::Verb;
 use crate::simulation::World;
 use consensus_protocols::protocol::NodeSet;
 
-/// The number of epochs without a delivery that is reported.
-const EPOCHS: u64 = 6;
+/// The stall is reported once this many epochs have begun without a delivery.
+const MIN_FAILED_EPOCHS: u64 = 6;
 
-/// Finds nodes that disturb elections while a client waits. They can stop by chance, so the run is not stuck.
+/// Finds nodes that disrupt elections while a client waits. The disruption can end by chance, so the run is not marked
+/// as stuck.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let begun = world.epochs_without_delivery();
-    if begun < EPOCHS || world.clients().outstanding() == 0 {
+    let failed_epochs = world.epochs_without_delivery();
+    if failed_epochs < MIN_FAILED_EPOCHS || world.clients().outstanding() == 0 {
         return None;
     }
-    let word = world.scenario().protocol.epoch_word();
-    let passed = format!("{begun} {word}s have begun since the last delivery");
-    let deaf = deaf(world);
-    if deaf.is_empty() {
+    let epoch_word = world.scenario().protocol.epoch_word();
+    let symptom = format!("{failed_epochs} {epoch_word}s have begun since the last delivery");
+    let disruptors = send_only_nodes(world);
+    if disruptors.is_empty() {
         return None;
     }
     let why = format!(
-        "{passed}: {} can send to nodes that it cannot hear, and each {word} that it starts ends the previous one.",
-        names(deaf)
+        "{symptom}: {} can send to nodes that it cannot hear, and each {epoch_word} that it starts ends the \
+         previous one.",
+        names(disruptors)
     );
-    Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(Cause::DisturbedElections, why, deaf) })
+    Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(Cause::DisturbedElections, why, disruptors) })
 }
 
-/// The nodes outside the largest connected group that can send to a node but not hear it.
-fn deaf(world: &World) -> NodeSet {
+/// Returns the nodes outside the largest connected group that can send to some node but not receive from it.
+fn send_only_nodes(world: &World) -> NodeSet {
     let running = world.running();
-    let (network, well) = (world.network(), world.largest_group(running));
-    let one_way = |node, other| network.blocked(other, node) && !network.blocked(node, other);
-    running.iter().filter(|node| !well.contains(*node) && running.iter().any(|other| one_way(*node, other))).collect()
+    let network = world.network();
+    let outsiders = running.difference(world.largest_group(running));
+    let only_sends_to = |node, other| network.blocked(other, node) && !network.blocked(node, other);
+    outsiders.iter().filter(|node| running.iter().any(|other| only_sends_to(*node, other))).collect()
 }

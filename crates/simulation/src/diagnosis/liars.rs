@@ -1,25 +1,34 @@
-//! Stalls of runs with liars.
+//! Diagnoses stalls caused by Byzantine nodes, which the simulation also calls *liars*.
 
-use super::{Cause, Diagnosis, long_wait, names};
+use super::{Cause, Diagnosis, is_or_are, long_wait, names};
 use crate::simulation::World;
 
-/// Blames the liars for a long wait. Call it only if they take away the promise of progress.
+/// Attributes a client's long wait to the Byzantine nodes. The caller must have checked that the protocol does not
+/// guarantee progress with these nodes.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let waits = world.clients().outstanding() > 0
-        && !world.network().manual()
-        && world.now() - world.advanced_at() >= long_wait::long(world);
-    waits.then(|| Diagnosis::pending(Cause::Liars, reason(world), world.lying()))
+    if world.clients().outstanding() == 0 || world.network().manual() {
+        return None;
+    }
+    let stalled_us = world.now() - world.advanced_at();
+    if stalled_us < long_wait::threshold_us(world) {
+        return None;
+    }
+    Some(Diagnosis::pending(Cause::Liars, reason(world), world.lying()))
 }
 
-/// Says why the Byzantine nodes take away the promise of progress.
+/// Explains in one sentence why progress is not guaranteed with the current Byzantine nodes.
 pub fn reason(world: &World) -> String {
-    let (liars, n) = (world.lying(), world.scenario().nodes);
-    let are = if liars.len() == 1 { "is" } else { "are" };
+    let byzantine = world.lying();
+    let node_count = world.scenario().nodes;
+    let verb = is_or_are(byzantine);
     match world.too_many_liars() {
-        Some(broken) => format!("{} {are} Byzantine, and progress is not promised with {}.", names(liars), broken.by),
+        Some(excess) => {
+            format!("{} {verb} Byzantine, and progress is not promised with {}.", names(byzantine), excess.by)
+        }
         None => format!(
-            "{} {are} Byzantine, and progress is promised only while {} of the {n} nodes are honest, up and connected.",
-            names(liars),
+            "{} {verb} Byzantine, and progress is promised only while {} of the {node_count} nodes are honest, \
+             up and connected.",
+            names(byzantine),
             world.quorum()
         ),
     }

@@ -1,92 +1,116 @@
-//! A run that has owed progress for long and made none. Every such run gets a reason here, if no other module has one.
+//! The fallback diagnosis for a run that has had pending work (an [`Obligation`]) for a long time without progress.
+//! Every such run gets an explanation here unless a more specific module has one.
+//!
+//! An *epoch* is a term, ballot or view. GST is the global stabilisation time, after which message delays are bounded.
 
 use super::missing_answers::MissingAnswer;
-use super::{Cause, Diagnosis, be, idle, leader, lost_disks, names, patience};
+use super::{Cause, Diagnosis, has_leader, idle_us, is_or_are, lost_disks, names, patience_us};
 use crate::english::capitalized;
 use crate::scenario::{Model, Verb};
 use crate::simulation::{Obligation, TimingAssumption, World};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
-/// The longest unscheduled time without progress and without a reason, µs, however long timeouts and delays are.
-const LONGEST_US: u64 = 10_000_000;
-/// Faults are the reason if this many have followed each other within as many long times.
-const FAULTS: u64 = 3;
-/// The number of leaderships without progress that is reported.
-const LEADERSHIPS: usize = 3;
+/// The cap on the part of [`threshold_us`] that grows with timeouts and delays.
+const MAX_PATIENCE_US: u64 = 10_000_000;
+/// Faults count as repeated if this many occur within this many times [`threshold_us`].
+const REPEATED_FAULTS: u64 = 3;
+/// Leader changes or failed elections are reported once this many have happened without progress.
+const MIN_FAILED_EPOCHS: usize = 3;
+/// A timer or a delay counts as long if this many of them in a row reach [`threshold_us`].
+const DELAYS_PER_THRESHOLD: u64 = 10;
+/// A timer that could have expired more often than this during a wait does not explain the wait.
+const MAX_TIMER_EXPIRIES: u64 = 20;
 
-/// Returns the time after which a wait is long, µs.
-pub fn long(world: &World) -> u64 {
-    patience(world).min(LONGEST_US) + scheduled(world)
+/// Returns the duration from which a wait counts as long.
+pub fn threshold_us(world: &World) -> u64 {
+    patience_us(world).min(MAX_PATIENCE_US) + synchronous_latency_us(world)
 }
 
-/// Returns the time for which a command can wait by design, µs. In the synchronous model an epoch takes f + 1 rounds,
-/// whatever happens. A command can miss the start of one epoch, and is delivered at the end of the next.
-fn scheduled(world: &World) -> u64 {
-    let Some(f) = world.faults().filter(|_| world.scenario().protocol.timing == TimingModel::Synchronous) else {
+/// Returns how long a command can wait by design in a synchronous protocol, or 0 for other protocols. An epoch always
+/// takes f + 1 rounds, and a command that misses the start of one epoch is delivered at the end of the next.
+fn synchronous_latency_us(world: &World) -> u64 {
+    if world.scenario().protocol.timing != TimingModel::Synchronous {
         return 0;
-    };
-    let round = world.up().iter().flat_map(|node| world.timers(node)).map(|(_, set, at)| at - set).max();
-    2 * (f as u64 + 1) * round.unwrap_or(0)
+    }
+    let Some(tolerated_faults) = world.faults() else { return 0 };
+    let timers = world.up().iter().flat_map(|node| world.timers(node));
+    let round_us = timers.map(|(_, armed_at, fires_at)| fires_at - armed_at).max().unwrap_or(0);
+    2 * (tolerated_faults as u64 + 1) * round_us
 }
 
-/// Returns what the run has waited for too long: at the running and connected nodes, or `everywhere`. A fault starts the
-/// wait again, unless faults keep coming.
-fn overdue(world: &World, everywhere: bool) -> Option<Obligation> {
-    let (now, long) = (world.now(), long(world));
-    let [third_last, _, last] = world.last_faults();
-    let least = if now - last >= long {
-        long
-    } else if third_last > 0 && now - third_last <= FAULTS * long {
-        FAULTS * long
+/// The nodes whose pending work is considered.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    /// The nodes that are running and connected.
+    Connected,
+    /// All nodes that are up, even if they are paused or cut off.
+    AllUp,
+}
+
+/// Returns the work that has been pending for too long, if any. A fault restarts the wait, unless faults keep coming.
+fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
+    let now = world.now();
+    let threshold = threshold_us(world);
+    let [third_last_fault_at, _, last_fault_at] = world.last_faults();
+    let min_wait = if now - last_fault_at >= threshold {
+        threshold
+    } else if third_last_fault_at > 0 && now - third_last_fault_at <= REPEATED_FAULTS * threshold {
+        REPEATED_FAULTS * threshold
     } else {
         return None;
     };
-    // Under a manual scheduler, time says nothing.
-    if world.network().manual() || now - world.advanced_at() < least {
+    // Elapsed time is meaningless when messages are delivered manually.
+    if world.network().manual() || now - world.advanced_at() < min_wait {
         return None;
     }
-    world.obligation(everywhere).filter(|obligation| now - obligation.since >= least)
+    world.obligation(scope == Scope::AllUp).filter(|obligation| now - obligation.since >= min_wait)
 }
 
-/// Finds a cause in the scenario that outweighs what single nodes wait for: a client that is cut off, slow disks, or short
-/// timeouts.
-pub fn in_scenario(world: &World) -> Option<Diagnosis> {
+/// Finds a cause in the scenario's setup: a client that is cut off, slow disks or short timeouts. Such a cause takes
+/// precedence over what individual nodes are waiting for.
+pub fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
     if world.is_unstable() || world.is_held_up() {
         return None;
     }
-    let is_overdue = overdue(world, false).is_some();
+    let is_overdue = overdue(world, Scope::Connected).is_some();
     let is_leaderless = || {
-        world.scenario().protocol.problem == Problem::Replication && !leader(world) && idle(world) >= patience(world)
+        world.scenario().protocol.problem == Problem::Replication
+            && !has_leader(world)
+            && idle_us(world) >= patience_us(world)
     };
-    if !is_overdue && !is_leaderless() || world.in_flight().any(|(_, flight)| flight.held) {
+    let is_stalled = is_overdue || is_leaderless();
+    if !is_stalled || world.in_flight().any(|(_, flight)| flight.held) {
         return None;
     }
-    unreached_leader(world).or_else(|| timing(world))
+    unreachable_leader(world).or_else(|| timing_breach(world))
 }
 
 /// Finds a leader that the longest-waiting client does not reach.
-pub fn unreached_leader(world: &World) -> Option<Diagnosis> {
+pub fn unreachable_leader(world: &World) -> Option<Diagnosis> {
     let client = world.clients().longest_waiting()?;
     let node = world.out_of_reach(client).filter(|node| world.leadership(*node).is_some())?;
-    let info = world.scenario().protocol;
-    let (word, client) = (info.leader_word(), world.client_name(client));
-    let heard = world.running().iter().filter(|other| !world.network().blocked(*other, node)).count();
-    let (cause, why) = if heard < world.quorum() {
-        let gap = info.model().deaf_leader.map(|sentence| format!(" {sentence}")).unwrap_or_default();
+    let protocol = world.scenario().protocol;
+    let leader_word = protocol.leader_word();
+    let client = world.client_name(client);
+    let incoming_links = world.running().iter().filter(|other| !world.network().blocked(*other, node)).count();
+    let (cause, why) = if incoming_links < world.quorum() {
+        let design_note = protocol.model().deaf_leader.map(|sentence| format!(" {sentence}")).unwrap_or_default();
         let why = format!(
-            "The {word} {node} can send, but hears neither a quorum nor {client}, and its messages keep the others from \
-             replacing it.{gap}"
+            "The {leader_word} {node} can send, but hears neither a quorum nor {client}, and its messages keep the \
+             others from replacing it.{design_note}"
         );
         (Cause::DeafLeader, why)
     } else {
-        let why = format!("The {word} {node} is unreachable for {client}, and the other nodes only redirect it there.");
+        let why = format!(
+            "The {leader_word} {node} is unreachable for {client}, and the other nodes only redirect it there."
+        );
         (Cause::ClientCutOff, why)
     };
     Some(Diagnosis { change: vec![Verb::Heal], ..Diagnosis::pending(cause, why, NodeSet::of(node)) })
 }
 
-/// Finds an assumption about time that the scenario breaks.
-pub fn timing(world: &World) -> Option<Diagnosis> {
+/// Finds a timing assumption of the protocol that the scenario violates.
+pub fn timing_breach(world: &World) -> Option<Diagnosis> {
     let breach = world.timing_breaches().into_iter().next()?;
     let cause = match breach.assumption {
         TimingAssumption::LongTimeouts => Cause::ShortTimeouts,
@@ -97,113 +121,147 @@ pub fn timing(world: &World) -> Option<Diagnosis> {
     Some(Diagnosis { restart_with: breach.enough, ..Diagnosis::pending(cause, why, world.running()) })
 }
 
-/// Gives the reason of a long wait for which no other module has one.
+/// Diagnoses a long wait that no other module explains.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let (obligation, (cause, reason, nodes)) = match overdue(world, false) {
-        Some(obligation) => {
-            let reason = disturbance(world).unwrap_or_else(|| in_protocol(world, obligation.since));
-            (obligation, reason)
-        }
-        None => (overdue(world, true)?, left_out(world)?),
-    };
-    Some(Diagnosis::pending(cause, format!("{reason}: {}.", obligation.what), nodes))
+    if let Some(obligation) = overdue(world, Scope::Connected) {
+        let reason = external_reason(world).unwrap_or_else(|| internal_reason(world, obligation.since));
+        return Some(reason.into_diagnosis(&obligation));
+    }
+    let obligation = overdue(world, Scope::AllUp)?;
+    Some(paused_or_cut_off(world)?.into_diagnosis(&obligation))
 }
 
-/// Adds to the news of a missing answer why it has been missing for long, unless its sentence names the nodes at fault.
-pub fn explain(world: &World, MissingAnswer { diagnosis: missing, names_fault }: MissingAnswer) -> Diagnosis {
-    if names_fault || overdue(world, false).is_none() {
-        return missing;
+/// Appends to the diagnosis of an overdue reply why it is late, unless the diagnosis already names a fault.
+pub fn explain(world: &World, MissingAnswer { diagnosis, names_fault }: MissingAnswer) -> Diagnosis {
+    if names_fault || overdue(world, Scope::Connected).is_none() {
+        return diagnosis;
     }
-    match disturbance(world) {
-        Some((_, reason, _)) => Diagnosis { why: format!("{} {reason}.", missing.why), ..missing },
-        None => missing,
+    match external_reason(world) {
+        Some(reason) => Diagnosis { why: format!("{} {}.", diagnosis.why, reason.text), ..diagnosis },
+        None => diagnosis,
     }
 }
 
-/// A cause, its clause, and its nodes.
-type Reason = (Cause, String, NodeSet);
+/// The cause of a long wait, with its description and the nodes involved.
+struct Reason {
+    cause: Cause,
+    /// A sentence without its full stop.
+    text: String,
+    nodes: NodeSet,
+}
 
-/// Names the nodes that are owed nothing for now.
-fn left_out(world: &World) -> Option<Reason> {
+impl Reason {
+    fn new(cause: Cause, text: String, nodes: NodeSet) -> Reason {
+        Reason { cause, text, nodes }
+    }
+
+    fn into_diagnosis(self, obligation: &Obligation) -> Diagnosis {
+        Diagnosis::pending(self.cause, format!("{}: {}.", self.text, obligation.what), self.nodes)
+    }
+}
+
+/// Reports the members that are up but not required to make progress, because they are paused or cut off.
+fn paused_or_cut_off(world: &World) -> Option<Reason> {
     let nodes = world.up().intersection(world.members()).difference(world.must_deliver());
-    let paused = nodes.iter().filter(|node| world.paused(*node)).count();
-    let state = match paused {
-        _ if nodes.is_empty() => return None,
+    if nodes.is_empty() {
+        return None;
+    }
+    let state = match nodes.iter().filter(|node| world.paused(*node)).count() {
         0 => "cut off from some nodes",
-        _ if paused == nodes.len() => "paused",
+        paused if paused == nodes.len() => "paused",
         _ => "paused or cut off",
     };
-    Some((Cause::LeftOut, format!("{} {} {state}", names(nodes), be(nodes)), nodes))
+    Some(Reason::new(Cause::LeftOut, format!("{} {} {state}", names(nodes), is_or_are(nodes)), nodes))
 }
 
-/// Finds what the network or the faults do to the run.
-fn disturbance(world: &World) -> Option<Reason> {
-    let (network, running) = (world.network(), world.running());
+/// Looks for the reason for a long wait in the network and the injected faults.
+fn external_reason(world: &World) -> Option<Reason> {
+    let network = world.network();
+    let running = world.running();
     let is_slowed = |node: &NodeId| running.iter().any(|other| other != *node && network.slowness(*node, other) > 0);
     let slowed: NodeSet = running.iter().filter(is_slowed).collect();
-    let late = |reason: &str| Some((Cause::LateMessages, reason.to_owned(), running));
+    let late_messages = |text: &str| Some(Reason::new(Cause::LateMessages, text.to_owned(), running));
+    let [.., last_fault_at] = world.last_faults();
     let newcomers = world.newcomers();
     let absent = newcomers.requested.intersection(newcomers.unreachable);
     if world.is_held_up() {
-        late("The adversary holds messages back")
+        late_messages("The adversary holds messages back")
     } else if world.is_unstable() {
-        late("Before GST, messages can be late or lost")
-    } else if world.now() - world.last_faults()[2] < long(world) {
-        Some((Cause::RepeatedFaults, "One fault follows another".to_owned(), running))
+        late_messages("Before GST, messages can be late or lost")
+    } else if world.now() - last_fault_at < threshold_us(world) {
+        Some(Reason::new(Cause::RepeatedFaults, "One fault follows another".to_owned(), running))
     } else if !slowed.is_empty() {
-        Some((Cause::LateMessages, format!("Messages of {} are slowed down", names(slowed)), slowed))
+        Some(Reason::new(Cause::LateMessages, format!("Messages of {} are slowed down", names(slowed)), slowed))
     } else if !world.wiped().is_empty() {
-        Some((Cause::LostDisk, lost_disks::lost(world.wiped()), world.wiped()))
+        Some(Reason::new(Cause::LostDisk, lost_disks::describe_loss(world.wiped()), world.wiped()))
     } else if !world.can_progress() {
-        Some((
-            Cause::LeftOut,
-            "The links do not connect a quorum in the way that the protocol needs".to_owned(),
-            running,
-        ))
+        let text = "The links do not connect a quorum in the way that the protocol needs".to_owned();
+        Some(Reason::new(Cause::LeftOut, text, running))
     } else if !absent.is_empty() {
-        Some((Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
+        Some(Reason::new(Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
     } else if network.config().model != Model::Asynchronous {
         None
     } else if network.config().loss_ppm > 0 {
-        late("The network loses messages, and has no bound on delays")
+        late_messages("The network loses messages, and has no bound on delays")
     } else {
-        late("In the asynchronous model, messages and timers can take any time")
+        late_messages("In the asynchronous model, messages and timers can take any time")
     }
 }
 
-/// Says what the nodes have done since the time `since`, µs, or what they wait for.
-fn in_protocol(world: &World, since: u64) -> Reason {
-    let (info, running) = (world.scenario().protocol, world.running());
-    let leaderships = || world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);
-    let count = leaderships().count();
-    if count >= LEADERSHIPS {
+/// Looks for the reason for a wait that began at `since_us` in the protocol's own elections, timers and delays.
+fn internal_reason(world: &World, since_us: u64) -> Reason {
+    if let Some(reason) = repeated_elections(world, since_us).or_else(|| long_delays(world, since_us)) {
+        return reason;
+    }
+    let text = "The nodes have delivered no new command for a long time".to_owned();
+    Reason::new(Cause::NoProgress, text, world.running())
+}
+
+/// Reports leaders that keep changing, or elections that keep failing.
+fn repeated_elections(world: &World, since_us: u64) -> Option<Reason> {
+    let protocol = world.scenario().protocol;
+    let leaderships = || world.leaderships().iter().rev().take_while(|leadership| leadership.from > since_us);
+    let changes = leaderships().count();
+    if changes >= MIN_FAILED_EPOCHS {
         let nodes: NodeSet = leaderships().map(|leadership| leadership.node).collect();
-        let reason =
-            format!("Leaders keep changing, and {} began {count} {}s in a row", names(nodes), info.epoch_word());
-        return (Cause::LeaderChanges, reason, nodes);
+        let text =
+            format!("Leaders keep changing, and {} began {changes} {}s in a row", names(nodes), protocol.epoch_word());
+        return Some(Reason::new(Cause::LeaderChanges, text, nodes));
     }
-    let begun = world.epochs_without_delivery();
-    if info.problem == Problem::Replication && count == 0 && !leader(world) && begun >= LEADERSHIPS as u64 {
-        let reason =
-            format!("Elections keep failing, and {begun} {}s have begun since the last delivery", info.epoch_word());
-        return (Cause::NoProgress, reason, running);
+    let epochs = world.epochs_without_delivery();
+    let is_leaderless = protocol.problem == Problem::Replication && changes == 0 && !has_leader(world);
+    if is_leaderless && epochs >= MIN_FAILED_EPOCHS as u64 {
+        let text = format!(
+            "Elections keep failing, and {epochs} {}s have begun since the last delivery",
+            protocol.epoch_word()
+        );
+        return Some(Reason::new(Cause::NoProgress, text, world.running()));
     }
-    let (step_ms, write_ms) = (world.longest_step() / 1000, world.scenario().disk.max_us / 1000);
-    let timers =
-        running.iter().flat_map(|node| world.timers(node).map(move |(timer, set, at)| (at - set, node, timer)));
-    let is_long = |us: u64| 10 * us >= long(world);
-    // A timer that has run out many times during the wait does not explain it.
-    let explains = |span: u64| is_long(span) && span > world.longest_step() && 20 * span >= world.now() - since;
-    match timers.max().filter(|(span, ..)| explains(*span)) {
-        Some((span, node, timer)) => {
-            let name = info.timers()[usize::from(timer)];
-            let reason = format!("The {name} timer of {node} runs for {} ms", span / 1000);
-            (Cause::LongDelays, reason, NodeSet::of(node))
-        }
-        None if is_long(world.longest_step()) => {
-            let step = if write_ms == step_ms { "write to the disk" } else { "message" };
-            (Cause::LongDelays, format!("Each {step} can take {step_ms} ms"), running)
-        }
-        None => (Cause::NoProgress, "The nodes have delivered no new command for a long time".to_owned(), running),
+    None
+}
+
+/// Reports a timer, message delay or disk write that is long enough to explain the wait.
+fn long_delays(world: &World, since_us: u64) -> Option<Reason> {
+    let running = world.running();
+    let step_us = world.longest_step();
+    let is_long = |duration_us: u64| DELAYS_PER_THRESHOLD * duration_us >= threshold_us(world);
+    let timers = running
+        .iter()
+        .flat_map(|node| world.timers(node).map(move |(timer, armed_at, fires_at)| (fires_at - armed_at, node, timer)));
+    if let Some((timeout_us, node, timer)) = timers.max()
+        && is_long(timeout_us)
+        && timeout_us > step_us
+        && MAX_TIMER_EXPIRIES * timeout_us >= world.now() - since_us
+    {
+        let name = world.scenario().protocol.timers()[usize::from(timer)];
+        let text = format!("The {name} timer of {node} runs for {} ms", timeout_us / 1000);
+        return Some(Reason::new(Cause::LongDelays, text, NodeSet::of(node)));
     }
+    if !is_long(step_us) {
+        return None;
+    }
+    let step_ms = step_us / 1000;
+    let write_ms = world.scenario().disk.max_us / 1000;
+    let step = if write_ms == step_ms { "write to the disk" } else { "message" };
+    Some(Reason::new(Cause::LongDelays, format!("Each {step} can take {step_ms} ms"), running))
 }

@@ -1,38 +1,45 @@
-//! Nodes that have lost their disks and never vote again.
+//! Diagnoses a lost quorum after nodes have restarted with empty disks and become learners, which never vote again.
 
-use super::{Cause, Diagnosis, enough, have, names};
+use super::{Cause, Diagnosis, has_or_have, names, restore_quorum};
 use crate::simulation::World;
 use consensus_protocols::protocol::{NodeRole, NodeSet};
 
-/// Returns the running nodes that only learn, because they have lost their disks.
+/// Returns the nodes that are non-voting learners because they have lost their disks.
 pub(super) fn learners(world: &World) -> NodeSet {
     world.wiped().iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
 }
 
-/// Finds nodes without which the others are no quorum.
+/// Reports the learners if the remaining voters cannot form a quorum.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let (learners, members) = (learners(world), world.members());
+    let learners = learners(world);
     if learners.is_empty() {
         return None;
     }
+    let members = world.members();
     let voters = world.running().intersection(members).difference(learners);
-    let (left, need) = (world.largest_neighborhood(voters).len(), world.quorum());
-    if left >= need {
+    let connected_voters = world.largest_neighborhood(voters).len();
+    let quorum = world.quorum();
+    if connected_voters >= quorum {
         return None;
     }
-    let left = match left {
+    let shortfall = match connected_voters {
         0 => "no running node can".to_owned(),
-        left => format!("only {left} can"),
+        count => format!("only {count} can"),
     };
     let why = format!(
-        "{} and will never vote again: {need} of {} nodes must vote, but {left}.",
-        lost(learners),
+        "{} and will never vote again: {quorum} of {} nodes must vote, but {shortfall}.",
+        describe_loss(learners),
         members.len()
     );
-    Some(Diagnosis::stuck(Cause::LostDisk, why, learners, enough(world, voters, need)))
+    Some(Diagnosis::stuck(Cause::LostDisk, why, learners, restore_quorum(world, voters, quorum)))
 }
 
-/// "n1 has lost its disk".
-pub(super) fn lost(nodes: NodeSet) -> String {
-    format!("{} {} lost {}", names(nodes), have(nodes), if nodes.len() == 1 { "its disk" } else { "their disks" })
+/// Returns a clause such as "n1 has lost its disk".
+pub(super) fn describe_loss(nodes: NodeSet) -> String {
+    format!(
+        "{} {} lost {}",
+        names(nodes),
+        has_or_have(nodes),
+        if nodes.len() == 1 { "its disk" } else { "their disks" }
+    )
 }

@@ -1,23 +1,24 @@
-//! A run that has come to rest without a decision, because no running node has a value to propose.
+//! Diagnoses a consensus run that has ended without a decision, because no running node has a value to propose.
 
-use super::{Cause, Diagnosis, be, down, names};
+use super::{Cause, Diagnosis, crashed_nodes, has_decided, is_or_are, names};
 use crate::simulation::World;
 use consensus_protocols::protocol::NodeId;
 
-/// Finds a client that waits for a decision while nothing is under way and a node is down.
+/// Reports the crashed nodes if a client is still waiting for a decision and the other nodes are idle.
 pub fn find(world: &World) -> Option<Diagnosis> {
-    let nodes = || NodeId::all(usize::from(world.scenario().nodes));
-    let busy = |node| world.paused(node) || world.writing(node) || world.timers(node).next().is_some();
-    let down = down(world);
-    let rests = world.ended().is_some() && world.in_flight().next().is_none() && !world.up().iter().any(busy);
-    let is_open = world.clients().outstanding() > 0 && nodes().all(|node| world.application(node).position == 0);
-    (rests && is_open && !down.is_empty()).then(|| {
-        let why = format!(
-            "A client waits, but no running node is trying to get a value decided: {} {} down, nothing is in flight, and no \
-             timer is armed.",
-            names(down),
-            be(down)
-        );
-        Diagnosis::pending(Cause::NothingInFlight, why, down)
-    })
+    let is_busy = |node| world.paused(node) || world.writing(node) || world.timers(node).next().is_some();
+    let is_idle = world.ended().is_some() && world.in_flight().next().is_none() && !world.up().iter().any(is_busy);
+    let mut nodes = NodeId::all(usize::from(world.scenario().nodes));
+    let awaits_decision = world.clients().outstanding() > 0 && !nodes.any(|node| has_decided(world, node));
+    let crashed = crashed_nodes(world);
+    if !is_idle || !awaits_decision || crashed.is_empty() {
+        return None;
+    }
+    let why = format!(
+        "A client waits, but no running node is trying to get a value decided: {} {} down, nothing is in flight, and \
+         no timer is armed.",
+        names(crashed),
+        is_or_are(crashed)
+    );
+    Some(Diagnosis::pending(Cause::NothingInFlight, why, crashed))
 }

@@ -1,14 +1,16 @@
-//! Answers that nodes wait for, as the protocol reports them: votes, a quorum, or one node.
+//! Diagnoses split votes and missing replies, from what each node reports that it is waiting for (a [`Wait`]).
+//!
+//! An *epoch* is a term, ballot or view, depending on the protocol.
 
 use super::{Cause, Diagnosis, names, revive, waits};
 use crate::scenario::Verb;
 use crate::simulation::World;
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, VOTES, Wait, joined};
 
-/// An answer that a node waits for.
+/// The diagnosis of a node that is waiting for a reply.
 pub struct MissingAnswer {
     pub diagnosis: Diagnosis,
-    /// Whether the diagnosis names a fault of the nodes that owe the answer.
+    /// Whether the diagnosis already names a fault that explains why the reply is missing.
     pub names_fault: bool,
 }
 
@@ -18,9 +20,10 @@ struct Candidate {
     votes: NodeSet,
 }
 
-/// Finds candidates of one epoch with split votes: none of them can win any more.
+/// Finds a split vote: the highest contested epoch has several candidates, and none can still reach a quorum.
 pub fn split_votes(world: &World) -> Option<Diagnosis> {
-    let (n, need) = (world.members().len(), world.quorum());
+    let member_count = world.members().len();
+    let quorum = world.quorum();
     let candidate = |(node, wait)| match wait {
         Wait::Quorum { what: VOTES, epoch, have, .. } => Some(Candidate { node, epoch, votes: have }),
         _ => None,
@@ -29,44 +32,48 @@ pub fn split_votes(world: &World) -> Option<Diagnosis> {
     let epoch = candidates.iter().map(|candidate| candidate.epoch).max()?;
     candidates.retain(|candidate| candidate.epoch == epoch);
     let undecided = candidates.iter().fold(world.members(), |rest, candidate| rest.difference(candidate.votes));
-    if candidates.len() < 2 || candidates.iter().any(|candidate| candidate.votes.len() + undecided.len() >= need) {
+    let can_win = |candidate: &Candidate| candidate.votes.len() + undecided.len() >= quorum;
+    if candidates.len() < 2 || candidates.iter().any(can_win) {
         return None;
     }
     let votes = joined(
         candidates.iter().map(|Candidate { node, votes, .. }| format!("{node} has the votes of {}", names(*votes))),
     );
-    let word = world.scenario().protocol.epoch_word();
-    let why = format!("Votes are split in {word} {epoch}: {votes}; {need} of {n} are needed, and no node votes twice.");
-    // Without the candidate that has the fewest votes another one can win.
-    let last = candidates.iter().min_by_key(|candidate| candidate.votes.len())?;
-    let change = super::pause(world, last.node).into_iter().collect();
+    let epoch_word = world.scenario().protocol.epoch_word();
+    let why = format!(
+        "Votes are split in {epoch_word} {epoch}: {votes}; {quorum} of {member_count} are needed, and no node votes \
+         twice."
+    );
+    // Pausing the candidate with the fewest votes lets another one win.
+    let weakest = candidates.iter().min_by_key(|candidate| candidate.votes.len())?;
+    let change = super::pause_if_spare(world, weakest.node).into_iter().collect();
     let nodes = candidates.iter().map(|candidate| candidate.node).collect();
     Some(Diagnosis { change, ..Diagnosis::pending(Cause::SplitVotes, why, nodes) })
 }
 
-/// Finds an answer that a node has waited for, and the nodes that have not sent it.
+/// Finds the first node that is waiting for replies, and reports the nodes whose replies are missing.
 pub fn find(world: &World) -> Option<MissingAnswer> {
+    let protocol = world.scenario().protocol;
+    let needs_quorum = protocol.liveness_condition != LivenessCondition::SenderAndReceiver;
     for (node, wait) in waits(world, participants(world)) {
         match wait {
-            Wait::Quorum { what, epoch, have, need }
-                if have.len() < need
-                    && world.scenario().protocol.liveness_condition != LivenessCondition::SenderAndReceiver =>
-            {
+            Wait::Quorum { what, epoch, have, need } if needs_quorum && have.len() < need => {
                 let missing = world.members().difference(have);
-                let (word, count, reasons) =
-                    (world.scenario().protocol.epoch_word(), have.len(), reasons(world, node, missing));
-                let why = format!("{node} waits for {what} of {word} {epoch}: it has {count} of {need}{reasons}.");
-                let change = help(world, node, missing, need - count);
+                let epoch_word = protocol.epoch_word();
+                let count = have.len();
+                let faults = describe_faults(world, node, missing);
+                let why = format!("{node} waits for {what} of {epoch_word} {epoch}: it has {count} of {need}{faults}.");
+                let change = remedy(world, node, missing, need - count);
                 let diagnosis = Diagnosis { change, ..Diagnosis::pending(Cause::SilentQuorum, why, missing) };
-                return Some(MissingAnswer { diagnosis, names_fault: !reasons.is_empty() });
+                return Some(MissingAnswer { diagnosis, names_fault: !faults.is_empty() });
             }
             Wait::Node { what, node: other } => {
                 let missing = NodeSet::of(other);
-                let reasons = reasons(world, node, missing);
-                let why = format!("{node} waits for {what} from {other}{reasons}.");
-                let change = help(world, node, missing, 1);
+                let faults = describe_faults(world, node, missing);
+                let why = format!("{node} waits for {what} from {other}{faults}.");
+                let change = remedy(world, node, missing, 1);
                 let diagnosis = Diagnosis { change, ..Diagnosis::pending(Cause::SilentNode, why, missing) };
-                return Some(MissingAnswer { diagnosis, names_fault: !reasons.is_empty() });
+                return Some(MissingAnswer { diagnosis, names_fault: !faults.is_empty() });
             }
             _ => {}
         }
@@ -74,18 +81,20 @@ pub fn find(world: &World) -> Option<MissingAnswer> {
     None
 }
 
-/// Returns the running nodes on which progress depends. A removed node that does not lead can wait for ever.
+/// Returns the running members and leaders. Any other node is outside the cluster, and may wait for ever without
+/// blocking progress.
 fn participants(world: &World) -> NodeSet {
-    let takes_part = |node: &NodeId| world.members().contains(*node) || world.leadership(*node).is_some();
-    world.running().iter().filter(takes_part).collect()
+    let participates = |node: &NodeId| world.members().contains(*node) || world.leadership(*node).is_some();
+    world.running().iter().filter(participates).collect()
 }
 
-/// The reasons why `missing` do not answer `node`: "; n1 is down, n2 cannot be reached".
-pub fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
+/// Describes the faults that keep the `missing` nodes from replying to `node`. The result is empty, or a suffix for a
+/// sentence, such as "; n1 is down, n2 cannot be reached".
+pub fn describe_faults(world: &World, node: NodeId, missing: NodeSet) -> String {
     let network = world.network();
     // A slow node delays even its messages to itself.
     let is_slow = |node: NodeId| network.slowness(node, node) > 0;
-    let mut reasons = if is_slow(node) { format!("; {node} itself is slow") } else { String::new() };
+    let mut faults = if is_slow(node) { format!("; {node} itself is slow") } else { String::new() };
     for other in missing.without(node).iter() {
         let reason = if !world.up().contains(other) {
             "is down"
@@ -104,14 +113,14 @@ pub fn reasons(world: &World, node: NodeId, missing: NodeSet) -> String {
         } else {
             continue;
         };
-        reasons += if reasons.is_empty() { "; " } else { ", " };
-        reasons += &format!("{other} {reason}");
+        faults += if faults.is_empty() { "; " } else { ", " };
+        faults += &format!("{other} {reason}");
     }
-    reasons
+    faults
 }
 
-/// The fewest changes after which `more` of `missing` can answer `node`.
-fn help(world: &World, node: NodeId, missing: NodeSet, more: usize) -> Vec<Verb> {
+/// Returns the fewest script actions that let `replies_needed` of the `missing` nodes reply to `node`.
+fn remedy(world: &World, node: NodeId, missing: NodeSet, replies_needed: usize) -> Vec<Verb> {
     let network = world.network();
     let mut change = Vec::new();
     for other in missing.iter() {
@@ -125,7 +134,7 @@ fn help(world: &World, node: NodeId, missing: NodeSet, more: usize) -> Vec<Verb>
             continue;
         };
         change.push(verb);
-        if change.len() == more {
+        if change.len() == replies_needed {
             break;
         }
     }

@@ -1,5 +1,9 @@
-//! Finds out why a run makes no progress: the cause, the nodes that are part of it, and the smallest change that ends
-//! it.
+//! Explains why a simulated run makes no progress: the cause, the nodes involved, and the smallest change that ends the
+//! stall.
+//!
+//! Each submodule detects one family of causes, and [`diagnose`] tries them in order of precedence. A change is a list
+//! of script actions ([`Verb`]s), such as restarting a node. A node is *up* unless it has crashed, and *running* if it
+//! is also not paused. An *epoch* is a term, ballot or view. A command is *delivered* when a node applies it.
 
 mod all_nodes;
 mod cause;
@@ -28,145 +32,179 @@ use crate::scenario::Verb;
 use crate::simulation::{InFlight, MilestoneKind, World};
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
 
-/// The number of last milestones in which [`idle`] looks for a fault.
+/// How many of the trace's latest milestones (notable events) [`idle_us`] searches for a fault.
 const RECENT_MILESTONES: usize = 64;
+/// The fixed part of [`patience_us`].
+const BASE_PATIENCE_US: u64 = 1_000_000;
+/// The number of timeouts that [`patience_us`] allows for.
+const PATIENCE_TIMEOUTS: u64 = 6;
+/// The number of message delays that [`patience_us`] allows for.
+const PATIENCE_DELAYS: u64 = 10;
 
 /// The reason why a run makes no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// The cause.
+    /// The category of the stall.
     pub kind: Cause,
-    /// Its name, for programs: "no quorum reachable", "sequencer down".
+    /// The machine-readable name of `kind`, such as "no quorum reachable".
     pub cause: &'static str,
-    /// The reason in a sentence or a few, for people.
+    /// A human-readable explanation, in one or more sentences.
     pub why: String,
     /// The nodes that are part of the cause.
     pub nodes: NodeSet,
-    /// The smallest change that ends it; empty if a person cannot end it.
+    /// The fewest script actions that end the stall; empty if the user cannot end it.
     pub change: Vec<Verb>,
     /// A setting that avoids the problem in a new run, if no change of this run ends it.
     pub restart_with: Option<(&'static str, SettingValue)>,
-    /// Held messages whose release ends it.
+    /// The ids of the held messages whose release ends the stall.
     pub release: Vec<u32>,
     /// Whether progress is impossible without a change. Otherwise it is possible and has not happened yet.
     pub stuck: bool,
 }
 
 impl Diagnosis {
-    /// A cause that makes progress impossible without a change.
+    /// Creates the diagnosis of a stall that cannot end by itself.
     fn stuck(kind: Cause, why: String, nodes: NodeSet, change: Vec<Verb>) -> Diagnosis {
         Diagnosis { change, stuck: true, ..Diagnosis::pending(kind, why, nodes) }
     }
 
-    /// A cause that can go away without a change.
+    /// Creates the diagnosis of a stall that may still end by itself.
     fn pending(kind: Cause, why: String, nodes: NodeSet) -> Diagnosis {
         let cause = kind.name();
         Diagnosis { kind, cause, why, nodes, change: Vec::new(), restart_with: None, release: Vec::new(), stuck: false }
     }
 
-    /// The reason, if progress is impossible without a change.
+    /// Returns the explanation if progress is impossible without a change.
     pub fn stuck_why(&self) -> Option<&str> {
         self.stuck.then_some(self.why.as_str())
     }
 }
 
-/// Diagnoses the present state. `None` if there is no obstacle or nothing is left to do.
+/// Diagnoses the current state. Returns `None` if nothing blocks progress or nothing is left to do.
 pub fn diagnose(world: &World) -> Option<Diagnosis> {
     if world.events() < u32::from(world.scenario().nodes) {
         return None; // The nodes are being started: the first events of every run.
     }
-    retries::explain(world, obstacle(world))
+    retries::explain(world, find_cause(world))
 }
 
-/// Finds what stands in the way of progress.
-fn obstacle(world: &World) -> Option<Diagnosis> {
-    // The other causes take each node at its word.
+/// Looks for a specific cause, and falls back on the general diagnosis of a long wait.
+fn find_cause(world: &World) -> Option<Diagnosis> {
+    // The specific diagnoses assume that nodes are honest.
     if !world.lying().is_empty() && !world.can_progress() {
         return no_quorum(world).or_else(|| liars::find(world)).or_else(|| long_wait::find(world));
     }
-    particular(world).or_else(|| long_wait::find(world))
+    specific_cause(world).or_else(|| long_wait::find(world))
 }
 
-/// Finds a cause that shows in the state of the nodes, the network or the scenario.
-fn particular(world: &World) -> Option<Diagnosis> {
-    let info = world.scenario().protocol;
-    let obstacle = match info.liveness_condition {
-        _ if !wants_progress(world) => None,
-        LivenessCondition::AllNodes if info.problem == Problem::Broadcast => all_nodes::find(world),
+/// Finds a cause that is visible in the state of the nodes, the network or the scenario.
+fn specific_cause(world: &World) -> Option<Diagnosis> {
+    if !needs_progress(world) {
+        return protocol_cause(world);
+    }
+    // Short timeouts come before the protocol's causes, because they lead to split votes and competing ballots.
+    unavailable_nodes(world)
+        .or_else(|| timeouts::too_short(world))
+        .or_else(|| long_wait::cause_in_scenario(world))
+        .or_else(|| protocol_cause(world))
+        .or_else(|| manual_steps::next(world))
+        .or_else(|| manual_steps::held(world))
+        .or_else(|| overdue_commit_or_reply(world))
+}
+
+/// Diagnoses a run in which nodes that the protocol needs for liveness are unavailable.
+fn unavailable_nodes(world: &World) -> Option<Diagnosis> {
+    let protocol = world.scenario().protocol;
+    match protocol.liveness_condition {
+        LivenessCondition::AllNodes if protocol.problem == Problem::Broadcast => all_nodes::find(world),
         LivenessCondition::AllNodes | LivenessCondition::AllButF => no_quorum(world),
         LivenessCondition::Majority | LivenessCondition::RecoveredMajority => {
             no_quorum(world).or_else(|| lost_disks::find(world))
         }
-        LivenessCondition::Setting(_) => world.needed_node().and_then(|node| needed_node(world, node)),
+        LivenessCondition::Setting(_) => world.needed_node().and_then(|node| unavailable_sequencer(world, node)),
         LivenessCondition::SenderAndReceiver => None,
-    };
-    // Short timeouts come first, because they cause split votes and competing ballots.
-    let short_timeouts =
-        || wants_progress(world).then(|| timeouts::too_short(world).or_else(|| long_wait::in_scenario(world)))?;
-    let obstacle = obstacle.or_else(short_timeouts).or_else(|| match info.problem {
+    }
+}
+
+/// Finds a cause that is specific to the problem that the protocol solves.
+fn protocol_cause(world: &World) -> Option<Diagnosis> {
+    match world.scenario().protocol.problem {
         Problem::Consensus => duel::find(world)
-            .or_else(|| rounds::split(world))
-            .or_else(|| rounds::lacking(world))
+            .or_else(|| rounds::split_votes(world))
+            .or_else(|| rounds::incomplete(world))
             .or_else(|| lost_proposal::find(world)),
         Problem::Broadcast => stopped_broadcast::find(world),
         Problem::Replication => missing_answers::split_votes(world)
             .or_else(|| gap::find(world))
             .or_else(|| synchronization::find(world))
             .or_else(|| disturbed_elections::find(world)),
-    });
-    if obstacle.is_some() || !wants_progress(world) {
-        return obstacle;
     }
-    // Under a manual scheduler every message is late.
-    let soon = world.network().manual() || idle(world) < patience(world);
-    let answer = || missing_answers::find(world).map(|missing| long_wait::explain(world, missing));
-    let missing = || if soon { None } else { answer().or_else(|| duel::outranked(world)) };
-    // A script that has shown a violation has no more to do.
-    let rests = world.network().manual() && world.only_manual_steps_left() && world.monitor().violated().is_none();
-    let older = || if soon && !rests { None } else { older_entry::find(world) };
-    manual_steps::next(world).or_else(|| manual_steps::held(world)).or_else(older).or_else(missing)
+}
+
+/// Finds a commit or a reply that the nodes have been waiting for unusually long.
+fn overdue_commit_or_reply(world: &World) -> Option<Diagnosis> {
+    // When messages are delivered manually, all of them are late, so no reply counts as overdue.
+    if world.network().manual() {
+        // A script that has demonstrated a violation is finished, not stalled.
+        let is_stalled = world.only_manual_steps_left() && world.monitor().violated().is_none();
+        return if is_stalled { older_entry::find(world) } else { None };
+    }
+    if idle_us(world) < patience_us(world) {
+        return None;
+    }
+    older_entry::find(world)
+        .or_else(|| missing_answers::find(world).map(|missing| long_wait::explain(world, missing)))
+        .or_else(|| duel::outranked(world))
+}
+
+/// Returns whether `node` has decided a value in a single-value consensus protocol.
+fn has_decided(world: &World, node: NodeId) -> bool {
+    world.application(node).position > 0
 }
 
 /// Returns the highest epoch that a running node leads, and that node.
 fn newest_leader(world: &World) -> Option<(u64, NodeId)> {
-    let leads = |node: NodeId| world.cluster().summary(node).filter(|view| view.leads).map(|view| (view.epoch, node));
+    let leads = |node: NodeId| {
+        world.cluster().summary(node).filter(|summary| summary.leads).map(|summary| (summary.epoch, node))
+    };
     world.running().iter().filter_map(leads).max()
 }
 
-/// Whether a node of a replicated log believes that it leads.
-fn leader(world: &World) -> bool {
-    let leads = |node| world.cluster().summary(node).is_some_and(|view| view.leads);
+/// Returns whether the protocol replicates a log and some running node believes that it is the leader.
+fn has_leader(world: &World) -> bool {
+    let leads = |node| world.cluster().summary(node).is_some_and(|summary| summary.leads);
     world.scenario().protocol.problem == Problem::Replication && world.running().iter().any(leads)
 }
 
-/// The time since the last delivery, election or fault, µs.
-fn idle(world: &World) -> u64 {
+/// Returns the time since the last delivery, election or fault.
+fn idle_us(world: &World) -> u64 {
     let trace = world.trace();
     // Progress after a fault makes the fault irrelevant, so only the last milestones count.
-    let fault = trace.milestones.iter().rev().take(RECENT_MILESTONES).find(|mark| mark.kind == MilestoneKind::Fault);
-    let fault = fault.and_then(|mark| trace.events.get(mark.event as usize)).map_or(0, |event| event.at);
-    world.now().saturating_sub(world.progress_at().max(fault))
+    let mut recent = trace.milestones.iter().rev().take(RECENT_MILESTONES);
+    let last_fault = recent.find(|milestone| milestone.kind == MilestoneKind::Fault);
+    let fault_at = last_fault.and_then(|fault| trace.events.get(fault.event as usize)).map_or(0, |event| event.at);
+    world.now().saturating_sub(world.progress_at().max(fault_at))
 }
 
-/// The time after which a missing answer is reported, µs: several timeouts and delays.
-fn patience(world: &World) -> u64 {
-    let longest = timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000);
-    1_000_000 + 6 * longest + 10 * world.network().config().delta_us
+/// Returns how long a run may be idle before a missing reply is reported.
+fn patience_us(world: &World) -> u64 {
+    let timeout_us = timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000);
+    BASE_PATIENCE_US + PATIENCE_TIMEOUTS * timeout_us + PATIENCE_DELAYS * world.network().config().delta_us
 }
 
-/// Whether the run has something left to do. A log accepts commands at any time, while a single value is decided once.
-fn wants_progress(world: &World) -> bool {
+/// Returns whether the run has work left. A log accepts commands at any time, while a single value is decided once.
+fn needs_progress(world: &World) -> bool {
     match world.scenario().protocol.problem {
         Problem::Replication => true,
         Problem::Broadcast => world.clients().outstanding() > 0,
         Problem::Consensus => {
-            world.clients().outstanding() > 0 || world.up().iter().any(|node| world.application(node).position == 0)
+            world.clients().outstanding() > 0 || world.up().iter().any(|node| !has_decided(world, node))
         }
     }
 }
 
 /// Returns the step that pauses `node`, if the other nodes are a quorum without it.
-fn pause(world: &World, node: NodeId) -> Option<Verb> {
+fn pause_if_spare(world: &World, node: NodeId) -> Option<Verb> {
     let others = world.running().intersection(world.recovered()).intersection(world.members()).without(node);
     (world.largest_group(others).len() >= world.quorum()).then_some(Verb::Pause { node })
 }
@@ -185,23 +223,25 @@ fn waits(world: &World, nodes: NodeSet) -> impl Iterator<Item = (NodeId, Wait)> 
 }
 
 /// Returns the nodes that are down, members or not.
-fn down(world: &World) -> NodeSet {
+fn crashed_nodes(world: &World) -> NodeSet {
     NodeSet::all(world.scenario().nodes.into()).difference(world.up())
 }
 
+/// Diagnoses a run in which too few members are running and connected to form a quorum.
 fn no_quorum(world: &World) -> Option<Diagnosis> {
-    let (members, need) = (world.members(), world.quorum());
-    let n = members.len();
+    let members = world.members();
+    let quorum = world.quorum();
     let recovering: NodeSet =
         world.up().iter().filter(|node| world.cluster().recovering(*node) && !may_recover(world, *node)).collect();
     let running = world.running().intersection(members).difference(recovering);
     let protocol = world.scenario().protocol;
     let connected = if protocol.problem == Problem::Replication && protocol.model().all_to_all {
-        // With a leader, only two rounds go from all to all, so the nodes that vote in the first need not hear a quorum.
         let can_finish = if protocol.is_leaderless_log() {
-            hearing_each_other(world, running, need)
+            self_sufficient_subset(world, running, quorum)
         } else {
-            hearing(world, running, hearing(world, running, running, need), need)
+            // With a leader there are only two all-to-all rounds, and voters in the first need not hear a quorum.
+            let second_round_voters = receivers_of_quorum(world, running, running, quorum);
+            receivers_of_quorum(world, running, second_round_voters, quorum)
         };
         if !can_finish.is_empty() {
             return None;
@@ -211,122 +251,138 @@ fn no_quorum(world: &World) -> Option<Diagnosis> {
         // One node that reaches a majority in both directions is enough, since it can lead.
         world.largest_neighborhood(running)
     };
-    if connected.len() >= need {
+    if connected.len() >= quorum {
         return None;
     }
     let down = members.difference(world.up());
     let paused = members.difference(down).difference(world.running());
     let mut reasons = Vec::new();
     if !down.is_empty() {
-        reasons.push(format!("{} {} down.", names(down), be(down)));
+        reasons.push(format!("{} {} down.", names(down), is_or_are(down)));
     }
     if !paused.is_empty() {
-        reasons.push(format!("{} {} paused.", names(paused), be(paused)));
+        reasons.push(format!("{} {} paused.", names(paused), is_or_are(paused)));
     }
-    let change = enough(world, running, need);
+    let change = restore_quorum(world, running, quorum);
     if !recovering.is_empty() {
-        let lost = format!("{} {} lost the log in a crash", names(recovering), have(recovering));
+        let lost = format!("{} {} lost the log in a crash", names(recovering), has_or_have(recovering));
         reasons.push(if change.is_empty() {
             format!("{lost}, and too few nodes still have it for a recovery.")
         } else {
-            format!("{lost}, and a recovery needs answers from {need} nodes that have it.")
+            format!("{lost}, and a recovery needs answers from {quorum} nodes that have it.")
         });
     }
     if connected.len() < running.len() {
-        let (size, log) = (connected.len(), if recovering.is_empty() { "" } else { " with the log" });
-        let reached = |node| world.network().neighbors(node, running).without(node);
-        reasons.push(match running.iter().find(|node| reached(*node).len() >= size) {
-            Some(hub) => {
-                format!(
-                    "{hub} reaches {}, but no {} running nodes all reach each other.",
-                    names(reached(hub)),
-                    size + 1
-                )
-            }
-            None if size == 1 => format!("No two running nodes{log} reach each other in both directions."),
-            None => format!("No running node{log} reaches more than {} of the others in both directions.", size - 1),
-        });
+        reasons.push(describe_connectivity(world, running, connected.len(), recovering));
     }
-    let (log, one, many) =
+    let (log_requirement, singular, plural) =
         if recovering.is_empty() { ("", "is", "are") } else { (" and have the log", "qualifies", "qualify") };
     let present = match connected.len() {
-        0 => format!("no node {one}"),
-        1 => format!("only 1 {one}"),
-        count => format!("only {count} {many}"),
+        0 => format!("no node {singular}"),
+        1 => format!("only 1 {singular}"),
+        count => format!("only {count} {plural}"),
     };
     let why = format!(
-        "No quorum is reachable: {need} of {n} nodes must be up and connected{log}, but {present}. {}",
+        "No quorum is reachable: {quorum} of {} nodes must be up and connected{log_requirement}, but {present}. {}",
+        members.len(),
         reasons.join(" ")
     );
     let nodes = down.union(paused).union(recovering);
     Some(Diagnosis::stuck(Cause::NoQuorum, why, nodes, change))
 }
 
-/// Returns those of `nodes` that hear `need` of `senders`.
-fn hearing(world: &World, nodes: NodeSet, senders: NodeSet, need: usize) -> NodeSet {
-    let hears = |to: &NodeId| senders.iter().filter(|from| !world.network().blocked(*from, *to)).count() >= need;
+/// Explains why only `group_size` of the `running` nodes are connected.
+fn describe_connectivity(world: &World, running: NodeSet, group_size: usize, recovering: NodeSet) -> String {
+    let peers = |node| world.network().neighbors(node, running).without(node);
+    if let Some(hub) = running.iter().find(|node| peers(*node).len() >= group_size) {
+        let reached = names(peers(hub));
+        return format!("{hub} reaches {reached}, but no {} running nodes all reach each other.", group_size + 1);
+    }
+    let qualifier = if recovering.is_empty() { "" } else { " with the log" };
+    if group_size == 1 {
+        format!("No two running nodes{qualifier} reach each other in both directions.")
+    } else {
+        format!("No running node{qualifier} reaches more than {} of the others in both directions.", group_size - 1)
+    }
+}
+
+/// Returns those of `nodes` that can receive messages from at least `quorum` of `senders`.
+fn receivers_of_quorum(world: &World, nodes: NodeSet, senders: NodeSet, quorum: usize) -> NodeSet {
+    let hears = |to: &NodeId| senders.iter().filter(|from| !world.network().blocked(*from, *to)).count() >= quorum;
     nodes.iter().filter(hears).collect()
 }
 
-/// Returns the largest subset of `nodes` in which each node hears `need` of them. Where all send to all, only these go on.
-fn hearing_each_other(world: &World, nodes: NodeSet, need: usize) -> NodeSet {
-    let rest = hearing(world, nodes, nodes, need);
-    if rest == nodes { nodes } else { hearing_each_other(world, rest, need) }
+/// Returns the largest subset of `nodes` in which each node can receive from `quorum` nodes of the subset. In an
+/// all-to-all protocol, only these nodes keep making progress.
+fn self_sufficient_subset(world: &World, nodes: NodeSet, quorum: usize) -> NodeSet {
+    let remaining = receivers_of_quorum(world, nodes, nodes, quorum);
+    if remaining == nodes { nodes } else { self_sufficient_subset(world, remaining, quorum) }
 }
 
-/// Whether a recovering node can complete its answers with those of nodes that have crashed or were cut off since.
+/// Returns whether a recovering node can still finish: with the help of replies that were sent before their senders
+/// became unavailable, or because it reaches the primary that it is waiting for.
 fn may_recover(world: &World, node: NodeId) -> bool {
-    let sound = world.running().intersection(world.recovered());
+    let healthy = world.running().intersection(world.recovered());
     let arrives = |flight: &&InFlight| flight.to == node && !world.network().blocked(flight.from, node);
     let senders: NodeSet =
         world.in_flight().map(|(_, flight)| flight).filter(arrives).map(|flight| flight.from).collect();
-    let absent = senders.difference(world.running());
-    let reached = world.network().neighbors(node, sound);
+    let stopped_senders = senders.difference(world.running());
+    let reached = world.network().neighbors(node, healthy);
     world.cluster().waits(node).iter().any(|wait| match wait {
-        Wait::Quorum { have, need, .. } => reached.len() < *need && have.union(absent).union(reached).len() >= *need,
+        Wait::Quorum { have, need, .. } => {
+            reached.len() < *need && have.union(stopped_senders).union(reached).len() >= *need
+        }
         Wait::Node { node: primary, .. } => reached.contains(*primary) && world.leadership(*primary).is_some(),
         Wait::Gap { .. } | Wait::Slot { .. } => false,
     })
 }
 
-/// The fewest changes that give a quorum: resume or restart nodes, and heal the network if that needs fewer changes.
-/// Empty if too many nodes have lost their state.
-fn enough(world: &World, running: NodeSet, need: usize) -> Vec<Verb> {
-    let sound = world.recovered().difference(lost_disks::learners(world));
-    // A node that has to recover first does not help, and neither does one that never votes again.
-    let helps =
-        |node: &NodeId| sound.contains(*node) || !world.up().contains(*node) && !world.cluster().would_recover(*node);
-    let helpful: NodeSet = world.members().iter().filter(helps).collect();
-    // A Byzantine node may never answer, so it counts only if there is no quorum without it.
-    let honest = helpful.difference(world.liars().nodes);
-    let all = if honest.len() >= need { honest } else { helpful };
-    // Running nodes need no change, and paused ones less than crashed ones.
-    let easiest = |nodes: NodeSet| {
+/// Returns the fewest actions that restore a quorum: resuming or restarting nodes, and healing the network if that
+/// takes no more actions. The result is empty if too many nodes have lost their state.
+fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
+    let voters = potential_voters(world, quorum);
+    // Prefer running nodes, which need no action, then paused ones, then crashed ones.
+    let cheapest_first = |nodes: NodeSet| {
         let mut nodes: Vec<NodeId> = nodes.iter().collect();
         nodes.sort_by_key(|node| (!running.contains(*node), !world.paused(*node)));
         nodes.into_iter()
     };
-    let bring = |nodes: NodeSet| {
-        (nodes.len() >= need)
-            .then(|| easiest(nodes).take(need).filter_map(|node| revive(world, node)).collect::<Vec<_>>())
+    let revive_quorum = |nodes: NodeSet| -> Vec<Verb> {
+        cheapest_first(nodes).take(quorum).filter_map(|node| revive(world, node)).collect()
     };
-    let around = |center: NodeId| {
-        // The center belongs to the quorum.
-        let others = world.network().neighbors(center, all).without(center);
-        let quorum: NodeSet = easiest(others).take(need - 1).chain([center]).collect();
-        // Progress is owed only if all of them reach each other.
-        let connected = quorum.iter().all(|node| world.network().neighbors(node, quorum) == quorum);
-        if connected { bring(quorum) } else { None }
-    };
-    let healed = bring(all).map(|back| std::iter::once(Verb::Heal).chain(back).collect());
-    let restarts = |change: &Vec<Verb>| change.iter().filter(|verb| matches!(verb, Verb::Restart { .. })).count();
-    let cost = |change: &Vec<Verb>| (change.len(), restarts(change));
-    let least = all.iter().filter_map(around).min_by_key(cost);
-    // With the same number of changes, healing the network comes first: it reconnects every node.
-    healed.into_iter().chain(least).min_by_key(cost).unwrap_or_default()
+
+    let mut plans: Vec<Vec<Verb>> = Vec::new();
+    // Healing is listed first so that it wins a tie, because it reconnects every node.
+    if voters.len() >= quorum {
+        plans.push(std::iter::once(Verb::Heal).chain(revive_quorum(voters)).collect());
+    }
+    for center in voters.iter() {
+        let neighbors = world.network().neighbors(center, voters).without(center);
+        let group: NodeSet = cheapest_first(neighbors).take(quorum - 1).chain([center]).collect();
+        // Progress is guaranteed only if all nodes of the quorum reach each other.
+        let is_connected = group.iter().all(|node| world.network().neighbors(node, group) == group);
+        if is_connected && group.len() >= quorum {
+            plans.push(revive_quorum(group));
+        }
+    }
+    let restarts = |plan: &Vec<Verb>| plan.iter().filter(|verb| matches!(verb, Verb::Restart { .. })).count();
+    plans.into_iter().min_by_key(|plan| (plan.len(), restarts(plan))).unwrap_or_default()
 }
 
-fn needed_node(world: &World, node: NodeId) -> Option<Diagnosis> {
+/// Returns the members that can vote now, or as soon as they are resumed or restarted.
+fn potential_voters(world: &World, quorum: usize) -> NodeSet {
+    // A node that has to recover first does not help, and neither does one that never votes again.
+    let healthy = world.recovered().difference(lost_disks::learners(world));
+    let votes_after_restart = |node: NodeId| !world.up().contains(node) && !world.cluster().would_recover(node);
+    let voters: NodeSet =
+        world.members().iter().filter(|node| healthy.contains(*node) || votes_after_restart(*node)).collect();
+    // A Byzantine node may never answer, so it counts only if there is no quorum without it.
+    let honest = voters.difference(world.liars().nodes);
+    if honest.len() >= quorum { honest } else { voters }
+}
+
+/// Diagnoses a run whose fixed sequencer, `node`, is down, paused or cut off.
+fn unavailable_sequencer(world: &World, node: NodeId) -> Option<Diagnosis> {
     let nodes = NodeSet::of(node);
     if !world.up().contains(node) {
         let why = format!("The sequencer {node} is down, and no other node takes over: nothing is ordered.");
@@ -338,40 +394,40 @@ fn needed_node(world: &World, node: NodeId) -> Option<Diagnosis> {
         let change = vec![Verb::Resume { node }];
         return Some(Diagnosis::stuck(Cause::SequencerPaused, why, nodes, change));
     }
-    let cut = world.running().difference(world.network().neighbors(node, world.running()));
-    if cut.is_empty() {
+    let cut_off = world.running().difference(world.network().neighbors(node, world.running()));
+    if cut_off.is_empty() {
         return None;
     }
-    let deaf: NodeSet = cut.iter().filter(|other| world.network().blocked(node, *other)).collect();
-    let why = if deaf.is_empty() {
-        format!("No message of {} reaches the sequencer {node}, so none gets a number.", names(cut))
+    let unreached: NodeSet = cut_off.iter().filter(|other| world.network().blocked(node, *other)).collect();
+    let why = if unreached.is_empty() {
+        format!("No message of {} reaches the sequencer {node}, so none gets a number.", names(cut_off))
     } else {
-        format!("The sequencer {node} cannot reach {}, so no numbered message arrives there.", names(deaf))
+        format!("The sequencer {node} cannot reach {}, so no numbered message arrives there.", names(unreached))
     };
-    Some(Diagnosis::stuck(Cause::SequencerCutOff, why, cut, vec![Verb::Heal]))
+    Some(Diagnosis::stuck(Cause::SequencerCutOff, why, cut_off, vec![Verb::Heal]))
 }
 
-/// A row of this many nodes is written as the first and the last one.
-const LONG_ROW: u8 = 6;
+/// This many consecutive nodes or more are abbreviated as a range.
+const MIN_RANGE_LEN: u8 = 6;
 
-/// The names of nodes: "n0, n1 and n2", or "n0 to n5 and n7".
+/// Formats a set of nodes for a sentence: "n0, n1 and n2", or "n0 to n5 and n7".
 pub fn names(nodes: NodeSet) -> String {
     let mut names: Vec<String> = Vec::new();
-    let mut left = nodes;
-    while let Some(first) = left.iter().next() {
-        let row = (first.0..).take_while(|node| left.contains(NodeId(*node))).count() as u8;
-        let row = if row < LONG_ROW { 1 } else { row };
-        let last = NodeId(first.0 + row - 1);
-        left = left.difference(NodeSet::all(last.index() + 1));
-        names.push(if row > 1 { format!("{first} to {last}") } else { first.to_string() });
+    let mut remaining = nodes;
+    while let Some(first) = remaining.iter().next() {
+        let range_len = (first.0..).take_while(|node| remaining.contains(NodeId(*node))).count() as u8;
+        let range_len = if range_len < MIN_RANGE_LEN { 1 } else { range_len };
+        let last = NodeId(first.0 + range_len - 1);
+        remaining = remaining.difference(NodeSet::all(last.index() + 1));
+        names.push(if range_len > 1 { format!("{first} to {last}") } else { first.to_string() });
     }
     if names.is_empty() { "no node".to_owned() } else { english::and(names) }
 }
 
-fn have(nodes: NodeSet) -> &'static str {
+fn has_or_have(nodes: NodeSet) -> &'static str {
     if nodes.len() == 1 { "has" } else { "have" }
 }
 
-fn be(nodes: NodeSet) -> &'static str {
+fn is_or_are(nodes: NodeSet) -> &'static str {
     if nodes.len() == 1 { "is" } else { "are" }
 }

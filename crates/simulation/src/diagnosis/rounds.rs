@@ -1,33 +1,38 @@
-//! Protocols that go by rounds: a round that lacks messages, and rounds that end in no decision.
+//! Diagnoses stalls of round-based consensus protocols: a round that is missing messages, or many rounds without a
+//! decision.
 
-use super::{Cause, Diagnosis, be, names, waits};
+use super::{Cause, Diagnosis, has_decided, has_or_have, is_or_are, names, waits};
 use crate::scenario::{Count, Pattern, Verb};
 use crate::simulation::World;
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimingModel, Value, Wait, joined};
 
-/// The number of rounds without a decision that is reported. Fewer rounds are usual.
-const ROUNDS: u64 = 6;
+/// Split votes are reported from this round on. A few undecided rounds are normal.
+const MIN_REPORTED_ROUND: u64 = 6;
 
-/// Finds a node whose round lacks messages that do not arrive without a change. Nodes without a leader go by rounds.
-pub fn lacking(world: &World) -> Option<Diagnosis> {
+/// Finds a node whose round is missing messages that will not arrive by themselves. Only leaderless protocols are
+/// round-based.
+pub fn incomplete(world: &World) -> Option<Diagnosis> {
     if world.scenario().protocol.model().leadership != LeaderModel::None {
         return None;
     }
-    waits(world, world.running()).find_map(|(node, wait)| lacks(world, node, &wait))
+    waits(world, world.running()).find_map(|(node, wait)| diagnose_wait(world, node, &wait))
 }
 
-fn lacks(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
+/// Reports why messages to `node` are missing, if the remaining senders are too few for the quorum that it waits for.
+fn diagnose_wait(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
     let Wait::Quorum { what, epoch, have, need } = *wait else { return None };
-    let n = usize::from(world.scenario().nodes);
+    let node_count = usize::from(world.scenario().nodes);
+    // The senders whose messages will not arrive, grouped by the reason.
     let [mut held, mut down, mut paused, mut cut_off, mut decided] = [NodeSet::default(); 5];
-    let (mut missing, mut change) = (NodeSet::default(), Vec::new());
-    for other in NodeSet::all(n).difference(have).iter() {
-        let under_way =
+    let mut missing = NodeSet::default();
+    let mut change = Vec::new();
+    for other in NodeSet::all(node_count).difference(have).iter() {
+        let in_flight =
             || world.in_flight().map(|(_, flight)| flight).filter(|flight| (flight.from, flight.to) == (other, node));
         let is_blocked = world.network().blocked(other, node);
-        let group = if !is_blocked && under_way().any(|flight| !flight.held) {
+        let group = if !is_blocked && in_flight().any(|flight| !flight.held) {
             continue;
-        } else if under_way().any(|flight| flight.held) {
+        } else if in_flight().any(|flight| flight.held) {
             let pattern = Pattern { from: Some(other), to: Some(node), ..Pattern::default() };
             change.push(Verb::Deliver { pattern, count: Count::All });
             &mut held
@@ -36,9 +41,11 @@ fn lacks(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
         } else if world.paused(other) {
             &mut paused
         } else if is_blocked {
-            change.extend(cut_off.is_empty().then_some(Verb::Heal));
+            if cut_off.is_empty() {
+                change.push(Verb::Heal);
+            }
             &mut cut_off
-        } else if world.application(other).position > 0 {
+        } else if has_decided(world, other) {
             &mut decided
         } else {
             continue;
@@ -46,19 +53,19 @@ fn lacks(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
         group.insert(other);
         missing.insert(other);
     }
-    if n - missing.len() >= need {
+    if node_count - missing.len() >= need {
         return None;
     }
     let groups = [
-        (held, super::have(held), "a message held"),
-        (down, be(down), "down"),
-        (paused, be(paused), "paused"),
-        (cut_off, be(cut_off), "cut off"),
-        (decided, super::have(decided), "decided"),
+        (held, has_or_have(held), "a message held"),
+        (down, is_or_are(down), "down"),
+        (paused, is_or_are(paused), "paused"),
+        (cut_off, is_or_are(cut_off), "cut off"),
+        (decided, has_or_have(decided), "decided"),
     ];
     let groups = groups.into_iter().filter(|(nodes, ..)| !nodes.is_empty());
     let reasons = joined(groups.map(|(nodes, verb, state)| format!("{} {verb} {state}", names(nodes))));
-    // In the synchronous model a round ends by the clock.
+    // A synchronous round ends after a fixed time, so no remedy is needed.
     let why = if world.scenario().protocol.timing == TimingModel::Synchronous {
         change.clear();
         format!(
@@ -71,25 +78,26 @@ fn lacks(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
     Some(Diagnosis { change, ..Diagnosis::pending(Cause::IncompleteRound, why, missing) })
 }
 
-/// Finds many rounds with split votes. The next round can end this.
-pub fn split(world: &World) -> Option<Diagnosis> {
+/// Diagnoses binary consensus whose votes have been split for many rounds. The next round may still decide.
+pub fn split_votes(world: &World) -> Option<Diagnosis> {
     let running = world.running();
-    let round = running.iter().filter_map(|node| world.cluster().summary(node)).map(|view| view.epoch).max()?;
-    let decided = |node| world.application(node).position > 0;
-    if world.scenario().protocol.values.is_empty() || round < ROUNDS || running.iter().any(decided) {
+    let round = running.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch).max()?;
+    let decided = |node| has_decided(world, node);
+    if world.scenario().protocol.values.is_empty() || round < MIN_REPORTED_ROUND || running.iter().any(decided) {
         return None;
     }
-    let holds = |node: NodeId| world.cluster().log_entry(node, 1).map(|row| row.command.value);
-    let group = |value| running.iter().filter(|node| holds(*node) == Some(value)).collect::<NodeSet>();
+    let value_of = |node: NodeId| world.cluster().log_entry(node, 1).map(|entry| entry.command.value);
+    let holders_of = |value| running.iter().filter(|node| value_of(*node) == Some(value)).collect::<NodeSet>();
     let why = format!(
         "No node has decided in {} rounds: too few nodes proposed the same value. Now {} 0 and {} 1.",
         round - 1,
-        hold(group(Value(0))),
-        hold(group(Value(1)))
+        holders_phrase(holders_of(Value(0))),
+        holders_phrase(holders_of(Value(1)))
     );
     Some(Diagnosis::pending(Cause::SplitVotes, why, running))
 }
 
-fn hold(nodes: NodeSet) -> String {
+/// Returns "n0 holds" or "n0 and n1 hold".
+fn holders_phrase(nodes: NodeSet) -> String {
     format!("{} {}", names(nodes), if nodes.len() < 2 { "holds" } else { "hold" })
 }

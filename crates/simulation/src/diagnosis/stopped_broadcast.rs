@@ -1,18 +1,19 @@
-//! A broadcast that has stopped before all nodes have delivered everything.
+//! Diagnoses a broadcast protocol that has gone idle before every node has delivered every message.
 
-use super::{Cause, Diagnosis, have, names, waits};
+use super::{Cause, Diagnosis, has_or_have, names, waits};
 use crate::simulation::World;
 use consensus_protocols::protocol::{NodeSet, Wait};
 
-/// Finds a node that waits for a message, or has delivered less than another one although the protocol promises
-/// Agreement, while no message is in flight, no timer armed and no disk writing.
+const IDLE_CLAUSE: &str = "nothing is in flight, and no timer is armed";
+
+/// Finds nodes that are waiting for a missing message or, if the protocol guarantees Agreement, have delivered fewer
+/// messages than another node. Returns `None` while any message, timer or disk write is pending.
 pub fn find(world: &World) -> Option<Diagnosis> {
     let running = world.running();
-    let busy = |node| world.writing(node) || world.timers(node).next().is_some();
-    if world.in_flight().next().is_some() || world.up().iter().any(busy) {
+    let is_busy = |node| world.writing(node) || world.timers(node).next().is_some();
+    if world.in_flight().next().is_some() || world.up().iter().any(is_busy) {
         return None;
     }
-    const NOTHING_MOVES: &str = "nothing is in flight, and no timer is armed";
     let mut waiting = NodeSet::default();
     let mut gaps = Vec::new();
     for (node, wait) in waits(world, running) {
@@ -22,15 +23,20 @@ pub fn find(world: &World) -> Option<Diagnosis> {
         }
     }
     if !gaps.is_empty() {
-        let why = format!("{}; {NOTHING_MOVES}.", gaps.join(", "));
+        let why = format!("{}; {IDLE_CLAUSE}.", gaps.join(", "));
         return Some(Diagnosis::stuck(Cause::MissingMessage, why, waiting, Vec::new()));
     }
-    let delivered = |node| world.application(node).position;
-    let most = running.iter().max_by_key(|node| delivered(*node))?;
-    let behind: NodeSet = running.iter().filter(|node| delivered(*node) < delivered(most)).collect();
-    if behind.is_empty() || !world.scenario().protocol.promises.contains(&"Agreement") {
+    let delivered_count = |node| world.application(node).position;
+    let most_advanced = running.iter().max_by_key(|node| delivered_count(*node))?;
+    let lagging: NodeSet =
+        running.iter().filter(|node| delivered_count(*node) < delivered_count(most_advanced)).collect();
+    if lagging.is_empty() || !world.scenario().protocol.promises.contains(&"Agreement") {
         return None;
     }
-    let why = format!("{} {} not delivered all that {most} has; {NOTHING_MOVES}.", names(behind), have(behind));
-    Some(Diagnosis::stuck(Cause::NothingInFlight, why, behind, Vec::new()))
+    let why = format!(
+        "{} {} not delivered all that {most_advanced} has; {IDLE_CLAUSE}.",
+        names(lagging),
+        has_or_have(lagging)
+    );
+    Some(Diagnosis::stuck(Cause::NothingInFlight, why, lagging, Vec::new()))
 }

@@ -1,42 +1,42 @@
-//! The bounds of scenarios, recordings and links.
+//! Upper limits on input: scenario files, recordings (a scenario plus the user's interventions) and shareable links.
 
-/// Bytes of a scenario file.
+/// The maximum size of a scenario file.
 pub const FILE_BYTES: usize = 1 << 20;
-/// Characters of a link, from its `#`.
+/// The maximum length of a link, counted from its `#`.
 pub const LINK_BYTES: usize = 64 << 10;
-/// Characters of a recording that the page and its worker exchange.
+/// The maximum length of an encoded recording that the web page and its worker exchange.
 pub const CARRIED_BYTES: usize = 4 * FILE_BYTES;
-/// Bytes of the JSON in a link: a file and [`STEPS`] interventions.
+/// The maximum size of a link's decompressed JSON: enough for a scenario file and [`STEPS`] interventions.
 pub const RECORDING_BYTES: usize = 8 * FILE_BYTES;
-/// Steps of a script; also interventions of a recording.
+/// The maximum number of steps in a script, and of interventions in a recording.
 pub const STEPS: usize = 100_000;
-/// Events of a run.
+/// The maximum number of events in a run.
 pub const EVENTS: u64 = 2_000_000;
 /// The latest time in a scenario: one day.
 pub const AT_MS: u64 = 86_400_000;
-/// Bytes of a proposed value.
+/// The maximum size of a proposed value.
 pub const VALUE_BYTES: usize = 256;
-/// Characters of a title.
+/// The maximum length of a scenario's title.
 pub const TITLE_CHARS: usize = 200;
-/// Conditions in one condition, at all levels of nesting.
+/// The maximum number of parts in a condition, counted over all levels of nesting.
 pub const CONDITIONS: usize = 100;
-/// Characters of the text that says what to watch: three sentences.
+/// The maximum length of a scenario's `watch` text, which says what to look out for: about three sentences.
 pub const WATCH_CHARS: usize = 600;
-/// Δ, the least delay and a slowdown: ten minutes.
+/// The upper limit for the delay bound Δ, the minimum message delay and any added delay: ten minutes.
 pub const DELAY_MS: u64 = 600_000;
-/// The drift of a clock: one tenth faster or slower.
+/// The maximum clock drift: 10 % faster or slower.
 pub const DRIFT_PPM: u32 = 100_000;
 /// The probability 1 in parts per million.
 pub const MILLION: u32 = 1_000_000;
-/// The duration of a disk write: one second.
+/// The maximum duration of a disk write: one second.
 pub const DISK_US: u64 = 1_000_000;
-/// Clients of the workload.
+/// The maximum number of clients in a workload.
 pub const CLIENTS: u16 = 100;
-/// Operations of one client.
+/// The maximum number of operations per client.
 pub const OPERATIONS: u32 = 1_000_000;
-/// The think time and timeout of a client: one hour.
+/// The maximum think time and timeout of a client: one hour.
 pub const CLIENT_MS: u64 = 3_600_000;
-/// The number of messages of a step.
+/// The maximum number of messages that one script step selects or skips.
 pub const COUNT: u32 = 1_000_000;
-/// The items of a setting that is a list.
+/// The maximum length of a list-valued setting.
 pub(crate) const LIST_ITEMS: usize = 100;

@@ -1,17 +1,20 @@
-//! A clause together with its negation, which decides where a phrase of time can go.
+//! An English clause that records how it is negated, for describing conditions to the user.
+//!
+//! The negation determines the wording and position of a time phrase. Compare "n1 leads at some point" with "at some
+//! point, no node leads".
 
 use std::fmt;
 
 /// How a clause is negated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Negation {
-    /// Nothing in the clause affects a phrase of time.
+    /// The clause is affirmative, or its negation does not affect a time phrase.
     None,
-    /// It opens with a negative subject: "no node leads".
+    /// The clause starts with a negative subject: "no node leads".
     Subject,
-    /// It opens with a negated quantifier: "not every node is up".
+    /// The clause starts with a negated quantifier: "not every node is up".
     Quantifier,
-    /// It is negated after its opening: "n1 does not lead".
+    /// The negation comes later in the clause: "n1 does not lead".
     Inner,
 }
 
@@ -33,7 +36,7 @@ impl Clause {
         Clause { text, negation }
     }
 
-    /// Creates a clause that any phrase of time can follow.
+    /// Creates a clause without a negation.
     pub fn plain(text: String) -> Clause {
         Clause::new(text, Negation::None)
     }
@@ -43,7 +46,7 @@ impl Clause {
         matches!(self.negation, Negation::Subject | Negation::Inner)
     }
 
-    /// Puts `phrase` in front, where it becomes the opening of the clause.
+    /// Prepends `phrase`. The result no longer starts with a negative subject or quantifier.
     pub fn preceded_by(self, phrase: &str) -> Clause {
         let negation = match self.negation {
             Negation::None | Negation::Subject => Negation::None,

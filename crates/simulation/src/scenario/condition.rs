@@ -1,17 +1,18 @@
-//! Conditions: a small language for what holds in a run. `expect` steps and `consensus run --until` use it.
+//! Conditions: predicates on a simulated run, with their JSON parser and writer. They are used by a script's `expect`
+//! steps and by `consensus run --until`.
 //!
-//! Each condition is a JSON object that can be read aloud: `{"node": 2, "delivered": "x", "position": 3}`.
-//! `docs/file-formats.md` lists all of them.
+//! A condition is a JSON object. `{"node": 2, "delivered": "x", "position": 3}` means that node 2 has delivered
+//! (applied) the command x at index 3. `docs/file-formats.md` lists all of them.
 
 use super::bounds;
-use super::fields::{Object, array, list, unexpected, word};
+use super::fields::{Object, array, keyword_for, list, unexpected};
 use super::json::Path;
 use super::node_name;
 use crate::properties::{Assumption, Name};
 use consensus_protocols::protocol::NodeId;
 use serde_json::{Map, Value, json};
 
-/// What holds in a run, at one moment or over time.
+/// A predicate on the current state of a run, or on its history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// All of these hold.
@@ -20,19 +21,19 @@ pub enum Condition {
     Any(Vec<Condition>),
     /// This does not hold.
     Not(Box<Condition>),
-    /// This holds at some or all moments from `from_us` to `to_us`; without `to_us`, to the present.
+    /// `condition` holds at the moments that `time` selects between `from_us` and `to_us` (by default, now).
     Over { time: Time, condition: Box<Condition>, from_us: u64, to_us: Option<u64> },
-    /// The node believes that it leads, in this epoch if one is given.
+    /// The node believes that it is the leader, in this epoch (term, ballot or view) if one is given.
     Leader { node: Which, epoch: Option<u64> },
     /// The node is in this state.
     Node { node: Which, state: NodeState },
     /// The node has the value in this list, at this position if one is given.
     Has { node: Which, list: List, value: String, position: Option<u64> },
-    /// How the lists of delivered commands relate.
+    /// The nodes' sequences of delivered commands are equal, or conflict.
     Lists(Lists),
-    /// The property has this status, a word of [`STATUSES`].
+    /// The property has this status, which is one of [`STATUSES`].
     Property { name: Name, status: &'static str },
-    /// Whether all nodes can reach each other, as far as the network is concerned.
+    /// The network is fully connected if `whole` is true, and has a partition or a cut link otherwise.
     Network { whole: bool },
     /// The run makes no progress, for this cause if one is given.
     Stalled(Option<String>),
@@ -42,12 +43,12 @@ pub enum Condition {
     Possible(String),
     /// The number is within `least..=most`.
     Number { of: Quantity, least: u64, most: u64 },
-    /// For an unbroken stretch of `for_us` between `from_us` and `to_us`, this has `held` at every moment, or else at none.
+    /// `condition` evaluates to `held` for an uninterrupted interval of `for_us` between `from_us` and `to_us`.
     #[non_exhaustive]
     Lasting { condition: Box<Condition>, held: bool, for_us: u64, from_us: u64, to_us: Option<u64> },
 }
 
-/// The moments at which a condition over time asks for another one.
+/// A temporal operator: when, within a time window, the inner condition must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Time {
     /// At no moment.
@@ -60,7 +61,7 @@ pub enum Time {
     Finally,
 }
 
-/// The nodes of which a condition speaks.
+/// The nodes to which a condition applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Which {
     /// The node with this number or role.
@@ -74,11 +75,11 @@ pub enum Which {
 /// The state of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeState {
-    /// It is not crashed.
+    /// The node has not crashed, or has restarted since.
     Up,
-    /// It is crashed.
+    /// The node is down.
     Crashed,
-    /// It is paused.
+    /// The node is up, but handles no events until it is resumed.
     Paused,
 }
 
@@ -89,7 +90,7 @@ pub enum List {
     Delivered,
     /// The decided value. It is delivered as well.
     Decided,
-    /// The log.
+    /// The entries in its log, whether committed or not.
     Logged,
 }
 
@@ -125,7 +126,7 @@ pub enum Quantity {
     Unanswered,
     /// Events so far.
     Events,
-    /// Interventions of a person so far.
+    /// Interventions by the user so far.
     Interventions,
 }
 
@@ -135,12 +136,12 @@ const TIMES: &[(&str, Time)] =
 const STATES: &[(&str, NodeState)] =
     &[("up", NodeState::Up), ("crashed", NodeState::Crashed), ("paused", NodeState::Paused)];
 
-const COMMANDS: &[(&str, List)] =
+const COMMAND_LISTS: &[(&str, List)] =
     &[("delivered", List::Delivered), ("decided", List::Decided), ("logged", List::Logged)];
 
-const NETWORKS: &[(&str, bool)] = &[("whole", true), ("divided", false)];
+const NETWORK_STATES: &[(&str, bool)] = &[("whole", true), ("divided", false)];
 
-const LISTS: &[(&str, Lists)] = &[("equal", Lists::Equal), ("differ", Lists::Differ)];
+const LIST_RELATIONS: &[(&str, Lists)] = &[("equal", Lists::Equal), ("differ", Lists::Differ)];
 
 /// The statuses of a property, as in the report.
 pub const STATUSES: &[&str] = &["holds", "violated", "pending", "stalled", "not promised", "inconclusive"];
@@ -159,7 +160,7 @@ const QUANTITIES: &[(&str, Quantity)] = &[
     ("interventions", Quantity::Interventions),
 ];
 
-/// Each condition by the field with which it begins, and its other fields.
+/// For each form of condition, the JSON field that identifies it and the other fields that it allows.
 const FORMS: &[(&str, &[&str])] = &[
     ("all", &[]),
     ("any", &[]),
@@ -185,7 +186,7 @@ impl Condition {
         read(&super::json::parse(text.as_bytes())?, &Path::Root("the condition"), nodes)
     }
 
-    /// Returns the condition with the shortest possible duration, unless it already has a duration.
+    /// Wraps the condition in a [`Condition::Lasting`] of 1 µs, unless it already is a `Lasting`.
     #[doc(hidden)]
     pub fn to_lasting(&self) -> Condition {
         match self {
@@ -199,7 +200,7 @@ impl Condition {
         write(self)
     }
 
-    /// Returns whether it speaks of the past, so that it needs the whole run and not only the present.
+    /// Returns whether evaluating the condition needs the run's history, and not only its current state.
     pub fn looks_back(&self) -> bool {
         match self {
             Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().any(Condition::looks_back),
@@ -210,12 +211,13 @@ impl Condition {
         }
     }
 
-    /// Returns the condition `at_ms`: the run has reached the time `at`, µs.
+    /// Creates the `at_ms` condition, which holds once the run has reached the time `at`, in µs. It is represented as
+    /// "once, from `at` on" around an empty conjunction, which is always true.
     pub fn at(at: u64) -> Condition {
         Condition::Over { time: Time::Once, condition: Box::new(Condition::All(Vec::new())), from_us: at, to_us: None }
     }
 
-    /// Returns the time, µs, if this is the condition [`Condition::at`].
+    /// Returns the time in µs if this condition has the form that [`Condition::at`] creates.
     pub fn moment(&self) -> Option<u64> {
         match self {
             Condition::Over { time: Time::Once, condition, from_us, to_us: None } => {
@@ -227,24 +229,25 @@ impl Condition {
 
     /// Returns this condition and all that are inside it, in the order in which they are written.
     pub fn parts(&self) -> Vec<&Condition> {
-        let inside = match self {
+        let children = match self {
             Condition::All(parts) | Condition::Any(parts) => parts,
             Condition::Not(condition) | Condition::Over { condition, .. } | Condition::Lasting { condition, .. } => {
                 std::slice::from_ref(&**condition)
             }
             _ => &[],
         };
-        std::iter::once(self).chain(inside.iter().flat_map(Condition::parts)).collect()
+        std::iter::once(self).chain(children.iter().flat_map(Condition::parts)).collect()
     }
 
-    /// Returns the longest duration that it or one of its parts asks for, µs.
+    /// Returns the longest duration that this condition or a nested one requires.
     pub fn duration_us(&self) -> Option<u64> {
         let duration =
             |part: &Condition| if let Condition::Lasting { for_us, .. } = part { Some(*for_us) } else { None };
         self.parts().into_iter().filter_map(duration).max()
     }
 
-    /// Lets only the time from `at` on, µs, count for durations. Returns false if one of them no longer fits its window.
+    /// Moves the start of every [`Condition::Lasting`] window forward to at least `at`, in µs. Returns false if a
+    /// required duration no longer fits into its window.
     pub fn count_durations_from(&mut self, at: u64) -> bool {
         match self {
             Condition::All(parts) | Condition::Any(parts) => parts.iter_mut().all(|part| part.count_durations_from(at)),
@@ -261,34 +264,35 @@ impl Condition {
 /// Reads a condition on a run with `nodes` nodes.
 #[doc(hidden)]
 pub fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, String> {
-    let mut left = bounds::CONDITIONS;
-    Reader { nodes, left: &mut left }.condition(json, path)
+    Reader { nodes, remaining: bounds::CONDITIONS }.condition(json, path)
 }
 
-struct Reader<'a> {
+/// A recursive parser that limits the total size of a condition.
+struct Reader {
     nodes: u8,
     /// How many more conditions are allowed.
-    left: &'a mut usize,
+    remaining: usize,
 }
 
-impl Reader<'_> {
+impl Reader {
     fn condition(&mut self, json: &Value, path: &Path<'_>) -> Result<Condition, String> {
-        *self.left = self.left.checked_sub(1).ok_or_else(|| {
+        self.remaining = self.remaining.checked_sub(1).ok_or_else(|| {
             format!("{path}: expected at most {} conditions inside each other and side by side", bounds::CONDITIONS)
         })?;
         let object = Object::raw(json, path)?;
-        let number = QUANTITIES.iter().find(|(name, _)| object.get(name).is_some());
-        // An epoch alone is a number; with a leader it is the leader's.
-        if let (Some((name, of)), None) = (number, object.get("leader")) {
+        let quantity = QUANTITIES.iter().find(|(name, _)| object.get(name).is_some());
+        // `epoch` on its own is a quantity. Next to `leader`, it is that leader's epoch.
+        if let (Some((name, of)), None) = (quantity, object.get("leader")) {
             object.check(&[name], || format!("unknown field; {name} has no other fields"))?;
-            let (least, most) = range(object.get(name).expect("a field that was found"), &Path::Field(path, name))?;
+            let (least, most) =
+                read_range(object.get(name).expect("a field that was found"), &Path::Field(path, name))?;
             return Ok(Condition::Number { of: *of, least, most });
         }
-        let Some((form, more)) = FORMS.iter().find(|(name, _)| object.get(name).is_some()) else {
+        let Some((form, other_fields)) = FORMS.iter().find(|(name, _)| object.get(name).is_some()) else {
             let names = FORMS.iter().map(|(name, _)| *name).chain(QUANTITIES.iter().map(|(name, _)| *name));
             return Err(format!("{path}: expected a condition, which has one of {}", list(&names.collect::<Vec<_>>())));
         };
-        let known: Vec<&str> = std::iter::once(*form).chain(more.iter().copied()).collect();
+        let known: Vec<&str> = std::iter::once(*form).chain(other_fields.iter().copied()).collect();
         object.check(&known, || format!("unknown field; {form} has {}", list(&known)))?;
         let json = object.get(form).expect("a field that was found");
         let path = &Path::Field(path, form);
@@ -297,11 +301,11 @@ impl Reader<'_> {
             "any" => Condition::Any(self.conditions(json, path)?),
             "not" => Condition::Not(Box::new(self.condition(json, path)?)),
             "leader" => Condition::Leader {
-                node: object.required("leader", self.which(), |json| self.node(json))?,
+                node: object.required("leader", self.expected_node(), |json| self.node(json))?,
                 epoch: object.integer("epoch", "a number", 0, u64::MAX)?,
             },
-            "node" => self.about_node(&object)?,
-            "lists" => Condition::Lists(object.required_word("lists", LISTS)?),
+            "node" => self.node_condition(&object)?,
+            "lists" => Condition::Lists(object.required_word("lists", LIST_RELATIONS)?),
             "property" => {
                 let names: Vec<_> = Name::ALL.iter().map(|name| (name.text(), *name)).collect();
                 let statuses: Vec<_> = STATUSES.iter().map(|status| (*status, *status)).collect();
@@ -310,10 +314,10 @@ impl Reader<'_> {
                     status: object.required_word("is", &statuses)?,
                 }
             }
-            "network" => Condition::Network { whole: object.required_word("network", NETWORKS)? },
+            "network" => Condition::Network { whole: object.required_word("network", NETWORK_STATES)? },
             "stalled" => {
                 let cause = object.required("stalled", "a cause as in the report, or \"any\"", Value::as_str)?;
-                Condition::Stalled((cause != "any").then(|| cause.to_owned()))
+                Condition::Stalled(if cause == "any" { None } else { Some(cause.to_owned()) })
             }
             "broken" => {
                 let names = Assumption::names().map(|(assumption, name)| (name, Some(assumption)));
@@ -322,26 +326,38 @@ impl Reader<'_> {
             "possible" => {
                 Condition::Possible(object.required("possible", "a value", |json| json.as_str().map(str::to_owned))?)
             }
-            "at_ms" => Condition::at(
-                1000 * object.integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0),
-            ),
-            time => {
-                let from_ms = object.integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
-                let to_ms = object.integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
-                let for_ms = object.integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
-                if let Some(window) = to_ms.map(|to| to - from_ms).filter(|window| for_ms > Some(*window)) {
-                    return Err(object.says("for_ms", format_args!("from_ms and to_ms leave only {window} ms for it")));
-                }
-                let time = TIMES.iter().find(|(name, _)| *name == time).expect("a form with a reader").1;
-                let condition = Box::new(self.condition(json, path)?);
-                let (from_us, to_us) = (from_ms * 1000, to_ms.map(|ms| ms * 1000));
-                match for_ms.map(|ms| ms * 1000) {
-                    Some(for_us) => {
-                        Condition::Lasting { condition, held: time == Time::Always, for_us, from_us, to_us }
-                    }
-                    None => Condition::Over { time, condition, from_us, to_us },
-                }
+            "at_ms" => {
+                let at_ms = object.integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+                Condition::at(at_ms * 1000)
             }
+            operator => self.temporal_condition(operator, &object, json, path)?,
+        })
+    }
+
+    /// Reads a `never`, `always`, `once` or `finally` condition. `inner` is its operand, which is located at `path`.
+    fn temporal_condition(
+        &mut self,
+        operator: &str,
+        object: &Object<'_>,
+        inner: &Value,
+        path: &Path<'_>,
+    ) -> Result<Condition, String> {
+        let from_ms = object.integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+        let to_ms = object.integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
+        let for_ms = object.integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
+        if let (Some(to_ms), Some(for_ms)) = (to_ms, for_ms) {
+            let window = to_ms - from_ms;
+            if for_ms > window {
+                return Err(object.says("for_ms", format_args!("from_ms and to_ms leave only {window} ms for it")));
+            }
+        }
+        let &(_, time) = TIMES.iter().find(|(name, _)| *name == operator).expect("a form with a reader");
+        let condition = Box::new(self.condition(inner, path)?);
+        let from_us = from_ms * 1000;
+        let to_us = to_ms.map(|ms| ms * 1000);
+        Ok(match for_ms.map(|ms| ms * 1000) {
+            Some(for_us) => Condition::Lasting { condition, held: time == Time::Always, for_us, from_us, to_us },
+            None => Condition::Over { time, condition, from_us, to_us },
         })
     }
 
@@ -350,9 +366,10 @@ impl Reader<'_> {
         (0..).zip(items).map(|(i, item)| self.condition(item, &Path::Index(path, i))).collect()
     }
 
-    fn about_node(&self, object: &Object<'_>) -> Result<Condition, String> {
-        let node = object.required("node", self.which(), |json| self.node(json))?;
-        let given: Vec<_> = COMMANDS.iter().filter(|(name, _)| object.get(name).is_some()).collect();
+    /// Reads a condition on either a node's state or one of its lists of commands.
+    fn node_condition(&self, object: &Object<'_>) -> Result<Condition, String> {
+        let node = object.required("node", self.expected_node(), |json| self.node(json))?;
+        let given: Vec<_> = COMMAND_LISTS.iter().filter(|(name, _)| object.get(name).is_some()).collect();
         match (object.word("is", STATES)?, &given[..]) {
             (Some(state), []) if object.get("position").is_none() => Ok(Condition::Node { node, state }),
             (None, [(name, list)]) => Ok(Condition::Has {
@@ -365,18 +382,19 @@ impl Reader<'_> {
         }
     }
 
-    fn which(&self) -> String {
+    /// Describes the valid ways to select nodes, for an error message.
+    fn expected_node(&self) -> String {
         format!("a node from 0 to {}, \"leader\", \"follower\", \"any\" or \"every\"", self.nodes - 1)
     }
 
     fn node(&self, json: &Value) -> Option<Which> {
-        let several = super::fields::pick(json, &[("any", Which::Any), ("every", Which::Every)]);
-        several.or_else(|| node_name::read(json, self.nodes).map(Which::One))
+        let quantifier = super::fields::pick(json, &[("any", Which::Any), ("every", Which::Every)]);
+        quantifier.or_else(|| node_name::read(json, self.nodes).map(Which::One))
     }
 }
 
-/// Reads a number, `{"at_least": 2}` or `{"at_most": 5}`, or both.
-fn range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), String> {
+/// Reads an inclusive range from an exact number, or from an object with `at_least`, `at_most` or both.
+fn read_range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), String> {
     if let Some(number) = json.as_u64() {
         return Ok((number, number));
     }
@@ -384,10 +402,12 @@ fn range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), String> {
         return Err(unexpected(path, "a number, or an object with at_least, at_most or both", json));
     }
     let object = Object::open(json, path, "a number", &["at_least", "at_most"])?;
-    let least = object.integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
-    Ok((least, object.integer("at_most", "a number", least, u64::MAX)?.unwrap_or(u64::MAX)))
+    let min = object.integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
+    let max = object.integer("at_most", "a number", min, u64::MAX)?.unwrap_or(u64::MAX);
+    Ok((min, max))
 }
 
+/// Converts a condition to JSON, omitting fields that would be `null`.
 fn write(condition: &Condition) -> Value {
     let mut fields = Map::new();
     let mut put = |name: &str, value: Value| {
@@ -401,50 +421,54 @@ fn write(condition: &Condition) -> Value {
         Condition::Not(condition) => put("not", write(condition)),
         Condition::Over { from_us, .. } if condition.moment().is_some() => put("at_ms", json!(from_us / 1000)),
         Condition::Lasting { condition, held, for_us, from_us, to_us } => {
-            put(word(TIMES, if *held { Time::Always } else { Time::Never }), write(condition));
+            put(keyword_for(TIMES, if *held { Time::Always } else { Time::Never }), write(condition));
             put("for_ms", json!(for_us / 1000));
             put("from_ms", json!((*from_us > 0).then_some(from_us / 1000)));
             put("to_ms", json!(to_us.map(|us| us / 1000)));
         }
         Condition::Over { time, condition, from_us, to_us } => {
-            put(word(TIMES, *time), write(condition));
+            put(keyword_for(TIMES, *time), write(condition));
             put("from_ms", json!((*from_us > 0).then_some(from_us / 1000)));
             put("to_ms", json!(to_us.map(|us| us / 1000)));
         }
         Condition::Leader { node, epoch } => {
-            put("leader", which(*node));
+            put("leader", write_nodes(*node));
             put("epoch", json!(epoch));
         }
         Condition::Node { node, state } => {
-            put("node", which(*node));
-            put("is", word(STATES, *state).into());
+            put("node", write_nodes(*node));
+            put("is", keyword_for(STATES, *state).into());
         }
         Condition::Has { node, list, value, position } => {
-            put("node", which(*node));
-            put(word(COMMANDS, *list), json!(value));
+            put("node", write_nodes(*node));
+            put(keyword_for(COMMAND_LISTS, *list), json!(value));
             put("position", json!(position));
         }
-        Condition::Lists(lists) => put("lists", word(LISTS, *lists).into()),
+        Condition::Lists(lists) => put("lists", keyword_for(LIST_RELATIONS, *lists).into()),
         Condition::Property { name, status } => {
             put("property", name.text().into());
             put("is", (*status).into());
         }
-        Condition::Network { whole } => put("network", word(NETWORKS, *whole).into()),
+        Condition::Network { whole } => put("network", keyword_for(NETWORK_STATES, *whole).into()),
         Condition::Stalled(cause) => put("stalled", cause.as_deref().unwrap_or("any").into()),
         Condition::Broken(assumption) => put("broken", assumption.map_or("any", Assumption::name).into()),
         Condition::Possible(value) => put("possible", json!(value)),
-        Condition::Number { of, least, most } if least == most => put(word(QUANTITIES, *of), json!(least)),
+        Condition::Number { of, least, most } if least == most => put(keyword_for(QUANTITIES, *of), json!(least)),
         Condition::Number { of, least, most } => {
             let mut range = Map::new();
-            range.extend((*least > 0 || *most == u64::MAX).then(|| ("at_least".to_owned(), json!(least))));
-            range.extend((*most < u64::MAX).then(|| ("at_most".to_owned(), json!(most))));
-            put(word(QUANTITIES, *of), range.into());
+            if *least > 0 || *most == u64::MAX {
+                range.insert("at_least".to_owned(), json!(least));
+            }
+            if *most < u64::MAX {
+                range.insert("at_most".to_owned(), json!(most));
+            }
+            put(keyword_for(QUANTITIES, *of), range.into());
         }
     }
     fields.into()
 }
 
-fn which(node: Which) -> Value {
+fn write_nodes(node: Which) -> Value {
     match node {
         Which::One(node) => node_name::write(&node),
         Which::Any => "any".into(),

@@ -1,4 +1,6 @@
-//! Conditions in words, for people whose expectation is not met.
+//! Describes a [`Condition`] (a predicate on a run) in English, for example to explain a failed `expect` step.
+//!
+//! Throughout this file, `holds` selects between describing the condition (true) and its negation (false).
 
 use super::clause::{Clause, Negation};
 use super::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
@@ -8,13 +10,13 @@ use crate::english;
 const NEGATIVE_TERMS: [&str; 3] = ["Acknowledged write not lost", "not promised", "synchronisation not acknowledged"];
 
 impl Condition {
-    /// Says what has to hold, as a clause without a full stop: "n1 leads in epoch 4 or n2 leads in epoch 4".
+    /// Describes the condition in a clause without a full stop: "n1 leads in epoch 4 or n2 leads in epoch 4".
     pub fn in_words(&self) -> String {
         self.clause(true).text
     }
 
-    /// Names the state in which the condition holds, or else the one in which it does not. The words fit after "the longest
-    /// time": "without a leader".
+    /// Describes the condition or its negation in a phrase that can follow "the longest time", such as "without a
+    /// leader".
     pub fn as_a_state(&self, holds: bool) -> String {
         let with = |holds: bool, what: &str| format!("{} {what}", if holds { "with" } else { "without" });
         match self {
@@ -27,7 +29,7 @@ impl Condition {
         }
     }
 
-    /// Returns whether no node leads exactly if the condition has the value `holds`.
+    /// Returns whether the condition (or its negation, if `holds` is false) is equivalent to "no node leads".
     #[doc(hidden)]
     pub fn means_no_leader(&self, holds: bool) -> bool {
         match self {
@@ -39,47 +41,37 @@ impl Condition {
         }
     }
 
-    /// Says that the condition holds, or that it does not.
+    /// Builds the clause for the condition or its negation.
     fn clause(&self, holds: bool) -> Clause {
-        let either = |yes: &str, no: &str| if holds { yes.to_owned() } else { no.to_owned() };
+        let either =
+            |affirmative: &str, negative: &str| if holds { affirmative.to_owned() } else { negative.to_owned() };
         match self {
             Condition::All(parts) | Condition::Any(parts) => {
                 if let [only] = &parts[..] {
                     return only.clause(holds);
                 }
-                let is_all = matches!(self, Condition::All(_)) == holds;
+                // Negation swaps "and" and "or" (De Morgan's laws).
+                let is_conjunction = matches!(self, Condition::All(_)) == holds;
                 let parts: Vec<String> = parts.iter().map(|part| part.operand(holds).text).collect();
-                Clause::plain(parts.join(if is_all { " and " } else { " or " }))
+                Clause::plain(parts.join(if is_conjunction { " and " } else { " or " }))
             }
             Condition::Not(part) => part.clause(!holds),
             Condition::Over { from_us, .. } if self.moment().is_some() => {
                 let text = format!("the run has {} {}", either("reached", "not reached"), duration(*from_us));
                 Clause::new(text, Negation::Inner.unless(holds))
             }
-            Condition::Over { time, condition, from_us, to_us } if holds => over(*time, condition, *from_us, *to_us),
+            Condition::Over { time, condition, from_us, to_us } if holds => {
+                temporal_clause(*time, condition, *from_us, *to_us)
+            }
             Condition::Over { time: Time::Once, condition, from_us, to_us } => {
-                over(Time::Never, condition, *from_us, *to_us)
+                temporal_clause(Time::Never, condition, *from_us, *to_us)
             }
             Condition::Lasting { condition, held, for_us, from_us, to_us } if holds => {
-                let window = match (from_us, to_us) {
-                    (0, None) => String::new(),
-                    _ => format!(" at some point{}", window(*from_us, *to_us)),
-                };
-                let period = format!("for at least {}{window}", duration(*for_us));
-                if condition.means_no_leader(*held) {
-                    return Clause::plain(format!("there is no leader {period}"));
-                }
-                let clause = condition.clause(*held);
-                // At the end, the period would seem to belong to the last part, or to what the clause denies.
-                if condition.is_compound() || clause.negation == Negation::Subject {
-                    clause.preceded_by(&format!("{period},"))
-                } else {
-                    clause.followed_by(&period)
-                }
+                lasting_clause(condition, *held, *for_us, *from_us, *to_us)
             }
             Condition::Leader { node, epoch } => {
                 let epoch = epoch.map_or(String::new(), |epoch| format!(" in epoch {epoch}"));
-                node.says(holds, &format!("leads{epoch}"), &format!("does not lead{epoch}"))
+                node.describe(holds, &format!("leads{epoch}"), &format!("does not lead{epoch}"))
             }
             Condition::Node { node, state } => {
                 let state = match state {
@@ -92,17 +84,17 @@ impl Condition {
                         let text = format!("{} node is {state}", either("every", "not every"));
                         Clause::new(text, Negation::Quantifier.unless(holds))
                     }
-                    _ => node.says(holds, &format!("is {state}"), &format!("is not {state}")),
+                    _ => node.describe(holds, &format!("is {state}"), &format!("is not {state}")),
                 }
             }
             Condition::Has { node, list, value, position } => {
                 let at = position.map_or(String::new(), |position| format!(" at position {position}"));
-                let (what, denial) = match list {
+                let (what, negated_verb) = match list {
                     List::Delivered => (format!("delivered {value}{at}"), "has not"),
                     List::Decided => (format!("decided {value}{at}"), "has not"),
                     List::Logged => (format!("{value} in its log{at}"), "does not have"),
                 };
-                node.says(holds, &format!("has {what}"), &format!("{denial} {what}"))
+                node.describe(holds, &format!("has {what}"), &format!("{negated_verb} {what}"))
             }
             Condition::Lists(Lists::Equal) => {
                 let text = format!("{} nodes have delivered the same commands", either("all", "not all"));
@@ -143,16 +135,16 @@ impl Condition {
             Condition::Possible(value) => {
                 Clause::plain(format!("{value} can {} be decided", either("still", "no longer")))
             }
-            Condition::Number { of, least, most } if holds => of.says(*least, *most),
-            Condition::Number { of, least: 0, most } if *most < u64::MAX => of.says(most + 1, u64::MAX),
-            Condition::Number { of, least, most: u64::MAX } if *least > 0 => of.says(0, least - 1),
+            Condition::Number { of, least, most } if holds => of.describe(*least, *most),
+            Condition::Number { of, least: 0, most } if *most < u64::MAX => of.describe(most + 1, u64::MAX),
+            Condition::Number { of, least, most: u64::MAX } if *least > 0 => of.describe(0, least - 1),
             Condition::Number { .. } | Condition::Over { .. } | Condition::Lasting { .. } => {
                 self.clause(true).preceded_by("it is false that")
             }
         }
     }
 
-    /// Returns the [clause](Condition::clause) as a part of a longer one.
+    /// Returns the [clause](Condition::clause) for use inside a longer one, in brackets if it is compound.
     fn operand(&self, holds: bool) -> Clause {
         match self {
             Condition::Not(part) => part.operand(!holds),
@@ -161,7 +153,7 @@ impl Condition {
         }
     }
 
-    /// Returns whether its clause ends in several parts, so that it needs brackets within a longer one.
+    /// Returns whether the clause contains a conjunction or a disjunction.
     fn is_compound(&self) -> bool {
         match self {
             Condition::All(parts) | Condition::Any(parts) => {
@@ -175,9 +167,29 @@ impl Condition {
     }
 }
 
-fn over(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> Clause {
-    let window = window(from_us, to_us);
-    // In front of several parts, the time applies to all of them without brackets.
+/// Describes a [`Condition::Lasting`]: "two nodes lead for at least 1.25 s".
+fn lasting_clause(condition: &Condition, held: bool, for_us: u64, from_us: u64, to_us: Option<u64>) -> Clause {
+    let window = match (from_us, to_us) {
+        (0, None) => String::new(),
+        _ => format!(" at some point{}", window_phrase(from_us, to_us)),
+    };
+    let period = format!("for at least {}{window}", duration(for_us));
+    if condition.means_no_leader(held) {
+        return Clause::plain(format!("there is no leader {period}"));
+    }
+    let clause = condition.clause(held);
+    // A trailing period would be ambiguous after "A and B", or after "no node is paused".
+    if condition.is_compound() || clause.negation == Negation::Subject {
+        clause.preceded_by(&format!("{period},"))
+    } else {
+        clause.followed_by(&period)
+    }
+}
+
+/// Describes a [`Condition::Over`]: "no node leads at any time in the first 5 s".
+fn temporal_clause(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> Clause {
+    let window = window_phrase(from_us, to_us);
+    // A leading time phrase applies to all parts of a compound clause, so no brackets are needed.
     if condition.is_compound() {
         let opening = match time {
             Time::Never => format!("there is no moment{window} at which"),
@@ -199,8 +211,8 @@ fn over(time: Time, condition: &Condition, from_us: u64, to_us: Option<u64>) -> 
     clause.followed_by(&format!("{when}{window}"))
 }
 
-/// Names a window of time, after a space. The whole run needs no words.
-fn window(from_us: u64, to_us: Option<u64>) -> String {
+/// Describes a time window, with a leading space. The result is empty if the window covers the whole run.
+fn window_phrase(from_us: u64, to_us: Option<u64>) -> String {
     match (from_us, to_us) {
         (0, None) => String::new(),
         (0, Some(to)) => format!(" in the first {}", duration(to)),
@@ -209,7 +221,7 @@ fn window(from_us: u64, to_us: Option<u64>) -> String {
     }
 }
 
-/// Formats a time that a file states: "850 ms", "5 s", "2.125 s".
+/// Formats a duration with millisecond precision: "850 ms", "5 s", "2.125 s".
 pub fn duration(us: u64) -> String {
     match (us / 1_000_000, us / 1000 % 1000) {
         (seconds, 0) => format!("{seconds} s"),
@@ -218,43 +230,48 @@ pub fn duration(us: u64) -> String {
     }
 }
 
-/// Formats a time of a run. It rounds down, so that a stretch that is too short never reads as long enough.
+/// Formats a measured duration, in steps of 10 ms from one second on. It rounds down, so that an interval that is too
+/// short never appears long enough.
 pub fn measured(us: u64) -> String {
     duration(if us < 1_000_000 { us } else { us - us % 10_000 })
 }
 
 impl Which {
-    /// Says `yes` of the nodes, or denies it. `no` is the denial for a single node.
-    fn says(self, holds: bool, yes: &str, no: &str) -> Clause {
+    /// Builds a clause with these nodes as its subject. The `negative` predicate is used only for a single node; for
+    /// "some" and "every", the subject is negated instead.
+    fn describe(self, holds: bool, affirmative: &str, negative: &str) -> Clause {
         match (self, holds) {
             (Which::One(node), _) => {
                 let name = super::node_name::role(node).map_or_else(|| node.to_string(), |role| format!("the {role}"));
-                let text = format!("{name} {}", if holds { yes } else { no });
+                let text = format!("{name} {}", if holds { affirmative } else { negative });
                 Clause::new(text, Negation::Inner.unless(holds))
             }
-            (Which::Any, true) => Clause::plain(format!("some node {yes}")),
-            (Which::Any, false) => Clause::new(format!("no node {yes}"), Negation::Subject),
-            (Which::Every, true) => Clause::plain(format!("every node that is up {yes}")),
-            (Which::Every, false) => Clause::new(format!("not every node that is up {yes}"), Negation::Quantifier),
+            (Which::Any, true) => Clause::plain(format!("some node {affirmative}")),
+            (Which::Any, false) => Clause::new(format!("no node {affirmative}"), Negation::Subject),
+            (Which::Every, true) => Clause::plain(format!("every node that is up {affirmative}")),
+            (Which::Every, false) => {
+                Clause::new(format!("not every node that is up {affirmative}"), Negation::Quantifier)
+            }
         }
     }
 }
 
 impl Quantity {
-    /// Says that the number is within `least..=most`.
-    fn says(self, least: u64, most: u64) -> Clause {
-        let word = |number: u64| match usize::try_from(number) {
+    /// Builds a clause that says that this quantity is within `min..=max`.
+    fn describe(self, min: u64, max: u64) -> Clause {
+        let spell = |number: u64| match usize::try_from(number) {
             Ok(count) if self != Quantity::Epoch => english::number(count),
             _ => number.to_string(),
         };
-        let (number, last) = match (least, most) {
-            _ if least == most => (word(least), least),
-            (0, u64::MAX) if self != Quantity::Epoch => ("any number of".to_owned(), most),
-            (_, u64::MAX) => (format!("at least {}", word(least)), least),
-            (0, _) => (format!("at most {}", word(most)), most),
-            _ => (format!("between {} and {}", word(least), word(most)), most),
+        // The noun agrees with the last number in the phrase.
+        let (number, last_number) = match (min, max) {
+            _ if min == max => (spell(min), min),
+            (0, u64::MAX) if self != Quantity::Epoch => ("any number of".to_owned(), max),
+            (_, u64::MAX) => (format!("at least {}", spell(min)), min),
+            (0, _) => (format!("at most {}", spell(max)), max),
+            _ => (format!("between {} and {}", spell(min), spell(max)), max),
         };
-        let (one, several) = match self {
+        let (singular, plural) = match self {
             Quantity::Epoch => return Clause::plain(format!("the highest epoch is {number}")),
             Quantity::Leaders => ("node leads", "nodes lead"),
             Quantity::NodesUp => ("node is up", "nodes are up"),
@@ -267,8 +284,8 @@ impl Quantity {
             Quantity::Events => ("event has happened", "events have happened"),
             Quantity::Interventions => ("intervention is made", "interventions are made"),
         };
-        let negation = if least == 0 && most == 0 { Negation::Subject } else { Negation::None };
-        Clause::new(format!("{number} {}", if last <= 1 { one } else { several }), negation)
+        let negation = if min == 0 && max == 0 { Negation::Subject } else { Negation::None };
+        Clause::new(format!("{number} {}", if last_number <= 1 { singular } else { plural }), negation)
     }
 }
 

@@ -1,15 +1,18 @@
-//! The default scenario of each protocol.
+//! Builds a default scenario for any protocol: a typical network and workload, without faults.
 
 use super::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, Verb};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
 
-/// The time limit of such a run: one hour.
-const LONGEST_US: u64 = 3_600_000_000;
+/// The time limit of a default scenario: one hour.
+const TIME_LIMIT_US: u64 = 3_600_000_000;
+const FIRST_PROPOSAL_AT_US: u64 = 50_000;
+const SECOND_PROPOSAL_AT_US: u64 = 60_000;
 
-/// A run of `protocol` with a suitable workload.
+/// Returns a scenario for `protocol`, with competing proposals if it decides a single value, and with clients
+/// otherwise.
 pub fn default_scenario(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    let one_value = protocol.problem == Problem::Consensus;
+    let is_single_value = protocol.problem == Problem::Consensus;
     Scenario {
         title: String::new(),
         watch: String::new(),
@@ -20,14 +23,14 @@ pub fn default_scenario(protocol: &'static AnyProtocol, model: Model, nodes: u8,
         settings: Vec::new(),
         network: default_network(model),
         disk: Disk::default(),
-        clients: (!one_value).then(default_clients),
-        script: if one_value { proposals(protocol, nodes) } else { Vec::new() },
+        clients: if is_single_value { None } else { Some(default_clients()) },
+        script: if is_single_value { proposals(protocol, nodes) } else { Vec::new() },
         opens_at_us: None,
-        stop: Stop { at_us: Some(LONGEST_US), events: None, quiescent: one_value },
+        stop: Stop { at_us: Some(TIME_LIMIT_US), events: None, quiescent: is_single_value },
     }
 }
 
-/// The model that a protocol is made for.
+/// Returns the network model that a protocol is designed for.
 pub fn default_model(info: &ProtocolInfo) -> Model {
     match info.timing {
         TimingModel::Synchronous => Model::Synchronous,
@@ -36,7 +39,7 @@ pub fn default_model(info: &ProtocolInfo) -> Model {
     }
 }
 
-/// The network with the usual values of its model.
+/// Returns a lossless network with typical delays for `model`.
 pub fn default_network(model: Model) -> Network {
     let asynchronous = model == Model::Asynchronous;
     Network {
@@ -52,7 +55,7 @@ pub fn default_network(model: Model) -> Network {
     }
 }
 
-/// Three clients with a log.
+/// Returns a workload of three clients that keep appending to a log.
 pub fn default_clients() -> Clients {
     Clients {
         count: 3,
@@ -65,22 +68,20 @@ pub fn default_clients() -> Clients {
     }
 }
 
-/// Two nodes propose different values, one of them a little later.
+/// Returns a script in which the first node proposes a value, and the last node proposes another shortly afterwards.
 fn proposals(info: &ProtocolInfo, nodes: u8) -> Vec<Step> {
-    let last = nodes.saturating_sub(1);
-    let [x, y, ..] = info.values else { return two(last, "x", "y") };
-    two(last, x, y)
-}
-
-fn two(last: u8, x: &str, y: &str) -> Vec<Step> {
+    let (first_value, second_value) = match info.values {
+        [first, second, ..] => (*first, *second),
+        _ => ("x", "y"),
+    };
     let step = |at_us, node, value: &str| Step {
         at_us: Some(at_us),
         verb: Verb::Propose { node: NodeId(node), value: value.to_owned() },
         optional: false,
     };
-    let mut steps = vec![step(50_000, 0, x)];
-    if last > 0 {
-        steps.push(step(60_000, last, y));
+    let mut steps = vec![step(FIRST_PROPOSAL_AT_US, 0, first_value)];
+    if nodes > 1 {
+        steps.push(step(SECOND_PROPOSAL_AT_US, nodes - 1, second_value));
     }
     steps
 }

@@ -1,16 +1,17 @@
-//! Reads objects field by field. Each error is one sentence that begins with the path of the field.
+//! Helpers that read and validate JSON objects field by field. Every error message starts with the path of the field,
+//! as in `nodes: expected a number from 1 to 25, found 0`.
 
 use super::bounds;
 use super::json::{Path, found, is_word, unsigned};
 use serde_json::{Map, Value};
 use std::fmt::Display;
 
-/// The sentence on a value that is not as expected.
+/// Formats the error message for a value of the wrong type or range.
 pub fn unexpected(path: &Path<'_>, expected: impl Display, value: &Value) -> String {
     format!("{path}: expected {expected}, found {}", found(value))
 }
 
-/// The elements of an array.
+/// Returns the elements of `json`, or an error if it is not an array.
 pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], String> {
     match json {
         Value::Array(items) => Ok(items),
@@ -18,14 +19,14 @@ pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Re
     }
 }
 
-/// An object in a scenario file.
+/// A JSON object together with its path in the file, which error messages need.
 pub struct Object<'a> {
     path: &'a Path<'a>,
     fields: &'a Map<String, Value>,
 }
 
 impl<'a> Object<'a> {
-    /// The object at `path`. Its fields are not checked yet.
+    /// Wraps `json` without checking its fields. Fails if it is not an object.
     pub fn raw(json: &'a Value, path: &'a Path<'a>) -> Result<Self, String> {
         match json {
             Value::Object(fields) => Ok(Object { path, fields }),
@@ -33,28 +34,27 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// The object at `path`, which has no other fields than `known`. The sentence on an unknown field says that `whose`
-    /// has them ("propose").
-    pub fn open(json: &'a Value, path: &'a Path<'a>, whose: &str, known: &[&str]) -> Result<Self, String> {
+    /// Wraps `json` and rejects any field that is not in `known`. The error message calls the object `object_name`.
+    pub fn open(json: &'a Value, path: &'a Path<'a>, object_name: &str, known: &[&str]) -> Result<Self, String> {
         let object = Object::raw(json, path)?;
-        object.check(known, || format!("unknown field; {whose} has {}", list(known)))?;
+        object.check(known, || format!("unknown field; {object_name} has {}", list(known)))?;
         Ok(object)
     }
 
-    /// Refuses fields that are not in `known`.
-    pub fn check(&self, known: &[&str], unknown: impl Fn() -> String) -> Result<(), String> {
+    /// Rejects the first field that is not in `known`.
+    pub fn check(&self, known: &[&str], error_message: impl Fn() -> String) -> Result<(), String> {
         match self.fields.keys().find(|name| !known.contains(&name.as_str())) {
-            Some(name) => Err(self.says(name, unknown())),
+            Some(name) => Err(self.says(name, error_message())),
             None => Ok(()),
         }
     }
 
-    /// The value of a field.
+    /// Returns the unvalidated value of a field, if it is present.
     pub fn get(&self, name: &str) -> Option<&'a Value> {
         self.fields.get(name)
     }
 
-    /// The field, which may be absent. `read` returns `None` for a value that is not as `expected`.
+    /// Reads an optional field. If `read` returns `None`, the value is invalid, and the error says what was `expected`.
     pub fn given<T>(
         &self,
         name: &str,
@@ -65,7 +65,7 @@ impl<'a> Object<'a> {
         read(json).map(Some).ok_or_else(|| unexpected(&Path::Field(self.path, name), expected, json))
     }
 
-    /// The field, which must be present.
+    /// Reads a field like [`Object::given`], but fails if it is missing.
     pub fn required<T>(
         &self,
         name: &str,
@@ -75,58 +75,65 @@ impl<'a> Object<'a> {
         self.given(name, &expected, read)?.ok_or_else(|| self.says(name, format_args!("missing; expected {expected}")))
     }
 
-    /// An integer within `min..=max`, which may be absent.
+    /// Reads an optional integer within `min..=max`. `what` describes it in the error message.
     pub fn integer(&self, name: &str, what: &str, min: u64, max: u64) -> Result<Option<u64>, String> {
         self.given(name, format_args!("{what} from {min} to {max}"), |json| unsigned(json, min, max))
     }
 
-    /// One of `words`, which may be absent.
-    pub fn word<T: Copy>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, String> {
-        self.given(name, one_of(words), |json| pick(json, words))
+    /// Reads an optional field that must be one of `keywords`, and returns the value paired with that keyword.
+    pub fn word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<Option<T>, String> {
+        self.given(name, one_of(keywords), |json| pick(json, keywords))
     }
 
-    /// One of `words`, which must be present.
-    pub fn required_word<T: Copy>(&self, name: &str, words: &[(&str, T)]) -> Result<T, String> {
-        self.required(name, one_of(words), |json| pick(json, words))
+    /// Reads a keyword like [`Object::word`], but fails if the field is missing.
+    pub fn required_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<T, String> {
+        self.required(name, one_of(keywords), |json| pick(json, keywords))
     }
 
-    /// The path of the field `name`.
+    /// Returns the path of the field `name`.
     pub fn path_of<'b>(&'b self, name: &'b str) -> Path<'b> {
         Path::Field(self.path, name)
     }
 
-    /// The sentence `sentence`, after the path of the field `name`.
-    pub fn says(&self, name: &str, sentence: impl Display) -> String {
-        format!("{}: {sentence}", Path::Field(self.path, name))
+    /// Formats an error about the field `name`, by prefixing `message` with the field's path.
+    pub fn says(&self, name: &str, message: impl Display) -> String {
+        format!("{}: {message}", Path::Field(self.path, name))
     }
 }
 
-/// Returns the value of the word that `json` is. Another spelling counts if it fits one word only.
-pub fn pick<T: Copy>(json: &Value, words: &[(&str, T)]) -> Option<T> {
-    let exact = words.iter().find(|(word, _)| json.as_str() == Some(word));
-    let mut similar = words.iter().filter(|(word, _)| is_word(json, word));
-    exact.or_else(|| similar.next().xor(similar.next())).map(|(_, value)| *value)
+/// Looks `json` up in a table of keywords. A spelling that differs in case or separators is accepted if it matches only
+/// one keyword.
+pub fn pick<T: Copy>(json: &Value, keywords: &[(&str, T)]) -> Option<T> {
+    if let Some((_, value)) = keywords.iter().find(|(word, _)| json.as_str() == Some(word)) {
+        return Some(*value);
+    }
+    let mut similar = keywords.iter().filter(|(word, _)| is_word(json, word));
+    match (similar.next(), similar.next()) {
+        (Some((_, value)), None) => Some(*value),
+        _ => None,
+    }
 }
 
-fn one_of<T>(words: &[(&str, T)]) -> String {
-    format!("one of {}", list(&words.iter().map(|(word, _)| *word).collect::<Vec<_>>()))
+fn one_of<T>(keywords: &[(&str, T)]) -> String {
+    format!("one of {}", list(&keywords.iter().map(|(word, _)| *word).collect::<Vec<_>>()))
 }
 
-/// The names with commas between them, or "none".
+/// Joins `names` with commas, or returns "none" if there are none.
 pub fn list(names: &[&str]) -> String {
     if names.is_empty() { "none".to_string() } else { names.join(", ") }
 }
 
-/// The word for `value`.
-pub(super) fn word<T: Copy + PartialEq>(words: &[(&'static str, T)], value: T) -> &'static str {
-    words.iter().find(|(_, v)| *v == value).map_or("", |(word, _)| word)
+/// Returns the keyword that is paired with `value`, or an empty string if there is none.
+pub(super) fn keyword_for<T: Copy + PartialEq>(keywords: &[(&'static str, T)], value: T) -> &'static str {
+    keywords.iter().find(|(_, candidate)| *candidate == value).map_or("", |(word, _)| word)
 }
 
-/// A probability in parts per million. One with more than six decimal places is refused, not rounded.
+/// Reads a probability as parts per million; a missing field is 0. More than six decimal places are rejected, not
+/// rounded.
 pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, String> {
     let Some(json) = object.get(name) else { return Ok(0) };
-    let number = |json: &Value| json.as_f64().filter(|number| (0.0..=1.0).contains(number));
-    let number = object.required(name, "a number from 0 to 1", number)?;
+    let read_fraction = |json: &Value| json.as_f64().filter(|number| (0.0..=1.0).contains(number));
+    let number = object.required(name, "a number from 0 to 1", read_fraction)?;
     let ppm = (number * f64::from(bounds::MILLION)).round() as u32;
     if as_probability(ppm) == number {
         Ok(ppm)
@@ -135,7 +142,7 @@ pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, String
     }
 }
 
-/// The number that a file has for `ppm`.
+/// Converts parts per million to a probability from 0 to 1, as files store it.
 pub(super) fn as_probability(ppm: u32) -> f64 {
     f64::from(ppm) / f64::from(bounds::MILLION)
 }

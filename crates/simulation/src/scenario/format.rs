@@ -1,5 +1,7 @@
+//! The data types of a *scenario*, which defines a reproducible run: the protocol, the network, the workload and a
+//! script of requests and faults. All numbers are integers within [`bounds`].
 //!
-//! A scenario in memory. All values are integers within [`bounds`].
+//! Δ is the bound on message delays, and GST (global stabilisation time) is the time from which that bound holds.
 //!
 //! Times are virtual microseconds and probabilities are parts per million. Fields that the network model does not use
 //! are 0. Files and links have their own format, in `parse.rs` and `write.rs`.
@@ -14,19 +16,19 @@ pub use super::node_name::{FOLLOWER, LEADER};
 /// One reproducible run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// The title. It can be empty.
+    /// The title that is shown to the user. It can be empty.
     pub title: String,
     /// What to watch in the run, and why it matters. It can be empty.
     pub watch: String,
-    /// The protocol.
+    /// The protocol that every node runs.
     pub protocol: &'static AnyProtocol,
-    /// `correct`, or the id of a broken variant.
+    /// `correct`, or the id of a deliberately broken variant of the protocol.
     pub variant: &'static str,
     /// The number of nodes, 1 to 25.
     pub nodes: u8,
     /// The source of all randomness.
     pub seed: u64,
-    /// The given settings, in the order of the protocol's description. All others have their defaults. A
+    /// The explicit settings, in the order in which the protocol declares them. All others have their defaults. A
     /// [list](consensus_protocols::protocol::ProtocolModel::lists) has one entry for each item.
     pub settings: Vec<(&'static str, SettingValue)>,
     /// The network: delays, losses and clocks.
@@ -35,11 +37,11 @@ pub struct Scenario {
     pub disk: Disk,
     /// The clients, if there are any.
     pub clients: Option<Clients>,
-    /// The script.
+    /// The requests, faults and checks to perform, in order.
     pub script: Vec<Step>,
-    /// The moment at which the page opens the run, µs. `None`: its start.
+    /// The time at which the web page starts showing the run, or `None` for the beginning.
     pub opens_at_us: Option<u64>,
-    /// The end of the run.
+    /// When the run ends.
     pub stop: Stop,
 }
 
@@ -57,15 +59,15 @@ pub enum Model {
 /// What picks the next delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Scheduler {
-    /// The seed picks.
+    /// Delays are drawn at random from the scenario's seed.
     Random,
-    /// A person or the script picks.
+    /// The user or the script delivers each message and fires each timer.
     Manual,
     /// An adversary picks, to keep the run undecided. Asynchronous model only.
     Adversary,
 }
 
-/// What a link does with the messages of one direction.
+/// The ordering guarantee of each directed network link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Links {
     /// Messages can overtake each other and can be lost.
@@ -78,9 +80,9 @@ pub enum Links {
 /// The network: delays, losses and clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Network {
-    /// The model.
+    /// The timing guarantees that the network gives.
     pub model: Model,
-    /// The least delay of a message, µs; at most `delta_us` if there is a Δ.
+    /// The minimum delay of a message, µs; at most `delta_us` if there is a Δ.
     pub min_us: u64,
     /// Δ in µs; 0 in the asynchronous model, which has none.
     pub delta_us: u64,
@@ -101,18 +103,26 @@ pub struct Network {
 /// The duration of disk writes, µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The least duration.
+    /// The duration of the fastest write.
     pub min_us: u64,
-    /// The greatest duration.
+    /// The duration of the slowest write.
     pub max_us: u64,
 }
 
 impl Network {
-    /// The asynchronous model without losses and duplicates.
+    /// Creates an asynchronous network that neither loses nor duplicates messages.
     pub fn asynchronous(min_us: u64, scheduler: Scheduler) -> Network {
-        let (delta_us, gst_us, drift_ppm, loss_ppm, duplication_ppm) = Default::default();
-        let (model, links) = (Model::Asynchronous, Links::AnyOrder);
-        Network { model, min_us, delta_us, gst_us, drift_ppm, loss_ppm, duplication_ppm, scheduler, links }
+        Network {
+            model: Model::Asynchronous,
+            min_us,
+            delta_us: 0,
+            gst_us: 0,
+            drift_ppm: 0,
+            loss_ppm: 0,
+            duplication_ppm: 0,
+            scheduler,
+            links: Links::AnyOrder,
+        }
     }
 }
 
@@ -125,7 +135,7 @@ impl Default for Disk {
 /// The replicated state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StateMachine {
-    /// A list of values that grows.
+    /// An append-only list of values.
     Log,
     /// One register: read, write, compare-and-swap.
     Register,
@@ -140,15 +150,15 @@ pub struct Clients {
     pub count: u16,
     /// The number of operations of each client.
     pub operations: u32,
-    /// The state machine.
+    /// The state machine that the operations are applied to.
     pub state_machine: StateMachine,
     /// The pause between a reply and the next operation, µs.
     pub think_us: u64,
     /// The time without a reply after which a client tries another node, µs.
     pub timeout_us: u64,
-    /// Whether partitions and cuts apply to clients. Each client is next to the node that it asks first.
+    /// Whether partitions and cuts apply to clients. Each client is located at the node that it contacts first.
     pub partitioned: bool,
-    /// Whether a client asks every node before it asks one again, except where a node sends it.
+    /// Whether a client tries every node before it tries one again, unless it is redirected.
     pub asks_all: bool,
 }
 
@@ -158,9 +168,9 @@ pub struct Step {
     /// The time, µs. Without one, the step follows as soon as the step before it is done. Times never decrease along a
     /// script.
     pub at_us: Option<u64>,
-    /// The action.
+    /// What the step does.
     pub verb: Verb,
-    /// Whether the run goes on if the action is impossible.
+    /// Whether the run continues if the action is impossible.
     pub optional: bool,
 }
 
@@ -204,7 +214,7 @@ pub enum Verb {
     Deliver { pattern: Pattern, count: Count },
     /// A timer of `node` fires now. `timer` is its index in the protocol's `Timer::ALL`. Manual scheduler only.
     Fire { node: NodeId, timer: u8 },
-    /// All messages in flight arrive, and all messages that this sends, but no timer fires. Manual scheduler only.
+    /// Messages are delivered until none is in flight, without firing any timer. Manual scheduler only.
     Settle,
     /// The run fails if the condition does not hold. Scripts only.
     Expect { condition: Condition },
@@ -226,32 +236,33 @@ pub enum Verb {
 pub struct Lateness {
     /// The probability that a message is late.
     pub share_ppm: u32,
-    /// The least delay of a late message, µs.
+    /// The minimum delay of a late message, µs.
     pub min_us: u64,
-    /// The greatest delay of a late message, µs; at least `min_us`.
+    /// The maximum delay of a late message, µs; at least `min_us`.
     pub max_us: u64,
 }
 
 impl Verb {
-    /// Whether it cuts links or restores them.
+    /// Returns whether this action cuts or restores links.
     pub fn changes_links(&self) -> bool {
         matches!(self, Verb::Partition { .. } | Verb::Heal | Verb::Cut { .. } | Verb::Join { .. })
     }
 
-    /// Whether it makes messages late or lets them be on time again.
+    /// Returns whether this action destabilises or stabilises the network.
     pub fn changes_stability(&self) -> bool {
         matches!(self, Verb::Destabilize(_) | Verb::Stabilize)
     }
 
-    /// Whether it starts or stops the adversary.
+    /// Returns whether this action starts or stops the adversary.
     pub fn changes_adversary(&self) -> bool {
         matches!(self, Verb::StartAdversary | Verb::StopAdversary)
     }
 
-    /// Returns the verb with other nodes. An error of `map` is returned.
+    /// Returns a copy with `map` applied to each node that the action targets, or the first error of `map`.
     pub fn map_nodes<E>(&self, map: impl Fn(NodeId) -> Result<NodeId, E>) -> Result<Verb, E> {
-        let pattern = |pattern: &Pattern| {
-            let (from, to) = (pattern.from.map(&map).transpose()?, pattern.to.map(&map).transpose()?);
+        let map_pattern = |pattern: &Pattern| {
+            let from = pattern.from.map(&map).transpose()?;
+            let to = pattern.to.map(&map).transpose()?;
             Ok(Pattern { from, to, ..*pattern })
         };
         let mut verb = self.clone();
@@ -273,10 +284,10 @@ impl Verb {
                     *group = group.iter().map(&map).collect::<Result<NodeSet, E>>()?;
                 }
             }
-            Verb::Drop { pattern: old, .. }
-            | Verb::Duplicate { pattern: old, .. }
-            | Verb::Delay { pattern: old, .. }
-            | Verb::Deliver { pattern: old, .. } => *old = pattern(old)?,
+            Verb::Drop { pattern, .. }
+            | Verb::Duplicate { pattern, .. }
+            | Verb::Delay { pattern, .. }
+            | Verb::Deliver { pattern, .. } => *pattern = map_pattern(pattern)?,
             Verb::Heal | Verb::Settle | Verb::Expect { .. } => {}
             Verb::Destabilize(_) | Verb::Stabilize | Verb::StartAdversary | Verb::StopAdversary => {}
         }
@@ -293,11 +304,11 @@ pub struct Pattern {
     pub to: Option<NodeId>,
     /// The kind: an index into the protocol's `Message::KINDS`.
     pub kind: Option<u8>,
-    /// The number of oldest matches that are left out.
+    /// How many of the oldest matching messages to skip.
     pub skip: u32,
 }
 
-/// The number of messages, the oldest first.
+/// How many matching messages an action applies to, starting with the oldest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Count {
     /// This many.
@@ -306,7 +317,7 @@ pub enum Count {
     All,
 }
 
-/// The end of a run: whichever comes first. At least one is given.
+/// The limits that end a run, whichever is reached first. At least one is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Stop {
     /// The time limit, µs.
@@ -318,7 +329,7 @@ pub struct Stop {
 }
 
 impl Stop {
-    /// The event limit.
+    /// Returns the effective event limit, which never exceeds [`bounds::EVENTS`].
     pub fn max_events(&self) -> u64 {
         self.events.unwrap_or(bounds::EVENTS).min(bounds::EVENTS)
     }

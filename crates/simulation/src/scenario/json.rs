@@ -1,5 +1,5 @@
-//! Reads and writes JSON text with `serde_json`. Fields that are given twice are refused, and scenario files have a
-//! line for each field and step.
+//! Parses and formats JSON on top of `serde_json`. The parser rejects duplicate fields and explains syntax errors. The
+//! formatter writes scenario files with one line per field and per script step.
 
 use super::json_mistakes;
 use crate::input;
@@ -10,14 +10,18 @@ use serde_json::{Map, Value};
 use std::fmt::{self, Display};
 use std::io::{self, Write};
 
-/// The place of a value in the file: `script[3].node`.
+/// The maximum number of characters of a field name or string that an error message quotes.
+const MAX_QUOTED_CHARS: usize = 40;
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// The location of a value in a JSON document, such as `script[3].node`.
 #[derive(Clone, Copy)]
 pub enum Path<'a> {
-    /// The file, by its name in a sentence.
+    /// The whole document, with its name for error messages, such as "the scenario".
     Root(&'static str),
-    /// A field.
+    /// A named field of the parent object.
     Field(&'a Path<'a>, &'a str),
-    /// An element.
+    /// An element of the parent array.
     Index(&'a Path<'a>, usize),
 }
 
@@ -29,34 +33,34 @@ impl Display for Path<'_> {
                 if !matches!(parent, Path::Root(_)) {
                     write!(f, "{parent}.")?;
                 }
-                // The name comes from the file: it is kept short and on one line.
-                write!(f, "{}", name.chars().take(40).collect::<String>().escape_debug())
+                // The name is user input, so truncate it and escape line breaks.
+                write!(f, "{}", name.chars().take(MAX_QUOTED_CHARS).collect::<String>().escape_debug())
             }
             Path::Index(parent, index) => write!(f, "{parent}[{index}]"),
         }
     }
 }
 
-/// Reads a JSON text in any encoding of [`input`]. The error is a sentence that says where the text is wrong.
+/// Parses JSON in any text encoding that [`input`] supports. The error message locates the mistake.
 pub fn parse(text: &[u8]) -> Result<Value, String> {
     let text = input::text(text)?;
     let mut deserializer = serde_json::Deserializer::from_str(&text);
-    let value = AnyValue(&Path::Root("the text")).deserialize(&mut deserializer);
+    let value = StrictValue(&Path::Root("the text")).deserialize(&mut deserializer);
     value
         .and_then(|value| deserializer.end().map(|()| value))
         .map_err(|error| if error.is_data() { error.to_string() } else { json_mistakes::explain(&text, &error) })
 }
 
-/// Returns whether a text is meant as a JSON object, even if a comment or a code fence stands before it.
+/// Returns whether `text` starts like a JSON object, or like a comment or code fence that may precede one.
 pub fn resembles(text: &str) -> bool {
-    let text = text.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
+    let text = text.trim_start_matches(|character: char| character.is_whitespace() || character == BYTE_ORDER_MARK);
     ["{", "//", "/*", "```json"].iter().any(|start| text.starts_with(start))
 }
 
-/// Reads the value at a path. It refuses a field that is given twice, of which a plain [`Value`] keeps the last.
-struct AnyValue<'a>(&'a Path<'a>);
+/// Deserializes the value at a path and rejects duplicate fields, where a plain [`Value`] would keep the last one.
+struct StrictValue<'a>(&'a Path<'a>);
 
-impl<'de> DeserializeSeed<'de> for AnyValue<'_> {
+impl<'de> DeserializeSeed<'de> for StrictValue<'_> {
     type Value = Value;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
@@ -64,7 +68,7 @@ impl<'de> DeserializeSeed<'de> for AnyValue<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for AnyValue<'_> {
+impl<'de> Visitor<'de> for StrictValue<'_> {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -87,7 +91,7 @@ impl<'de> Visitor<'de> for AnyValue<'_> {
         Ok(number.into())
     }
 
-    /// `5.0` and `1e3` are integers, as long as a double holds every integer of their size.
+    /// Converts whole numbers such as `5.0` and `1e3` to integers, within the range in which `f64` is exact.
     fn visit_f64<E>(self, number: f64) -> Result<Value, E> {
         let is_integer = number.fract() == 0.0 && number.abs() < (1u64 << f64::MANTISSA_DIGITS) as f64;
         Ok(if is_integer { (number as i64).into() } else { number.into() })
@@ -99,7 +103,7 @@ impl<'de> Visitor<'de> for AnyValue<'_> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
         let mut array = Vec::new();
-        while let Some(item) = items.next_element_seed(AnyValue(&Path::Index(self.0, array.len())))? {
+        while let Some(item) = items.next_element_seed(StrictValue(&Path::Index(self.0, array.len())))? {
             array.push(item);
         }
         Ok(array.into())
@@ -112,30 +116,30 @@ impl<'de> Visitor<'de> for AnyValue<'_> {
             if object.contains_key(&name) {
                 return Err(Error::custom(format_args!("{path}: given twice")));
             }
-            let value = fields.next_value_seed(AnyValue(&path))?;
+            let value = fields.next_value_seed(StrictValue(&path))?;
             object.insert(name, value);
         }
         Ok(object.into())
     }
 }
 
-/// The integer, if `value` is one within `min..=max`.
+/// Returns `value` as an integer if it is one within `min..=max`.
 pub fn unsigned(value: &Value, min: u64, max: u64) -> Option<u64> {
     value.as_u64().filter(|integer| (min..=max).contains(integer))
 }
 
-/// Returns whether `value` is the keyword `word`, as a person may type it: `Multi Paxos` is `multi-paxos`.
+/// Returns whether `value` is the keyword `word`, ignoring case and separators: `Multi Paxos` matches `multi-paxos`.
 pub fn is_word(value: &Value, word: &str) -> bool {
-    fn letters(text: &str) -> impl Iterator<Item = u8> {
+    fn normalized(text: &str) -> impl Iterator<Item = u8> {
         text.bytes().filter(|byte| !b" -_".contains(byte)).map(|byte| byte.to_ascii_lowercase())
     }
-    value.as_str().is_some_and(|text| letters(text).eq(letters(word)))
+    value.as_str().is_some_and(|text| normalized(text).eq(normalized(word)))
 }
 
-/// The value in a sentence: on one line, short.
+/// Describes `value` briefly, for the end of an error message of the form "expected …, found …".
 pub fn found(value: &Value) -> String {
     match value {
-        Value::String(text) if text.chars().count() > 40 => format!("a string of {} bytes", text.len()),
+        Value::String(text) if text.chars().count() > MAX_QUOTED_CHARS => format!("a string of {} bytes", text.len()),
         Value::String(text) => format!("{text:?}"),
         Value::Array(items) => format!("an array of {}", items.len()),
         Value::Object(_) => "an object".to_owned(),
@@ -143,35 +147,35 @@ pub fn found(value: &Value) -> String {
     }
 }
 
-/// The text of a report, with a line for each field.
+/// Pretty-prints a report, with one line per field.
 pub fn report(report: &impl Serialize) -> String {
     let report = serde_json::to_value(report).expect("a report has string keys only");
     format!("{report:#}")
 }
 
-/// The text of a scenario file: a line for each field, and one for each step of the script.
+/// Formats a scenario file, with one line per top-level field and per script step.
 pub fn file(object: &Map<String, Value>) -> String {
     let mut text = String::from("{\n");
-    let comma = |last: bool| if last { "\n" } else { ",\n" };
-    for (at, (name, value)) in (1..).zip(object) {
-        text += &format!("  {}: ", line(name));
+    let line_end = |is_last: bool| if is_last { "\n" } else { ",\n" };
+    for (number, (name, value)) in (1..).zip(object) {
+        text += &format!("  {}: ", single_line(name));
         match value {
             Value::Array(steps) => {
                 text += "[\n";
-                for (at, step) in (1..).zip(steps) {
-                    text += &format!("    {}{}", line(step), comma(at == steps.len()));
+                for (number, step) in (1..).zip(steps) {
+                    text += &format!("    {}{}", single_line(step), line_end(number == steps.len()));
                 }
                 text += "  ]";
             }
-            value => text += &line(value),
+            value => text += &single_line(value),
         }
-        text += comma(at == object.len());
+        text += line_end(number == object.len());
     }
     text + "}\n"
 }
 
-/// `value` on one line, with a space after each colon and comma.
-fn line(value: &(impl Serialize + ?Sized)) -> String {
+/// Formats `value` on one line, with a space after each colon and comma.
+fn single_line(value: &(impl Serialize + ?Sized)) -> String {
     let mut bytes = Vec::new();
     value.serialize(&mut Serializer::with_formatter(&mut bytes, OneLine)).expect("a value with string keys");
     String::from_utf8(bytes).expect("serde_json writes UTF-8")

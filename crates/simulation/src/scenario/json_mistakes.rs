@@ -1,6 +1,7 @@
-//! Names the mistakes that people make when they type JSON, where the parser only says what it expected.
+//! Turns `serde_json` syntax errors into advice on common mistakes in hand-written JSON, such as comments or single
+//! quotes.
 
-/// How the text goes on at the place of the error, what that is, and how to mend it.
+/// Each entry holds the prefixes that identify a mistake at the error's location, its description, and how to fix it.
 const MISTAKES: &[(&[&str], &str, &str)] = &[
     (&["//", "/*", "#"], "a comment", "JSON allows no comments, so remove it"),
     (&["'"], "a single quote", "write strings between double quotes"),
@@ -16,27 +17,28 @@ const MISTAKES: &[(&[&str], &str, &str)] = &[
     (&["```"], "a code fence", "keep only the text between the fences"),
 ];
 
-/// Returns the sentence for a syntax error in `text`.
+/// Returns a user-facing message for a syntax error in `text`.
 pub fn explain(text: &str, error: &serde_json::Error) -> String {
-    let (number, column) = (error.line(), error.column());
+    let (line_number, column) = (error.line(), error.column());
     if text.trim().is_empty() {
         return "not JSON: the text is empty".to_owned();
     }
     if error.is_eof() {
-        return format!("not JSON: the text ends at line {number}, before all brackets and quotes are closed");
+        return format!("not JSON: the text ends at line {line_number}, before all brackets and quotes are closed");
     }
     // The parser counts bytes, and an editor counts characters.
-    let line = text.split('\n').nth(number.saturating_sub(1)).unwrap_or_default();
+    let line = text.split('\n').nth(line_number.saturating_sub(1)).unwrap_or_default();
     let (before, rest) = line.split_at(line.floor_char_boundary(column.saturating_sub(1)));
-    let place = format!("at line {number} column {}", before.chars().count() + 1);
+    let location = format!("at line {line_number} column {}", before.chars().count() + 1);
     let message = error.to_string();
     let message = message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
-    let known = MISTAKES.iter().find(|(starts, ..)| starts.iter().any(|start| rest.starts_with(start)));
+    let known_mistake = MISTAKES.iter().find(|(prefixes, ..)| prefixes.iter().any(|prefix| rest.starts_with(prefix)));
     let starts_word = rest.starts_with(char::is_alphabetic);
-    let (mistake, advice) = match (known, message) {
+    let (mistake, advice) = match (known_mistake, message) {
         (_, "invalid escape") => ("a lone backslash", "write \\\\ for a backslash"),
         _ if message.starts_with("control character") => {
-            let line = if column == 0 { number - 1 } else { number };
+            // Column 0 means that the parser has just consumed the line break, so the string is on the previous line.
+            let line = if column == 0 { line_number - 1 } else { line_number };
             return format!(
                 "not JSON: a string on line {line} has a line break or a tab; close it, or write \\n or \\t"
             );
@@ -48,7 +50,7 @@ pub fn explain(text: &str, error: &serde_json::Error) -> String {
         {
             ("a word without quotes", "put it between double quotes")
         }
-        _ => return format!("not JSON: {message} {place}"),
+        _ => return format!("not JSON: {message} {location}"),
     };
-    format!("not JSON: {mistake} {place}; {advice}")
+    format!("not JSON: {mistake} {location}; {advice}")
 }

@@ -1,5 +1,7 @@
-//! The scenarios that come with the playground. They are the files of `www/scenarios`, built into the program. Each
-//! file of `www/scenarios/bugs` shows what goes wrong in one broken variant.
+//! The catalogue of built-in scenarios, which are embedded from `www/scenarios` at compile time.
+//!
+//! A *broken variant* is a protocol with one rule deliberately removed or changed. Each file in `www/scenarios/bugs`
+//! demonstrates how one such variant fails.
 
 use super::format::Scenario;
 
@@ -8,17 +10,17 @@ use super::format::Scenario;
 pub struct Shipped {
     /// The file's path in `www/scenarios` without `.json`. For [`BUGS`]: the file's name without `.json`.
     pub stem: &'static str,
-    /// The file.
+    /// The contents of the file.
     pub json: &'static str,
 }
 
 impl Shipped {
-    /// Reads the scenario.
+    /// Parses the embedded file.
     pub fn scenario(&self) -> Result<Scenario, String> {
         Scenario::from_json(self.json)
     }
 
-    /// The title of the scenario.
+    /// Returns the scenario's title, or `None` if the file does not parse.
     pub fn title(&self) -> Option<String> {
         self.scenario().ok().map(|scenario| scenario.title)
     }
@@ -33,7 +35,7 @@ macro_rules! library {
     };
 }
 
-/// All of them, in the order of the menu.
+/// The main teaching scenarios, in menu order.
 pub const LIBRARY: &[Shipped] = library![
     "raft-first-run",
     "raft-election",
@@ -86,7 +88,7 @@ pub const LIBRARY: &[Shipped] = library![
     "pbft-too-many-liars",
 ];
 
-/// What happened in real systems. `docs/networks.md` names the sources.
+/// Reconstructions of outages in real systems. `docs/networks.md` names the sources.
 pub const OUTAGES: &[Shipped] =
     library!["outages/cloudflare-2020", "outages/github-2018", "outages/bonsai-four-nodes", "outages/clock-step",];
 
@@ -116,35 +118,37 @@ pub const PARTIAL_CONNECTIVITY: &[Shipped] = library![
     "partial/chained-vr",
 ];
 
-/// One scenario for each broken variant, called `<protocol>-<variant>`: every file of `www/scenarios/bugs`. It shows what
-/// goes wrong without the rule, in as few steps as possible. The correct protocol survives the same steps.
+/// One scenario for each broken variant, called `<protocol>-<variant>`: every file of `www/scenarios/bugs`. It shows
+/// what goes wrong without the rule, in as few steps as possible. The correct protocol survives the same steps.
 pub const BUGS: &[Shipped] = include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
-/// The scenario of [`BUGS`] for a broken variant.
+/// Returns the scenario in [`BUGS`] that demonstrates a broken variant.
 pub fn bug(protocol: &str, variant: &str) -> Option<&'static Shipped> {
     BUGS.iter().find(|bug| bug.stem.strip_prefix(protocol).and_then(|rest| rest.strip_prefix('-')) == Some(variant))
 }
 
-/// Second endings, which a storyboard shows as its last panel. Each file has the name of the scenario whose script it varies.
+/// Alternative endings, which a storyboard (a figure of a run's key moments) shows as its last panel. Each file is
+/// named after the scenario whose script it varies.
 const ENDINGS: &[Shipped] = library!["endings/raft-figure-8"];
 
-/// Returns `scenario` with the script of its second ending, if it has the script of a shipped scenario with two endings.
+/// Returns `scenario` with its alternative ending, if its script is that of a built-in scenario that has one.
 #[doc(hidden)]
 pub fn second_ending(scenario: &Scenario) -> Option<Scenario> {
-    let original = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.scenario().ok();
-    let ending = ENDINGS.iter().find(|ending| original(ending).is_some_and(|first| first.script == scenario.script))?;
+    let original_of = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.scenario().ok();
+    let ending =
+        ENDINGS.iter().find(|ending| original_of(ending).is_some_and(|original| original.script == scenario.script))?;
     Some(Scenario { script: ending.scenario().ok()?.script, ..scenario.clone() })
 }
 
-/// Scenarios that answer the question "What goes wrong?" in the same way.
+/// A group of featured scenarios that show the same kind of failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Group {
     pub title: &'static str,
-    /// The names of the scenarios, and the moment that the small picture of each one shows, ms.
+    /// For each scenario, its name and the simulated time in ms that its thumbnail shows.
     pub pictures: &'static [(&'static str, u64)],
 }
 
-/// The scenarios that a visitor sees first. What to watch in them begins with a short sentence.
+/// The featured scenarios, which a visitor sees first. The `watch` text of each must start with a short sentence.
 pub const GROUPS: &[Group] = &[
     Group {
         title: "Split brain and leader change",
@@ -187,17 +191,17 @@ pub const GROUPS: &[Group] = &[
     },
 ];
 
-/// All scenarios without a broken variant.
+/// Returns the built-in scenarios other than [`BUGS`].
 pub fn all() -> impl Iterator<Item = &'static Shipped> {
     LIBRARY.iter().chain(OUTAGES).chain(PARTIAL_CONNECTIVITY)
 }
 
-/// The scenario of [`all`] called `stem`.
+/// Looks up a scenario by name in [`all`].
 pub fn shipped(stem: &str) -> Option<&'static Shipped> {
     all().find(|shipped| shipped.stem == stem)
 }
 
-/// The scenario of [`all`] or [`BUGS`] called `stem`.
+/// Looks up a scenario by name in [`all`] and [`BUGS`].
 pub fn find(stem: &str) -> Option<&'static Shipped> {
     all().chain(BUGS).find(|shipped| shipped.stem == stem)
 }

@@ -1,4 +1,6 @@
-//! Reads the fields of a program in a scenario, for a loader to turn them into a protocol.
+//! Resolves the protocol of a scenario that embeds a *program*: a protocol that the user has written in JavaScript.
+//!
+//! This crate has no interpreter, so the host supplies a [`Loader`] that turns the source code into a protocol.
 
 use super::fields::Object;
 use super::json::{is_word, unsigned};
@@ -10,41 +12,42 @@ use std::cell::Cell;
 /// The version of the interface between a program and the simulation.
 pub const INTERFACE: u64 = 1;
 
-/// The fields that only the scenario of a program has.
+/// The fields that are allowed only in a scenario with a program.
 pub(super) const FIELDS: &[&str] = &["code", "interface", "contract"];
 
-/// Returns the protocol of a source, or one sentence that says why there is none.
+/// A function that turns a program's source into a protocol, or returns an error message.
 pub type Loader = fn(&Source) -> Result<&'static AnyProtocol, String>;
 
 thread_local! {
     static LOADER: Cell<Option<Loader>> = const { Cell::new(None) };
 }
 
-/// The sentence for a reader that has no interpreter.
+/// The error message for a scenario with a program when no loader is installed.
 pub const NO_INTERPRETER: &str = "JavaScript needs an interpreter, which is not loaded here; use the playground in a \
     browser, or the command of the npm package consensus-playground under Node";
 
-/// Lets this thread read scenarios of programs.
+/// Installs the loader that this thread uses to parse scenarios with programs.
 pub fn set_loader(loader: Loader) {
     LOADER.set(Some(loader));
 }
 
-/// Loads a program with the loader of this thread. The readers that take no loader pass this one.
+/// Loads a program with this thread's loader. This is the default for parsing functions that take no loader.
 pub(super) fn installed(source: &Source) -> Result<&'static AnyProtocol, String> {
-    LOADER.get().ok_or(NO_INTERPRETER)?(source)
+    let load = LOADER.get().ok_or(NO_INTERPRETER)?;
+    load(source)
 }
 
-/// Where a reader gets the protocol of a scenario.
+/// How the parser obtains the protocol of a scenario.
 #[derive(Clone, Copy)]
 pub(super) enum Lookup<'a> {
-    /// From the registry, or from this loader if the scenario has a program.
+    /// Look the name up among the built-in protocols, or call this loader if the scenario has a program.
     Named(&'a dyn Fn(&Source) -> Result<&'static AnyProtocol, String>),
-    /// This protocol replaces the one that the scenario names.
+    /// Use this protocol, whichever one the scenario names.
     Given(&'static AnyProtocol),
 }
 
 /// Returns whether the protocol of a scenario is a program.
-pub(super) fn names_program(scenario: &Object<'_>) -> bool {
+pub(super) fn has_program(scenario: &Object<'_>) -> bool {
     scenario.get("protocol").is_some_and(|name| is_word(name, JAVASCRIPT))
 }
 

@@ -1,13 +1,12 @@
+//! The input that defines a simulated run, and its file and link formats.
 //!
-//! Scenarios, recordings and links: everything that defines a run.
-//!
-//! - [`format`](mod@format): a scenario in memory.
-//! - [`condition`]: what a run must have reached.
-//! - [`preset`]: one word for several settings.
-//! - [`recording`]: a scenario with the interventions of a person.
-//! - [`link`]: a recording as a link.
-//! - [`program`]: a scenario with the code of its protocol.
-//! - `fields`: reads JSON objects, with one sentence for each mistake.
+//! - [`format`](mod@format): the types of a *scenario*: protocol, network, workload and a script of faults.
+//! - [`condition`]: predicates on a run, such as "n1 is the leader".
+//! - [`preset`]: named groups of protocol settings.
+//! - [`recording`]: a scenario plus the actions that the user took during the run.
+//! - [`link`]: encodes a recording as a shareable URL fragment.
+//! - [`program`]: scenarios that embed the JavaScript source of their protocol.
+//! - `fields`: helpers that validate JSON objects and produce readable errors.
 //! - [`library`]: the scenarios that come with the playground.
 
 pub mod bounds;

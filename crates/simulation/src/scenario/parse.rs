@@ -1,12 +1,12 @@
-//! Reads a scenario from JSON. An error is one sentence that begins with the path of the field.
+//! Parses and validates the JSON of a scenario (the definition of a run) and of a recording (a scenario plus the user's
+//! interventions). Every error message starts with the path of the offending field.
 
 #[doc(hidden)]
 pub use super::script::moment;
 
-use super::fields::{Object, list, probability, word};
+use super::fields::{Object, keyword_for, list, probability};
 use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, bounds};
-use super::json::Path;
-use super::json::{self, unsigned};
+use super::json::{self, Path, unsigned};
 use super::loader::Lookup;
 use super::names::Names;
 use super::preset::Preset;
@@ -17,6 +17,14 @@ use consensus_protocols::protocol::{MAX_NODES, SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;
 use serde_json::Value;
 
+const DEFAULT_SEED: u64 = 1;
+const DEFAULT_DELTA_MS: u64 = 50;
+const DEFAULT_MIN_DELAY_MS: u64 = 5;
+const DEFAULT_SYNCHRONOUS_MIN_DELAY_MS: u64 = 1;
+const DEFAULT_THINK_MS: u64 = 100;
+const DEFAULT_CLIENT_TIMEOUT_MS: u64 = 1000;
+
+/// The top-level fields of a scenario file.
 const FIELDS: &[&str] = &[
     "$schema",
     "version",
@@ -59,8 +67,8 @@ impl Scenario {
 }
 
 impl Action {
-    /// Reads an intervention in a run of `scenario`, such as `{"do": "crash", "node": 0}`. `manual` says whether messages
-    /// wait for a manual delivery at this point of the run. The error is one sentence.
+    /// Reads an intervention in a run of `scenario`, such as `{"do": "crash", "node": 0}`. `manual` says whether
+    /// messages wait for a manual delivery at this point of the run. The error is one sentence.
     pub fn from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, String> {
         let names = Names::of(scenario.protocol);
         let context =
@@ -69,7 +77,7 @@ impl Action {
     }
 }
 
-/// Reads the recording in a link.
+/// Reads a recording from the decoded JSON of a link.
 pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, String> {
     let root = Path::Root("the recording");
     let object =
@@ -88,7 +96,7 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
     Ok(Recording { scenario, interventions, cursor, left_at_us, engine: engine as u32 })
 }
 
-/// Reads steps for a run of `scenario`, as in its script.
+/// Reads script steps, and validates them against the nodes and the protocol of `scenario`.
 #[doc(hidden)]
 pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, String> {
     let names = Names::of(scenario.protocol);
@@ -97,47 +105,35 @@ pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<S
     script::steps(json, path, &script::Context { nodes: scenario.nodes, names: &names, values, manual })
 }
 
-/// Reads a scenario with the loader of this thread.
+/// Reads a scenario. If it embeds a protocol in JavaScript, this thread's loader loads that protocol.
 #[doc(hidden)]
 pub fn scenario(json: &Value) -> Result<Scenario, String> {
     scenario_of(json, Lookup::Named(&loader::installed))
 }
 
-/// Reads a scenario.
+/// Reads a scenario, and resolves its protocol through `lookup`.
 pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, String> {
     let root = Path::Root("the scenario");
     let object = Object::raw(json, &root)?;
     // The version comes first: a file of a later version may have fields that this version does not know.
     object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-    let is_program = loader::names_program(&object);
+    let is_program = loader::has_program(&object);
     let fields = [FIELDS, if is_program { loader::FIELDS } else { &[] }].concat();
     object.check(&fields, || format!("unknown field; a scenario has {}", list(&fields)))?;
     object.given("$schema", "a string", Value::as_str)?;
 
-    let text = |name, most: usize| {
-        let text = object.given(name, format_args!("a string of at most {most} characters"), |json| {
-            json.as_str().filter(|text| text.chars().count() <= most)
-        });
-        text.map(|text| text.unwrap_or_default().to_string())
-    };
-    let (title, watch) = (text("title", bounds::TITLE_CHARS)?, text("watch", bounds::WATCH_CHARS)?);
-    let ids: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
-    let protocol = match lookup {
-        Lookup::Given(protocol) => protocol,
-        Lookup::Named(load) if is_program => load(&loader::source(&object)?).map_err(|why| object.says("code", why))?,
-        Lookup::Named(_) => object.required_word("protocol", &ids)?,
-    };
-    let mut variants = vec![("correct", "correct")];
-    variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
-    let variant = object.word("variant", &variants)?.unwrap_or("correct");
+    let title = read_text(&object, "title", bounds::TITLE_CHARS)?;
+    let watch = read_text(&object, "watch", bounds::WATCH_CHARS)?;
+    let protocol = read_protocol(&object, lookup)?;
+    let variant = read_variant(&object, protocol)?;
     let max = MAX_NODES as u64;
     let nodes =
         object.required("nodes", format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))? as u8;
-    let seed = object.integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(1);
-    let settings = settings(&object, protocol)?;
-    let network = network(&object)?;
-    let disk = disk(&object)?;
-    let clients = clients(&object)?;
+    let seed = object.integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(DEFAULT_SEED);
+    let settings = read_settings(&object, protocol)?;
+    let network = read_network(&object)?;
+    let disk = read_disk(&object)?;
+    let clients = read_clients(&object)?;
     let names = Names::of(protocol);
     let manual = network.scheduler != Scheduler::Random;
     let context = script::Context { nodes, names: &names, values: protocol.values, manual };
@@ -146,7 +142,7 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         None => Vec::new(),
     };
     let opens_at_us = object.integer("opens_at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.map(|ms| ms * 1000);
-    let stop = stop(&object)?;
+    let stop = read_stop(&object)?;
     let scenario = Scenario {
         title,
         watch,
@@ -162,21 +158,55 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         opens_at_us,
         stop,
     };
-    protocol.configure(&scenario.setup()).map_err(|sentence| object.says("settings", sentence))?;
+    protocol.configure(&scenario.setup()).map_err(|message| object.says("settings", message))?;
     Ok(scenario)
 }
 
-fn settings(scenario: &Object<'_>, info: &'static AnyProtocol) -> Result<Vec<(&'static str, SettingValue)>, String> {
+/// Reads a string of limited length. A missing field is an empty string.
+fn read_text(scenario: &Object<'_>, name: &str, max_chars: usize) -> Result<String, String> {
+    let expected = format_args!("a string of at most {max_chars} characters");
+    let text = scenario.given(name, expected, |json| json.as_str().filter(|text| text.chars().count() <= max_chars))?;
+    Ok(text.unwrap_or_default().to_string())
+}
+
+fn read_protocol(scenario: &Object<'_>, lookup: Lookup<'_>) -> Result<&'static AnyProtocol, String> {
+    match lookup {
+        Lookup::Given(protocol) => Ok(protocol),
+        Lookup::Named(load) if loader::has_program(scenario) => {
+            load(&loader::source(scenario)?).map_err(|message| scenario.says("code", message))
+        }
+        Lookup::Named(_) => {
+            let built_in: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
+            scenario.required_word("protocol", &built_in)
+        }
+    }
+}
+
+/// Reads which variant of the protocol to run: the correct one, or a deliberately broken one.
+fn read_variant(scenario: &Object<'_>, protocol: &'static AnyProtocol) -> Result<&'static str, String> {
+    let mut variants = vec![("correct", "correct")];
+    variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
+    Ok(scenario.word("variant", &variants)?.unwrap_or("correct"))
+}
+
+/// Reads the protocol's settings. An explicit value overrides that of the preset, a named group of settings.
+fn read_settings(
+    scenario: &Object<'_>,
+    protocol: &'static AnyProtocol,
+) -> Result<Vec<(&'static str, SettingValue)>, String> {
     let Some(json) = scenario.get("settings") else { return Ok(Vec::new()) };
     let path = Path::Field(&Path::Root("the scenario"), "settings");
     let object = Object::raw(json, &path)?;
-    let presets: Vec<_> = Preset::of(info.id).map(|preset| (preset.id, preset)).collect();
-    let mut names: Vec<_> = info.settings.iter().chain(info.model().lists).map(|setting| setting.name).collect();
-    names.extend(presets.first().map(|_| "preset"));
-    object.check(&names, || format!("{} has no such setting; it has {}", info.id, list(&names)))?;
+    let presets: Vec<_> = Preset::of(protocol.id).map(|preset| (preset.id, preset)).collect();
+    let mut names: Vec<_> =
+        protocol.settings.iter().chain(protocol.model().lists).map(|setting| setting.name).collect();
+    if !presets.is_empty() {
+        names.push("preset");
+    }
+    object.check(&names, || format!("{} has no such setting; it has {}", protocol.id, list(&names)))?;
     let preset = if presets.is_empty() { None } else { object.word("preset", &presets)? };
     let mut settings = Vec::new();
-    for setting in info.settings {
+    for setting in protocol.settings {
         let value = match setting.kind {
             SettingKind::Flag { .. } => {
                 object.given(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
@@ -186,27 +216,27 @@ fn settings(scenario: &Object<'_>, info: &'static AnyProtocol) -> Result<Vec<(&'
             }
             SettingKind::Timeout { min, max, .. } => {
                 let expected = format_args!("[low, high] with {min} <= low <= high <= {max}");
-                object.given(setting.name, expected, |json| range(json, min, max))?
+                object.given(setting.name, expected, |json| read_range(json, min, max))?
             }
         };
-        let value = value.or_else(|| preset?.value(info, setting.name));
+        let value = value.or_else(|| preset?.value(protocol, setting.name));
         settings.extend(value.map(|value| (setting.name, value)));
     }
-    for setting in info.model().lists {
+    for setting in protocol.model().lists {
         let SettingKind::Integer { min, max, .. } = setting.kind else { continue };
         let expected = format_args!("a list of up to {} integers from {min} to {max}", bounds::LIST_ITEMS);
-        let items = object.given(setting.name, expected, |json| integers(json, min, max))?;
+        let items = object.given(setting.name, expected, |json| read_integers(json, min, max))?;
         settings.extend(items.into_iter().flatten().map(|item| (setting.name, SettingValue::Integer(item))));
     }
     Ok(settings)
 }
 
-fn integers(json: &Value, min: u64, max: u64) -> Option<Vec<u64>> {
+fn read_integers(json: &Value, min: u64, max: u64) -> Option<Vec<u64>> {
     let items = json.as_array().filter(|items| items.len() <= bounds::LIST_ITEMS)?;
     items.iter().map(|item| unsigned(item, min, max)).collect()
 }
 
-fn range(json: &Value, min: u64, max: u64) -> Option<SettingValue> {
+fn read_range(json: &Value, min: u64, max: u64) -> Option<SettingValue> {
     let [low, high] = json.as_array()?.as_slice() else { return None };
     let low = unsigned(low, min, max)?;
     Some(SettingValue::Range(low, unsigned(high, low, max)?))
@@ -221,35 +251,36 @@ const MODEL_FIELDS: &[(&str, &[Model])] = &[
     ("duplication", &[Model::PartiallySynchronous, Model::Asynchronous]),
 ];
 
-const NETWORK: &[&str] =
+const NETWORK_FIELDS: &[&str] =
     &["model", "min_ms", "delta_ms", "gst_ms", "drift_ppm", "loss", "duplication", "scheduler", "links"];
 
-fn network(scenario: &Object<'_>) -> Result<Network, String> {
+fn read_network(scenario: &Object<'_>) -> Result<Network, String> {
     let path = Path::Field(&Path::Root("the scenario"), "network");
     let json = scenario.required("network", "an object with a model", Some)?;
-    let object = Object::open(json, &path, "network", NETWORK)?;
+    let object = Object::open(json, &path, "network", NETWORK_FIELDS)?;
     let model = object.required_word("model", MODELS)?;
     for (name, models) in MODEL_FIELDS {
         if object.get(name).is_some() && !models.contains(&model) {
-            let users: Vec<_> = models.iter().map(|&model| word(MODELS, model)).collect();
-            let (model, users) = (word(MODELS, model), users.join(" and "));
-            return Err(object.says(name, format_args!("the {model} model does not use it; it is for {users}")));
+            let supported: Vec<_> = models.iter().map(|&model| keyword_for(MODELS, model)).collect();
+            let supported = supported.join(" and ");
+            let model = keyword_for(MODELS, model);
+            return Err(object.says(name, format_args!("the {model} model does not use it; it is for {supported}")));
         }
     }
     let delta_ms = match model {
         Model::Asynchronous => 0,
-        _ => object.integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(50),
+        _ => object.integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS),
     };
-    let (most, default) = match model {
-        Model::Synchronous => (delta_ms, 1),
-        Model::PartiallySynchronous => (delta_ms, 5.min(delta_ms)),
-        Model::Asynchronous => (bounds::DELAY_MS, 5),
+    let (upper_limit, default) = match model {
+        Model::Synchronous => (delta_ms, DEFAULT_SYNCHRONOUS_MIN_DELAY_MS),
+        Model::PartiallySynchronous => (delta_ms, DEFAULT_MIN_DELAY_MS.min(delta_ms)),
+        Model::Asynchronous => (bounds::DELAY_MS, DEFAULT_MIN_DELAY_MS),
     };
-    let what = match model {
+    let expected = match model {
         Model::Asynchronous => "a number of milliseconds",
         _ => "a number of milliseconds (no more than delta_ms)",
     };
-    let min_ms = object.integer("min_ms", what, 0, most)?.unwrap_or(default);
+    let min_ms = object.integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default);
     let gst_ms = object.integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
     let drift = object.integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
     Ok(Network {
@@ -260,12 +291,12 @@ fn network(scenario: &Object<'_>) -> Result<Network, String> {
         drift_ppm: drift as u32,
         loss_ppm: probability(&object, "loss")?,
         duplication_ppm: probability(&object, "duplication")?,
-        scheduler: scheduler(&object, model)?,
-        links: links(&object)?,
+        scheduler: read_scheduler(&object, model)?,
+        links: read_links(&object)?,
     })
 }
 
-fn links(network: &Object<'_>) -> Result<Links, String> {
+fn read_links(network: &Object<'_>) -> Result<Links, String> {
     let links = network.word("links", LINKS)?.unwrap_or_default();
     if links == Links::InOrder {
         if network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random) != Scheduler::Random {
@@ -278,9 +309,9 @@ fn links(network: &Object<'_>) -> Result<Links, String> {
     Ok(links)
 }
 
-fn scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, String> {
+fn read_scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, String> {
     let scheduler = network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random);
-    let sentence = match (scheduler, model) {
+    let message = match (scheduler, model) {
         (Scheduler::Random, _) => return Ok(scheduler),
         (Scheduler::Manual, Model::PartiallySynchronous | Model::Asynchronous) => return Ok(scheduler),
         (Scheduler::Manual, Model::Synchronous) => {
@@ -289,22 +320,23 @@ fn scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, String> {
         (Scheduler::Adversary, Model::Asynchronous) => return Ok(scheduler),
         (Scheduler::Adversary, _) => "only the asynchronous model allows an adversary; use random",
     };
-    Err(network.says("scheduler", sentence))
+    Err(network.says("scheduler", message))
 }
 
-fn disk(scenario: &Object<'_>) -> Result<Disk, String> {
+/// Reads the range of disk write times. If only one end is given, the other's default is clamped to keep `min <= max`.
+fn read_disk(scenario: &Object<'_>) -> Result<Disk, String> {
     let path = Path::Field(&Path::Root("the scenario"), "disk");
     let default = Disk::default();
     let Some(json) = scenario.get("disk") else { return Ok(default) };
     let object = Object::open(json, &path, "disk", &["min_us", "max_us"])?;
-    let min = object.integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
-    let least = min.unwrap_or(0);
-    let max_us = object.integer("max_us", "a number of microseconds", least, bounds::DISK_US)?;
-    let max_us = max_us.unwrap_or(default.max_us.max(least));
-    Ok(Disk { min_us: min.unwrap_or(default.min_us.min(max_us)), max_us })
+    let min_us = object.integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
+    let lower_limit = min_us.unwrap_or(0);
+    let max_us = object.integer("max_us", "a number of microseconds", lower_limit, bounds::DISK_US)?;
+    let max_us = max_us.unwrap_or(default.max_us.max(lower_limit));
+    Ok(Disk { min_us: min_us.unwrap_or(default.min_us.min(max_us)), max_us })
 }
 
-fn clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
+fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
     let path = Path::Field(&Path::Root("the scenario"), "clients");
     let Some(json) = scenario.get("clients") else { return Ok(None) };
     let fields = &["count", "operations", "state_machine", "think_ms", "timeout_ms", "partitioned", "asks_all"];
@@ -312,7 +344,7 @@ fn clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
     let number =
         |name, max: u64| object.required(name, format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max));
     let milliseconds = |name, min| object.integer(name, "a number of milliseconds", min, bounds::CLIENT_MS);
-    // Without both, only `propose` steps use the state machine.
+    // If neither field is given, there is no workload, and only `propose` steps use the state machine.
     let (count, operations) = match object.get("count").or(object.get("operations")) {
         Some(_) => (number("count", bounds::CLIENTS.into())?, number("operations", bounds::OPERATIONS.into())?),
         None => (0, 0),
@@ -321,14 +353,14 @@ fn clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
         count: count as u16,
         operations: operations as u32,
         state_machine: object.word("state_machine", STATE_MACHINES)?.unwrap_or(StateMachine::Log),
-        think_us: milliseconds("think_ms", 0)?.unwrap_or(100) * 1000,
-        timeout_us: milliseconds("timeout_ms", 1)?.unwrap_or(1000) * 1000,
+        think_us: milliseconds("think_ms", 0)?.unwrap_or(DEFAULT_THINK_MS) * 1000,
+        timeout_us: milliseconds("timeout_ms", 1)?.unwrap_or(DEFAULT_CLIENT_TIMEOUT_MS) * 1000,
         partitioned: object.given("partitioned", "true or false", Value::as_bool)?.unwrap_or(false),
         asks_all: object.given("asks_all", "true or false", Value::as_bool)?.unwrap_or(false),
     }))
 }
 
-fn stop(scenario: &Object<'_>) -> Result<Stop, String> {
+fn read_stop(scenario: &Object<'_>) -> Result<Stop, String> {
     let path = Path::Field(&Path::Root("the scenario"), "stop");
     let expected = "at least one of at_ms, events and quiescent";
     let json = scenario.required("stop", format_args!("an object with {expected}"), Some)?;

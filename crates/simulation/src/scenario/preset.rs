@@ -1,3 +1,3 @@
-//! Presets: one word for several settings of a protocol.
+//! Re-exports [`Preset`], a named group of protocol settings that a scenario file can select.
 
 pub use consensus_protocols::protocol::Preset;

@@ -1,13 +1,15 @@
-//! Scenarios whose protocol is a program: the fields `code`, `interface` and `contract`.
+//! Reads scenarios that embed a *program*: a protocol in JavaScript, given by the fields `code`, `interface` and
+//! `contract`.
 //!
-//! Such a scenario names messages and timers that only its code declares, so reading it runs the code. That happens only
-//! through a loader: the parameter of [`Recording::with_loader`], or for the readers without such a parameter that of
-//! [`set_loader`]. [`peek`], the writers and the readers that are given a protocol run nothing.
+//! The script of such a scenario refers to messages and timers that only the code declares, so parsing it has to run
+//! the code. Code runs only through a *loader*, which turns source into a protocol: either the one passed to
+//! [`Recording::with_loader`], or the one installed with [`set_loader`]. [`peek`], the `with_protocol` functions and
+//! serialisation never run code.
 
 use super::fields::Object;
 use super::json::{self, Path};
 pub use super::loader::{INTERFACE, Loader, NO_INTERPRETER, set_loader};
-use super::loader::{Lookup, names_program, source};
+use super::loader::{Lookup, has_program, source};
 use super::{Recording, Scenario, bounds, link, parse};
 use crate::input::InputError;
 use consensus_protocols::erased::AnyProtocol;
@@ -19,28 +21,31 @@ pub fn peek(text: &str) -> Option<Source> {
     let recording = recording(text).ok()?;
     let root = Path::Root("the scenario");
     let scenario = Object::raw(&recording["scenario"], &root).ok()?;
-    names_program(&scenario).then(|| source(&scenario).ok())?
+    if !has_program(&scenario) {
+        return None;
+    }
+    source(&scenario).ok()
 }
 
-/// Returns the JSON of the recording in a link or a scenario file.
+/// Returns the unvalidated JSON of the recording in a link. A scenario file becomes a recording without user actions.
 #[doc(hidden)]
 pub fn recording(text: &str) -> Result<Value, String> {
     if link::in_file(text) {
-        return link::content(text, bounds::CARRIED_BYTES);
+        return link::decode_json(text, bounds::CARRIED_BYTES);
     }
     crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
     Ok(json!({ "engine": super::ENGINE, "scenario": json::parse(text.as_bytes())? }))
 }
 
 impl Scenario {
-    /// Reads the object in a scenario file, with `protocol` in place of the one that it names.
+    /// Reads a scenario from JSON, using `protocol` instead of the one that the scenario names.
     pub fn with_protocol(json: &Value, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
         parse::scenario_of(json, Lookup::Given(protocol))
     }
 }
 
 impl Recording {
-    /// Reads a link or a scenario file. If it has a program, `loader` returns its protocol, or a sentence that refuses it.
+    /// Reads a link or a scenario file. An embedded program is passed to `loader`, which can reject it with a message.
     pub fn with_loader(
         text: &str,
         loader: &dyn Fn(&Source) -> Result<&'static AnyProtocol, String>,

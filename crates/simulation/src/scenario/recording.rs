@@ -1,66 +1,68 @@
-//! A recording: a scenario, the interventions of a person, and a cursor. It holds no computed state. Opening it
-//! replays the run.
+//! A *recording* holds what is needed to replay a run: its scenario, the actions that the user took (*interventions*),
+//! and how far it was played. It stores no simulation state, because the replay is deterministic.
 
 use super::format::{Scenario, Verb};
 
-/// The version of the engine's traces. It increases whenever the same recording gives another trace.
+/// The version of the simulation's behaviour. It increases whenever the same recording would produce a different trace.
 pub const ENGINE: u32 = 1;
 
-/// A scenario with the interventions of a person.
+/// A scenario together with the user's interventions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recording {
-    /// The scenario.
+    /// The setup and script that the run starts from.
     pub scenario: Scenario,
     /// The interventions, in the order of events.
     pub interventions: Vec<Intervention>,
-    /// The number of events that are shown. `None`: the whole run.
+    /// How many events to replay when the recording is opened, or `None` for the whole run.
     pub cursor: Option<u64>,
-    /// The time at which the run was left, µs, if that is later than the last of these events.
+    /// The simulated time at which the user left the run, if that is later than the last replayed event.
     pub left_at_us: Option<u64>,
-    /// The version of the engine that made it.
+    /// The value of [`ENGINE`] when the recording was made.
     pub engine: u32,
 }
 
 impl Recording {
-    /// A recording without interventions.
+    /// Creates a recording without interventions.
     pub fn new(scenario: Scenario) -> Self {
         Recording { scenario, interventions: Vec::new(), cursor: None, left_at_us: None, engine: ENGINE }
     }
 }
 
-/// An action of a person, and when it took place.
+/// An action that the user took during a run, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Intervention {
-    /// The number of events before it. It never decreases along a recording.
+    /// The number of events executed before the action. It never decreases within a recording.
     pub event: u64,
-    /// The action.
+    /// What the user did.
     pub action: Action,
 }
 
 impl Intervention {
-    /// Whether the person has cut links or restored them. The rest of the script then leaves the network alone.
+    /// Returns whether the user cut or restored links. Later script steps that change links are then skipped.
     pub fn changes_links(&self) -> bool {
         matches!(&self.action, Action::Step(verb) if verb.changes_links())
     }
 
-    /// Whether a later step of the script is left out because of this intervention. A person who has cut links does not
-    /// expect them to heal by themselves, nor an unstable network to stabilize, nor the adversary to stop.
+    /// Returns whether this intervention cancels a later `step` of the script. A user who has taken control of the
+    /// links, the network's stability or the adversary does not expect the script to undo that.
     pub fn overrides(&self, step: &Verb) -> bool {
-        let Action::Step(own) = &self.action else { return false };
-        [Verb::changes_links, Verb::changes_stability, Verb::changes_adversary].iter().any(|is| is(own) && is(step))
+        let Action::Step(verb) = &self.action else { return false };
+        (verb.changes_links() && step.changes_links())
+            || (verb.changes_stability() && step.changes_stability())
+            || (verb.changes_adversary() && step.changes_adversary())
     }
 }
 
-/// An action of a person: any verb of a script, or an action on one message.
+/// What the user can do during a run: perform a script action, act on one message, or take over the scheduling.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A verb of the script.
+    /// An action that a script could also perform, such as crashing a node.
     Step(Verb),
     /// The message arrives now.
     DeliverMessage { id: u32 },
     /// The message waits until it is released.
     HoldMessage { id: u32 },
-    /// The message continues.
+    /// The held message is released.
     ReleaseMessage { id: u32 },
     /// The message arrives later.
     DelayMessage { id: u32, by_us: u64 },

@@ -1,11 +1,12 @@
-//! Reads the steps of a script, and the interventions of a recording, from JSON.
+//! Parses the steps of a scenario's script, and the user's recorded actions (*interventions*), from JSON.
+//!
+//! Both are objects such as `{"do": "crash", "node": 0}`. The `do` field holds the *verb*, which determines the other
+//! fields.
 
 use super::condition;
 use super::fields::{Object, array, list, pick, probability, unexpected};
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
-use super::json::Path;
-use super::json::is_word;
-use super::json::unsigned;
+use super::json::{Path, is_word, unsigned};
 use super::names::Names;
 use super::node_name;
 use super::recording::{Action, Intervention};
@@ -18,13 +19,13 @@ pub struct Context<'a> {
     pub nodes: u8,
     /// The message kinds and timers of the protocol.
     pub names: &'a Names,
-    /// The values that the protocol accepts; all if empty.
+    /// The values that may be proposed. If this is empty, any value is allowed.
     pub values: &'static [&'static str],
     /// Whether `deliver`, `fire` and `settle` are allowed.
     pub manual: bool,
 }
 
-/// A verb with its fields.
+/// The name of a verb and the fields that it allows.
 struct Syntax {
     name: &'static str,
     fields: &'static [&'static str],
@@ -67,7 +68,7 @@ const VERBS: &[Syntax] = &[
 /// The verb that only scripts have.
 const EXPECT: &[Syntax] = &[verb("expect", &["that"])];
 
-/// What a person can do to a message, or to the whole run, on top of the verbs.
+/// The verbs that only interventions have.
 const ACTIONS: &[Syntax] = &[
     verb("deliver-message", &["id"]),
     verb("hold-message", &["id"]),
@@ -85,12 +86,12 @@ pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec
         return Err(format!("{path}: expected at most {} steps, found {}", bounds::STEPS, items.len()));
     }
     let mut steps = Vec::with_capacity(items.len());
-    let mut earliest = 0;
+    let mut earliest_us = 0;
     for (i, item) in items.iter().enumerate() {
         let path = Path::Index(path, i);
-        let (object, syntax) = open(item, &path, &["at_ms", "optional"], &[VERBS, EXPECT])?;
-        let at_us = object.given("at_ms", Time { earliest }, |json| time(json, earliest))?;
-        earliest = at_us.unwrap_or(earliest);
+        let (object, syntax) = open_step(item, &path, &["at_ms", "optional"], &[VERBS, EXPECT])?;
+        let at_us = object.given("at_ms", ExpectedTime { earliest_us }, |json| read_time_us(json, earliest_us))?;
+        earliest_us = at_us.unwrap_or(earliest_us);
         let optional = object.given("optional", "true or false", Value::as_bool)?.unwrap_or(false);
         steps.push(Step { at_us, verb: Reader { object, path: &path, context }.verb(syntax)?, optional });
     }
@@ -109,7 +110,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
     let mut context = Context { ..*context };
     for (i, item) in items.iter().enumerate() {
         let path = Path::Index(path, i);
-        let (object, syntax) = open(item, &path, &["event"], &[VERBS, ACTIONS])?;
+        let (object, syntax) = open_step(item, &path, &["event"], &[VERBS, ACTIONS])?;
         let expected = format_args!("an event from {earliest} to {} (they do not decrease)", bounds::EVENTS);
         earliest = object.required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
         let action = Reader { object, path: &path, context: &context }.action(syntax)?;
@@ -121,64 +122,68 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
 
 /// Reads one intervention without its event.
 pub fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, String> {
-    let (object, syntax) = open(json, path, &[], &[VERBS, ACTIONS])?;
+    let (object, syntax) = open_step(json, path, &[], &[VERBS, ACTIONS])?;
     Reader { object, path, context }.action(syntax)
 }
 
-/// The time of a step in milliseconds, as µs. It has at most three decimal places.
-fn time(json: &Value, earliest: u64) -> Option<u64> {
+/// Converts milliseconds with at most three decimal places to µs. Returns `None` if the time is malformed, before
+/// `earliest_us` or too large.
+fn read_time_us(json: &Value, earliest_us: u64) -> Option<u64> {
     let us = match json.as_u64() {
         Some(ms) => ms.checked_mul(1000)?,
         None => {
             let ms = json.as_f64().filter(|ms| (0.0..=bounds::AT_MS as f64).contains(ms))?;
             let us = (ms * 1000.0).round() as u64;
-            (us as f64 / 1000.0 == ms).then_some(us)?
+            if us as f64 / 1000.0 != ms {
+                return None;
+            }
+            us
         }
     };
-    (earliest..=bounds::AT_MS * 1000).contains(&us).then_some(us)
+    (earliest_us..=bounds::AT_MS * 1000).contains(&us).then_some(us)
 }
 
 /// Reads a time in milliseconds with at most three decimal places, as µs.
 #[doc(hidden)]
 pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, String> {
-    object.given(name, Time { earliest: 0 }, |json| time(json, 0))
+    object.given(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
 }
 
-struct Time {
-    /// µs.
-    earliest: u64,
+/// Describes the valid times of a step in an error message.
+struct ExpectedTime {
+    earliest_us: u64,
 }
 
-impl std::fmt::Display for Time {
+impl std::fmt::Display for ExpectedTime {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "a number of milliseconds from {} to {}", self.earliest as f64 / 1000.0, bounds::AT_MS)?;
-        if self.earliest > 0 { f.write_str(" (times do not decrease along a script)") } else { Ok(()) }
+        write!(f, "a number of milliseconds from {} to {}", self.earliest_us as f64 / 1000.0, bounds::AT_MS)?;
+        if self.earliest_us > 0 { f.write_str(" (times do not decrease along a script)") } else { Ok(()) }
     }
 }
 
-/// Returns the object of a step and the syntax of its verb, which is one of `tables`. Every step has the fields `common`
-/// besides `do`.
-fn open<'a>(
+/// Looks up a step's verb in `tables` and rejects unknown fields. The `common` fields are allowed with every verb.
+fn open_step<'a>(
     json: &'a Value,
     path: &'a Path<'a>,
     common: &[&'static str],
     tables: &[&'static [Syntax]],
 ) -> Result<(Object<'a>, &'static Syntax), String> {
     let object = Object::raw(json, path)?;
-    let find = |verb| tables.iter().flat_map(|table| table.iter()).find(|syntax| is_word(verb, syntax.name));
-    let syntax = match object.get("do").map(find) {
-        Some(Some(syntax)) => syntax,
-        _ => {
-            let names: Vec<_> = tables.iter().flat_map(|table| table.iter()).map(|syntax| syntax.name).collect();
-            return object.required("do", format_args!("one of {}", list(&names)), |_| None);
-        }
+    let all_verbs = || tables.iter().flat_map(|table| table.iter());
+    let syntax = object.get("do").and_then(|verb| all_verbs().find(|syntax| is_word(verb, syntax.name)));
+    let Some(syntax) = syntax else {
+        let names: Vec<_> = all_verbs().map(|syntax| syntax.name).collect();
+        // This always fails, with the usual message for a missing or an invalid field.
+        return object.required("do", format_args!("one of {}", list(&names)), |_| None);
     };
-    let (first, last) = common.split_at(common.len().min(1));
-    let known = [first, &["do"], syntax.fields, last].concat();
+    // The error lists the fields in the order in which files have them: the time or event comes before `do`.
+    let (leading, trailing) = common.split_at(common.len().min(1));
+    let known = [leading, &["do"], syntax.fields, trailing].concat();
     object.check(&known, || format!("unknown field; {} has {}", syntax.name, list(&known)))?;
     Ok((object, syntax))
 }
 
+/// Reads the fields of a single step or intervention.
 struct Reader<'a> {
     object: Object<'a>,
     path: &'a Path<'a>,
@@ -195,7 +200,7 @@ impl Reader<'_> {
             "deliver-message" => Action::DeliverMessage { id: id()? },
             "hold-message" => Action::HoldMessage { id: id()? },
             "release-message" => Action::ReleaseMessage { id: id()? },
-            "delay-message" => Action::DelayMessage { id: id()?, by_us: self.by_us(1)? },
+            "delay-message" => Action::DelayMessage { id: id()?, by_us: self.delay_us(1)? },
             "duplicate-message" => Action::DuplicateMessage { id: id()? },
             "drop-message" => Action::DropMessage { id: id()? },
             "take-over" => Action::TakeOver { seed: number("seed", "a number")? },
@@ -205,13 +210,14 @@ impl Reader<'_> {
 
     fn verb(&self, syntax: &'static Syntax) -> Result<Verb, String> {
         if syntax.manual && !self.context.manual {
-            let sentence = format_args!("{} needs the scheduler \"manual\" or \"adversary\"", syntax.name);
-            return Err(self.object.says("do", sentence));
+            let message = format_args!("{} needs the scheduler \"manual\" or \"adversary\"", syntax.name);
+            return Err(self.object.says("do", message));
         }
         let node = || self.node("node");
         Ok(match syntax.name {
             "propose" => {
-                let (node, value) = (node()?, self.value()?);
+                let node = node()?;
+                let value = self.value()?;
                 match self.object.given("retry", "true or false", Value::as_bool)? {
                     Some(false) => Verb::ProposeOnce { node, value },
                     _ => Verb::Propose { node, value },
@@ -227,7 +233,7 @@ impl Reader<'_> {
             "join" => self.link("from").map(|(from, to)| Verb::Join { from, to })?,
             "drop" => Verb::Drop { pattern: self.pattern()?, count: self.count()? },
             "duplicate" => Verb::Duplicate { pattern: self.pattern()?, count: self.count()? },
-            "delay" => Verb::Delay { pattern: self.pattern()?, count: self.count()?, by_us: self.by_us(1)? },
+            "delay" => Verb::Delay { pattern: self.pattern()?, count: self.count()?, by_us: self.delay_us(1)? },
             "slow" => self.slow()?,
             "skew" => self.skew()?,
             "destabilize" => Verb::Destabilize(self.lateness()?),
@@ -247,35 +253,35 @@ impl Reader<'_> {
 
     fn node(&self, name: &str) -> Result<NodeId, String> {
         let nodes = self.context.nodes;
-        self.object.required(name, a_node(nodes), |json| node_name::read(json, nodes))
+        self.object.required(name, ExpectedNode(nodes), |json| node_name::read(json, nodes))
     }
 
     fn value(&self) -> Result<String, String> {
         let values = self.context.values;
         if !values.is_empty() {
             let expected = format_args!("one of {}", list(values));
-            let fits = |text: &&str| values.contains(text);
-            return self.object.required("value", expected, |json| json.as_str().filter(fits).map(str::to_string));
+            let is_valid = |text: &&str| values.contains(text);
+            return self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string));
         }
         let expected = format_args!("a string of at most {} bytes", bounds::VALUE_BYTES);
-        let fits = |text: &&str| text.len() <= bounds::VALUE_BYTES;
-        self.object.required("value", expected, |json| json.as_str().filter(fits).map(str::to_string))
+        let is_valid = |text: &&str| text.len() <= bounds::VALUE_BYTES;
+        self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string))
     }
 
     fn disk_lost(&self) -> Result<bool, String> {
         Ok(self.object.word("disk", &[("kept", false), ("lost", true)])?.unwrap_or(false))
     }
 
-    /// An additional delay.
-    fn by_us(&self, min: u64) -> Result<u64, String> {
+    /// Reads the extra delay in `by_ms`, which must be at least `min` milliseconds, and converts it to µs.
+    fn delay_us(&self, min: u64) -> Result<u64, String> {
         let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
         self.object.required("by_ms", expected, |json| unsigned(json, min, bounds::DELAY_MS)).map(|ms| ms * 1000)
     }
 
     fn lateness(&self) -> Result<Lateness, String> {
-        let milliseconds = |name, least: u64| {
-            let expected = format_args!("a number of milliseconds from {least} to {}", bounds::DELAY_MS);
-            self.object.required(name, expected, |json| unsigned(json, least, bounds::DELAY_MS))
+        let milliseconds = |name, min: u64| {
+            let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
+            self.object.required(name, expected, |json| unsigned(json, min, bounds::DELAY_MS))
         };
         let min_ms = milliseconds("min_ms", 1)?;
         let max_ms = milliseconds("max_ms", min_ms)?;
@@ -286,6 +292,7 @@ impl Reader<'_> {
         Ok(Lateness { share_ppm, min_us: min_ms * 1000, max_us: max_ms * 1000 })
     }
 
+    /// Reads the groups of a partition, which must be disjoint and not empty.
     fn groups(&self) -> Result<Vec<NodeSet>, String> {
         let path = Path::Field(self.path, "groups");
         let json = self.object.required("groups", "an array of groups of nodes", Some)?;
@@ -293,7 +300,7 @@ impl Reader<'_> {
         if items.is_empty() {
             return Err(format!("{path}: expected at least one group"));
         }
-        let mut named = NodeSet::default();
+        let mut seen = NodeSet::default();
         let mut groups = Vec::new();
         for (i, item) in items.iter().enumerate() {
             let path = Path::Index(&path, i);
@@ -301,8 +308,8 @@ impl Reader<'_> {
             for (j, json) in array(item, &path, "an array of nodes")?.iter().enumerate() {
                 let path = Path::Index(&path, j);
                 let node = node_name::read(json, self.context.nodes)
-                    .ok_or_else(|| unexpected(&path, a_node(self.context.nodes), json))?;
-                if !named.insert(node) {
+                    .ok_or_else(|| unexpected(&path, ExpectedNode(self.context.nodes), json))?;
+                if !seen.insert(node) {
                     return Err(format!("{path}: expected each node once, found {json} again"));
                 }
                 group.insert(node);
@@ -315,19 +322,20 @@ impl Reader<'_> {
         Ok(groups)
     }
 
-    fn link(&self, from: &'static str) -> Result<(NodeId, NodeId), String> {
-        let (name, from, to) = (from, self.node(from)?, self.node("to")?);
+    /// Reads the two ends of a directed link from the fields `from_field` and `to`.
+    fn link(&self, from_field: &'static str) -> Result<(NodeId, NodeId), String> {
+        let from = self.node(from_field)?;
+        let to = self.node("to")?;
         if from == to {
-            return Err(self
-                .object
-                .says("to", format_args!("expected a node other than {name}, found {}", node_name::write(&to))));
+            let message = format!("expected a node other than {from_field}, found {}", node_name::write(&to));
+            return Err(self.object.says("to", message));
         }
         Ok((from, to))
     }
 
-    /// Slows all messages of a node, or with `to` those of one direction of a link.
+    /// Reads a `slow` step, which applies to one directed link if `to` is given, and to the whole node otherwise.
     fn slow(&self) -> Result<Verb, String> {
-        let by_us = self.by_us(0)?;
+        let by_us = self.delay_us(0)?;
         if self.object.get("to").is_some() {
             let (from, to) = self.link("node")?;
             return Ok(Verb::SlowLink { from, to, by_us });
@@ -342,9 +350,9 @@ impl Reader<'_> {
         let nodes = self.context.nodes;
         let kinds = &self.context.names.kinds;
         Ok(Pattern {
-            from: object.given("from", a_node(nodes), |json| node_name::read(json, nodes))?,
-            to: object.given("to", a_node(nodes), |json| node_name::read(json, nodes))?,
-            kind: object.given("kind", format_args!("one of {}", list(kinds)), |json| index(json, kinds))?,
+            from: object.given("from", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            to: object.given("to", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            kind: object.given("kind", format_args!("one of {}", list(kinds)), |json| index_of_name(json, kinds))?,
             skip: object.integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
         })
     }
@@ -362,14 +370,13 @@ impl Reader<'_> {
     }
 
     fn skew(&self) -> Result<Verb, String> {
-        let (ms, ppm) = (bounds::AT_MS as i64, i64::from(bounds::DRIFT_PPM));
         let signed = |name, what, max: i64| {
             self.object.given(name, format_args!("{what} from {} to {max}", -max), |json| {
                 json.as_i64().filter(|number| (-max..=max).contains(number))
             })
         };
-        let by_ms = signed("by_ms", "a number of milliseconds", ms)?;
-        let ppm = signed("ppm", "parts per million", ppm)?;
+        let by_ms = signed("by_ms", "a number of milliseconds", bounds::AT_MS as i64)?;
+        let ppm = signed("ppm", "parts per million", i64::from(bounds::DRIFT_PPM))?;
         if by_ms.is_none() && ppm.is_none() {
             return Err(format!("{}: expected by_ms, ppm or both", self.path));
         }
@@ -378,23 +385,22 @@ impl Reader<'_> {
 
     fn timer(&self) -> Result<u8, String> {
         let timers = &self.context.names.timers;
-        self.object.required("timer", format_args!("one of {}", list(timers)), |json| index(json, timers))
+        self.object.required("timer", format_args!("one of {}", list(timers)), |json| index_of_name(json, timers))
     }
 }
 
-fn a_node(nodes: u8) -> impl std::fmt::Display {
-    struct ANode(u8);
-    impl std::fmt::Display for ANode {
-        fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            match self.0 {
-                0 | 1 => f.write_str("node 0, the only one"),
-                nodes => write!(f, "a node from 0 to {}", nodes - 1),
-            }
+/// Describes the valid node ids of a cluster of this size in an error message.
+struct ExpectedNode(u8);
+
+impl std::fmt::Display for ExpectedNode {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self.0 {
+            0 | 1 => f.write_str("node 0, the only one"),
+            nodes => write!(f, "a node from 0 to {}", nodes - 1),
         }
     }
-    ANode(nodes)
 }
 
-fn index(json: &Value, names: &[&str]) -> Option<u8> {
+fn index_of_name(json: &Value, names: &[&str]) -> Option<u8> {
     pick(json, &names.iter().copied().zip(0..=u8::MAX).collect::<Vec<_>>())
 }

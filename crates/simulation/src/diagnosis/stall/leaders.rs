@@ -1,4 +1,7 @@
-//! Stalls of a log in which a quorum is connected, but gets no leader.
+//! Finds out why a replicated log has no working leader although a quorum of nodes is connected.
+//!
+//! A *participant* is a member that is running and not recovering. It is *available* if it reaches a quorum of
+//! participants. An *epoch* is a term, ballot or view.
 
 use super::root_cause::{RootCause, UnavailablePrimaries};
 use crate::simulation::World;
@@ -6,18 +9,19 @@ use consensus_protocols::protocol::known_settings::PRE_VOTE;
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use std::cmp::Reverse;
 
-/// Returns the members that run and have recovered.
+/// Returns the members that are running and not recovering.
 pub(super) fn participants(world: &World) -> NodeSet {
     world.running().intersection(world.members()).intersection(world.recovered())
 }
 
 /// Returns the participants that reach a quorum of participants.
 pub(super) fn available(world: &World) -> NodeSet {
-    let (participants, quorum) = (participants(world), world.quorum());
+    let participants = participants(world);
+    let quorum = world.quorum();
     participants.iter().filter(|node| world.network().neighbors(*node, participants).len() >= quorum).collect()
 }
 
-/// Returns the available nodes of a log, if there are some and none of them leads.
+/// Returns the available nodes if the protocol replicates a log, some nodes are available, and none of them leads.
 fn available_without_leader(world: &World) -> Option<NodeSet> {
     if world.scenario().protocol.problem != Problem::Replication {
         return None;
@@ -33,12 +37,14 @@ pub fn unavailable_primaries(world: &World) -> Option<RootCause> {
         return None;
     }
     let available = available_without_leader(world)?;
-    let nodes = world.scenario().nodes;
-    let primary = |view: u64| NodeId((view % u64::from(nodes)) as u8);
+    let node_count = world.scenario().nodes;
+    let primary = |view: u64| NodeId((view % u64::from(node_count)) as u8);
     let is_skipped = |view: &u64| !available.contains(primary(*view));
-    let last_led = world.leaderships().iter().rev().take(nodes.into()).map(|leadership| leadership.epoch).max()?;
-    let next_view = view_of_quorum(world)?.max(last_led + 1);
-    let first_view = (last_led + 1..=next_view).rev().take_while(is_skipped).last()?;
+    let last_led_view =
+        world.leaderships().iter().rev().take(node_count.into()).map(|leadership| leadership.epoch).max()?;
+    let next_view = view_of_quorum(world)?.max(last_led_view + 1);
+    // Find the consecutive views around `next_view` whose primaries are all unavailable.
+    let first_view = (last_led_view + 1..=next_view).rev().take_while(is_skipped).last()?;
     let successor_view = (next_view..).find(|view| !is_skipped(view))?;
     let primaries = (first_view..successor_view).map(primary).collect();
     let skipped = UnavailablePrimaries { first_view, primaries, successor: primary(successor_view) };
@@ -55,12 +61,13 @@ fn view_of_quorum(world: &World) -> Option<u64> {
 
 /// Finds a leader without a quorum whose heartbeats keep the other nodes from replacing it.
 pub fn old_leader(world: &World) -> Option<RootCause> {
-    // Where all send to all, the backups watch the commands, so heartbeats do not keep a primary in office.
+    // In an all-to-all protocol, backups time out on pending commands, so heartbeats do not prevent a view change.
     if world.network().whole() || world.scenario().protocol.model().all_to_all {
         return None;
     }
     available_without_leader(world)?;
-    let (network, participants) = (world.network(), participants(world));
+    let network = world.network();
+    let participants = participants(world);
     let (_, leader) = crate::diagnosis::newest_leader(world)?;
     let follows = |node: &NodeId| {
         let known_leader = world.cluster().summary(*node).and_then(|summary| summary.leader);
@@ -74,12 +81,14 @@ pub fn old_leader(world: &World) -> Option<RootCause> {
     }
     let reaches_a_follower = |node: &NodeId| followers.iter().any(|follower| !network.blocked(*node, follower));
     let rejected: NodeSet = others.iter().filter(reaches_a_follower).collect();
-    // Without a pre-vote, a candidate takes the followers into its epoch. A broken variant may skip the pre-vote.
+    // Without pre-vote, a candidate's higher epoch makes the followers abandon the leader. A deliberately broken
+    // variant of the protocol may skip the pre-vote.
     let has_pre_vote = world.flag(PRE_VOTE) == Some(true) && world.scenario().variant == "correct";
     (rejected.is_empty() || has_pre_vote).then_some(RootCause::OldLeader { leader, followers, rejected })
 }
 
-/// Finds that every available node lacks the votes of nodes with newer logs (Ongaro and Ousterhout 2014, §5.4.1).
+/// Detects that no available node can win an election, because each needs the vote of a node with a more up-to-date log
+/// (Ongaro and Ousterhout 2014, §5.4.1).
 pub fn outdated_candidates(world: &World) -> Option<RootCause> {
     if !world.scenario().protocol.model().commits_own_epoch {
         return None;
@@ -88,9 +97,9 @@ pub fn outdated_candidates(world: &World) -> Option<RootCause> {
     let participants = participants(world);
     let mut voters = NodeSet::default();
     for candidate in candidates.iter() {
-        let own_end = log_end(world, candidate)?;
+        let candidate_last = last_entry_id(world, candidate)?;
         let reached = world.network().neighbors(candidate, participants);
-        let newer: NodeSet = reached.iter().filter(|node| log_end(world, *node) > Some(own_end)).collect();
+        let newer: NodeSet = reached.iter().filter(|node| last_entry_id(world, *node) > Some(candidate_last)).collect();
         if reached.len() - newer.len() >= world.quorum() {
             return None;
         }
@@ -100,8 +109,8 @@ pub fn outdated_candidates(world: &World) -> Option<RootCause> {
 }
 
 /// Returns the epoch and the index of a node's last entry, or `None` if that entry is compacted.
-fn log_end(world: &World, node: NodeId) -> Option<(u64, u64)> {
-    let last = world.cluster().summary(node)?.last;
-    let epoch = if last == 0 { 0 } else { world.cluster().log_entry(node, last)?.epoch };
-    Some((epoch, last))
+fn last_entry_id(world: &World, node: NodeId) -> Option<(u64, u64)> {
+    let last_index = world.cluster().summary(node)?.last;
+    let epoch = if last_index == 0 { 0 } else { world.cluster().log_entry(node, last_index)?.epoch };
+    Some((epoch, last_index))
 }

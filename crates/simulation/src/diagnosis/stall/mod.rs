@@ -1,6 +1,8 @@
-//! The root cause of a stall. A [`Diagnosis`] says what the nodes wait for at one moment, which changes with every election.
-//! A [`Stall`] follows from the faults, the network and the settings, so it stays the same until one of them changes or
-//! the run makes progress.
+//! Finds the root cause of a stall, and the script actions ([`Verb`]s) that remove it.
+//!
+//! A [`Diagnosis`] describes what the nodes are waiting for at one moment, which changes with every election. A
+//! [`Stall`] is derived from the faults, the network and the settings, so it stays the same until one of them changes
+//! or the run makes progress.
 
 mod leaders;
 mod remaining_fault;
@@ -10,33 +12,35 @@ mod words;
 pub use root_cause::{RootCause, UnavailablePrimaries};
 pub use words::Explanation;
 
-use super::{Cause, Diagnosis, all_nodes, long_wait, needed_node, timeouts};
+use super::{Cause, Diagnosis, all_nodes, long_wait, timeouts, unavailable_sequencer};
 use crate::scenario::{Model, Verb};
 use crate::simulation::World;
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 
-/// A wait is longer than an ordinary change of leader if it exceeds this many timeouts, plus this many messages and writes.
+/// The number of timeouts that an ordinary change of leader may take.
 const FAILOVER_TIMEOUTS: u64 = 2;
+/// The number of message delays, each with a disk write, that it may take in addition.
 const FAILOVER_STEPS: u64 = 10;
 /// A leader commits a command within this many messages: the request, the entry and its acknowledgement.
 const COMMIT_STEPS: u64 = 3;
-/// A report names a stall once a client has waited for this many messages.
+/// A report mentions a stall once a client has waited for this many message delays.
 const REPORTED_STEPS: u64 = 3;
 
 /// A stall and its explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stall {
-    /// The root cause.
+    /// The fault or setting that is responsible.
     pub cause: RootCause,
-    /// The root cause in sentences.
+    /// The text that is shown to the user.
     pub explanation: Explanation,
-    /// The root cause with its name, its nodes, and the change that ends it.
+    /// The same cause in the form that reports use, with the nodes involved and the remedy.
     pub diagnosis: Diagnosis,
 }
 
 impl Stall {
-    /// Returns the stall of a run, if it has one. `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
+    /// Returns the stall of a run, if it has one. `diagnosis` is the result of [`diagnose`](super::diagnose) for
+    /// `world`.
     pub fn of(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Stall> {
         let cause = root_cause(world, diagnosis)?;
         let explanation = Explanation::of(world, &cause);
@@ -45,14 +49,16 @@ impl Stall {
     }
 }
 
-/// Returns the stall that a report names: its root cause if that is known, and otherwise what the nodes wait for.
+/// Returns the diagnosis to print in a report: the root cause if it is known, and otherwise what the nodes wait for.
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
 #[doc(hidden)]
 pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
     let patience = REPORTED_STEPS * world.network().late_after();
     let has_waited = world.clients().waiting_since().is_some_and(|since| world.now() - since > patience);
-    // The causes rest on the rules of the built-in protocols.
-    if world.scenario().protocol.source().is_some() || diagnosis.is_none() && !has_waited {
+    // Root causes rely on the rules of the built-in protocols, which a user's program need not follow.
+    let is_user_program = world.scenario().protocol.source().is_some();
+    let may_be_stalled = diagnosis.is_some() || has_waited;
+    if is_user_program || !may_be_stalled {
         return diagnosis;
     }
     match Stall::of(world, diagnosis.as_ref()) {
@@ -61,6 +67,7 @@ pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis
     }
 }
 
+/// Tries the possible root causes in order of precedence.
 fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
     let protocol = world.scenario().protocol;
     let is_starting = world.events() < u32::from(world.scenario().nodes);
@@ -68,10 +75,10 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
     if is_starting || has_decided {
         return None;
     }
-    if let Some(blocked) = blocked_broadcast(world).or_else(|| diagnosis.filter(|found| found.stuck).cloned()) {
+    if let Some(blocked) = blocked_broadcast(world).or_else(|| diagnosis.filter(|diagnosis| diagnosis.stuck).cloned()) {
         return Some(RootCause::Blocked(blocked));
     }
-    // Under a manual scheduler time says nothing, and synchronous rounds end by the clock without waiting for a message.
+    // Elapsed time is meaningless under a manual scheduler, and synchronous rounds end on time even without messages.
     if world.network().manual() || protocol.timing == TimingModel::Synchronous || !has_work(world) {
         return None;
     }
@@ -87,19 +94,20 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
     if !is_overdue(world) {
         return short_timeouts(world).or_else(|| leaders::unavailable_primaries(world));
     }
-    // Under a lasting disturbance, the views keep passing an unavailable primary, which is not the cause then.
-    lasting_disturbance(world, diagnosis)
+    // A persistent fault causes repeated view changes. Some of them hit an unavailable primary, but that is only a
+    // symptom, so the fault takes precedence.
+    persistent_cause(world, diagnosis)
         .or_else(|| leaders::unavailable_primaries(world))
-        .or_else(|| by_default(world))
+        .or_else(|| fallback_cause(world))
 }
 
-/// Finds a node that a broadcast cannot do without, whether or not a message waits for it yet.
+/// Finds an unavailable node that a broadcast protocol depends on, even if no message is pending yet.
 fn blocked_broadcast(world: &World) -> Option<Diagnosis> {
     let protocol = world.scenario().protocol;
     if protocol.problem == Problem::Broadcast && protocol.liveness_condition == LivenessCondition::AllNodes {
         return all_nodes::find(world);
     }
-    needed_node(world, world.needed_node()?)
+    unavailable_sequencer(world, world.needed_node()?)
 }
 
 /// Returns whether the run has anything to wait for. A log needs its leader even while no client waits.
@@ -109,47 +117,50 @@ fn has_work(world: &World) -> bool {
         || world.in_flight().next().is_some()
 }
 
-/// Returns whether a client has waited, without a fault or a new delivery, for longer than a change of leader takes. Coins
-/// can take any number of rounds, so a randomised protocol is never overdue.
+/// Returns whether a client has waited longer than a change of leader takes, since the last fault or new delivery. A
+/// randomised protocol can take any number of rounds, so it is never overdue.
 fn is_overdue(world: &World) -> bool {
-    let limit = FAILOVER_TIMEOUTS * longest_timeout(world) + FAILOVER_STEPS * longest_step(world);
-    time_waited(world) > limit && !world.scenario().protocol.model().randomised
+    let limit = FAILOVER_TIMEOUTS * longest_timeout_us(world) + FAILOVER_STEPS * longest_step_us(world);
+    client_wait_us(world) > limit && !world.scenario().protocol.model().randomised
 }
 
-/// Finds timeouts that the scenario's delays exceed. Such delays are long, so this is named before the wait is overdue.
+/// Finds timeouts that are shorter than the scenario's delays. With such long delays it would take long for the wait to
+/// become overdue, so this cause is reported earlier.
 fn short_timeouts(world: &World) -> Option<RootCause> {
-    let limit = (timeouts::TRIES * longest_timeout(world)).max(COMMIT_STEPS * longest_step(world));
-    if time_waited(world) <= limit {
+    let limit = (timeouts::MIN_ATTEMPTS * longest_timeout_us(world)).max(COMMIT_STEPS * longest_step_us(world));
+    if client_wait_us(world) <= limit {
         return None;
     }
-    long_wait::timing(world).filter(|found| found.kind == Cause::ShortTimeouts).map(RootCause::Diagnosed)
+    long_wait::timing_breach(world).filter(|diagnosis| diagnosis.kind == Cause::ShortTimeouts).map(RootCause::Diagnosed)
 }
 
 /// Returns the time for which a client has waited since the last fault and the last new delivery, µs.
-fn time_waited(world: &World) -> u64 {
-    let Some(asked_at) = world.clients().waiting_since() else { return 0 };
-    world.now().saturating_sub(asked_at.max(world.advanced_at()).max(world.stable_since()))
+fn client_wait_us(world: &World) -> u64 {
+    let Some(requested_at) = world.clients().waiting_since() else { return 0 };
+    world.now().saturating_sub(requested_at.max(world.advanced_at()).max(world.stable_since()))
 }
 
 /// Returns the longest timeout of the protocol, µs, or 0 if it has none.
-fn longest_timeout(world: &World) -> u64 {
+fn longest_timeout_us(world: &World) -> u64 {
     timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000)
 }
 
 /// Returns the longest time for a message and a write, µs.
-fn longest_step(world: &World) -> u64 {
+fn longest_step_us(world: &World) -> u64 {
     world.network().late_after() + world.scenario().disk.max_us
 }
 
 /// Finds a fault or a setting that explains a long wait.
-fn lasting_disturbance(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
     if !world.lying().is_empty() && !world.can_progress() {
         return Some(RootCause::Byzantine(world.lying()));
     }
-    let is_steady = |found: &&Diagnosis| matches!(found.kind, Cause::HeldMessage | Cause::OlderEntry);
-    let diagnosed = diagnosis.filter(is_steady).cloned();
-    if let Some(found) = diagnosed.or_else(|| long_wait::unreached_leader(world)).or_else(|| long_wait::timing(world)) {
-        return Some(RootCause::Diagnosed(found));
+    let is_persistent = |diagnosis: &&Diagnosis| matches!(diagnosis.kind, Cause::HeldMessage | Cause::OlderEntry);
+    let diagnosed = diagnosis.filter(is_persistent).cloned();
+    if let Some(diagnosis) =
+        diagnosed.or_else(|| long_wait::unreachable_leader(world)).or_else(|| long_wait::timing_breach(world))
+    {
+        return Some(RootCause::Diagnosed(diagnosis));
     }
     if let Some(outdated) = leaders::outdated_candidates(world) {
         return Some(outdated);
@@ -162,9 +173,9 @@ fn lasting_disturbance(world: &World, diagnosis: Option<&Diagnosis>) -> Option<R
     (needs_quorum && has_partial_cuts(world, world.running())).then_some(RootCause::PartialCuts)
 }
 
-/// Returns the cause of a long wait that no fault explains. Only a log can be overdue then: the client of another protocol
-/// keeps waiting for its own node, which may be absent.
-fn by_default(world: &World) -> Option<RootCause> {
+/// Returns the cause of a long wait that no fault explains. This applies only to replicated logs: in other protocols a
+/// client keeps waiting for one particular node, which may simply be unavailable.
+fn fallback_cause(world: &World) -> Option<RootCause> {
     if world.scenario().protocol.problem != Problem::Replication {
         return None;
     }
@@ -179,7 +190,7 @@ fn slowed_nodes(world: &World, running: NodeSet) -> NodeSet {
     running.iter().filter(|node| network.slowness(*node, *node) > 0 || has_slow_link(*node)).collect()
 }
 
-/// Returns whether the cuts between the `running` nodes are more than a partition into separate groups.
+/// Returns whether connectivity among the `running` nodes is asymmetric or not transitive, unlike in a clean partition.
 fn has_partial_cuts(world: &World, running: NodeSet) -> bool {
     let network = world.network();
     running.iter().any(|from| {
@@ -199,7 +210,7 @@ fn speed_up(world: &World, nodes: NodeSet) -> Vec<Verb> {
 /// Returns the steps that remove a root cause. There are none if only time or a new run can remove it.
 fn remedy(world: &World, cause: &RootCause) -> Vec<Verb> {
     match *cause {
-        RootCause::Blocked(ref found) | RootCause::Diagnosed(ref found) => found.change.clone(),
+        RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => diagnosis.change.clone(),
         RootCause::Adversary => vec![Verb::StopAdversary],
         RootCause::Unstable => vec![Verb::Stabilize],
         RootCause::OldLeader { .. } | RootCause::OutdatedCandidates { .. } | RootCause::PartialCuts => vec![Verb::Heal],
@@ -214,7 +225,7 @@ fn remedy(world: &World, cause: &RootCause) -> Vec<Verb> {
 fn to_diagnosis(world: &World, cause: &RootCause, why: String) -> Diagnosis {
     let running = world.running();
     let (kind, nodes) = match *cause {
-        RootCause::Blocked(ref found) | RootCause::Diagnosed(ref found) => return found.clone(),
+        RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => return diagnosis.clone(),
         RootCause::Adversary | RootCause::Unstable | RootCause::UnboundedDelays => (Cause::LateMessages, running),
         RootCause::UnavailablePrimaries(ref skipped) => (Cause::UnavailablePrimary, skipped.primaries),
         RootCause::OldLeader { leader, followers, .. } => (Cause::OldLeader, followers.union(NodeSet::of(leader))),

@@ -1,4 +1,5 @@
-//! Faults that the remedy for a stall leaves in place. An explanation promises progress only if there is none.
+//! Checks whether another fault would keep a run stalled after the suggested remedy, a list of script actions
+//! ([`Verb`]s). The explanation of a stall promises progress only if no such fault remains.
 
 use super::{has_partial_cuts, leaders, slowed_nodes};
 use crate::diagnosis::lost_disks;
@@ -12,14 +13,20 @@ pub(super) enum RemainingFault {
     TooFewVoters,
     TooFewHonest,
     CutLinks,
+    /// An adversary withholds messages.
     Adversary,
+    /// The network has not reached its global stabilisation time (GST).
     Unstable,
     Slowed(NodeSet),
+    /// The scenario violates this timing assumption.
     Timing(TimingAssumption),
     HeldMessages,
+    /// A script step such as `drop` or `delay` still applies to future messages.
     MessageRules,
     MembershipChange,
+    /// No running node is asked to propose a value.
     AbsentProposers,
+    /// The run uses a deliberately broken variant of the protocol.
     BrokenVariant,
 }
 
@@ -32,7 +39,7 @@ impl RemainingFault {
         if voters.len() < world.quorum() {
             return Some(RemainingFault::TooFewVoters);
         }
-        // A promise is about the future, so a node counts as Byzantine before its first lie.
+        // This is a prediction, so a Byzantine node counts even if it has not misbehaved yet.
         let honest_voters = voters.difference(world.liars().nodes);
         if TooManyLiars::of(world.scenario()).is_some() || honest_voters.len() < world.quorum() {
             return Some(RemainingFault::TooFewHonest);

@@ -1,33 +1,36 @@
-//! The root causes of a stall. A node is *available* while it runs, has recovered, and reaches a quorum of such nodes.
+//! The root causes of a stall: the faults and settings that keep a simulated run from making progress.
+//!
+//! A node is *available* if it is running, is not recovering, and reaches a quorum of such nodes.
 
 use crate::diagnosis::Diagnosis;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
-/// Why a run stalls. The causes from [`RootCause::OutdatedCandidates`] on are named only after a client has waited for
-/// longer than a change of leader takes, except for timeouts that are too short.
+/// Why a run stalls. [`RootCause::OutdatedCandidates`] and the variants after it are reported only once a client has
+/// waited longer than a change of leader takes. Timeouts that are too short can be reported earlier.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RootCause {
-    /// Progress is impossible without a change.
+    /// Progress is impossible without an intervention, such as restarting a node.
     Blocked(Diagnosis),
     /// An adversary chooses the delays.
     Adversary,
-    /// The network is before GST.
+    /// The network has not reached its global stabilisation time (GST), so delays are unbounded.
     Unstable,
-    /// No available node leads, and it is the turn of a node that is not available.
+    /// No available node leads, and the next primary in the rotation is unavailable.
     UnavailablePrimaries(UnavailablePrimaries),
-    /// `leader` is not available, but `followers` still hear it, and the other nodes are no quorum without them. `rejected`
-    /// are those of the others whose pre-votes reach the followers.
+    /// `leader` is unavailable, but `followers` still receive its heartbeats, and the other nodes cannot form a quorum
+    /// without them. `rejected` holds the nodes whose pre-vote requests the followers receive and reject.
     OldLeader { leader: NodeId, followers: NodeSet, rejected: NodeSet },
-    /// `candidates` are all available nodes, and none can win without one of `voters`, which has a newer log.
+    /// Only `candidates` are available, and each needs a vote from one of `voters`, whose logs are more up to date.
     OutdatedCandidates { candidates: NodeSet, voters: NodeSet },
     /// These nodes are Byzantine, and the protocol does not promise progress with them.
     Byzantine(NodeSet),
-    /// A diagnosis whose text stays the same: a broken assumption about time, a held message, a client that is cut off.
+    /// A diagnosis that does not change while the stall lasts, such as a violated timing assumption, a held message or
+    /// a client that is cut off.
     Diagnosed(Diagnosis),
     /// The messages of these nodes are slowed down.
     Slowed(NodeSet),
-    /// The cuts between the running nodes are more than a partition into separate groups.
+    /// Connectivity among the running nodes is asymmetric or not transitive, unlike in a clean partition.
     PartialCuts,
     /// The model is asynchronous, and no fault explains the stall.
     UnboundedDelays,

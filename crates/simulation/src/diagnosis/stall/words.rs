@@ -1,10 +1,12 @@
-//! The sentences about a stall. They name only what stays the same while its cause lasts: no count, no epoch of an
-//! election, and no candidate of the moment.
+//! Turns the root cause of a stall into the English text that the user sees.
+//!
+//! The text must not change while the cause lasts, so it omits counters, the current election's epoch (term, ballot or
+//! view) and the current candidate. GST is the global stabilisation time, after which delays are at most Δ.
 
 use super::leaders;
 use super::remaining_fault::RemainingFault;
 use super::root_cause::{RootCause, UnavailablePrimaries};
-use crate::diagnosis::{Cause, Diagnosis, be, have, liars, names, timeouts};
+use crate::diagnosis::{Cause, Diagnosis, has_or_have, is_or_are, liars, names, timeouts};
 use crate::english::capitalized;
 use crate::scenario::{Verb, bounds};
 use crate::simulation::World;
@@ -12,9 +14,9 @@ use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::known_settings::CHECK_QUORUM;
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 
-const HEALING_ENDS_IT: &str = "Healing the network would end the stall.";
+const HEALING_ADVICE: &str = "Healing the network would end the stall.";
 
-/// A stall in sentences. A part is empty if there is nothing to say.
+/// The description of a stall, in four parts. A part that does not apply is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Explanation {
@@ -29,10 +31,11 @@ pub struct Explanation {
 }
 
 impl Explanation {
+    /// Explains `cause`, with a warning if another fault would remain after its remedy.
     pub(super) fn of(world: &World, cause: &RootCause) -> Explanation {
         let mut explanation = Explanation::of_single_fault(world, cause);
         let remedy = super::remedy(world, cause);
-        if let Some(repairs) = repairs(&remedy)
+        if let Some(repairs) = describe_repairs(&remedy)
             && let Some(fault) = RemainingFault::after(world, &remedy)
         {
             explanation.ending = format!("{repairs} may not be enough, because {}.", fault_clause(fault));
@@ -44,29 +47,29 @@ impl Explanation {
     fn of_single_fault(world: &World, cause: &RootCause) -> Explanation {
         let protocol = world.scenario().protocol;
         match *cause {
-            RootCause::Blocked(ref found) | RootCause::Diagnosed(ref found) => diagnosed(protocol, found),
+            RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => diagnosed(protocol, diagnosis),
             RootCause::Adversary => adversary(protocol),
             RootCause::Unstable => unstable(world),
             RootCause::UnavailablePrimaries(ref skipped) => unavailable_primaries(world, skipped),
             RootCause::OldLeader { leader, followers, rejected } => old_leader(world, leader, followers, rejected),
             RootCause::OutdatedCandidates { candidates, voters } => outdated_candidates(protocol, candidates, voters),
             RootCause::Byzantine(_) => Explanation {
-                title: stalls(protocol, "too few nodes are honest"),
+                title: stall_title(protocol, "too few nodes are honest"),
                 reason: liars::reason(world),
                 waiting: "The honest nodes wait for matching answers from a quorum.".to_owned(),
                 ending: String::new(),
             },
             RootCause::Slowed(nodes) => Explanation {
-                title: stalls(protocol, "messages are slow"),
+                title: stall_title(protocol, "messages are slow"),
                 reason: format!("The messages of {} are slowed down.", names(nodes)),
-                waiting: format!("{}.", who_waits(protocol)),
+                waiting: format!("{}.", waiting_clause(protocol)),
                 ending: "Removing the slowdown would end the stall.".to_owned(),
             },
             RootCause::PartialCuts => partial_cuts(world),
             RootCause::UnboundedDelays => Explanation {
-                title: stalls(protocol, "messages and timers are late"),
+                title: stall_title(protocol, "messages and timers are late"),
                 reason: "In an asynchronous network, any message or timer can be late.".to_owned(),
-                waiting: format!("{}.", who_waits(protocol)),
+                waiting: format!("{}.", waiting_clause(protocol)),
                 ending: "The stall ends when enough messages happen to be on time.".to_owned(),
             },
             RootCause::NoFault => no_fault(world),
@@ -81,7 +84,7 @@ impl Explanation {
 }
 
 /// Returns the repairs in `change` as the subject of a sentence, or `None` if there is no repair.
-fn repairs(change: &[Verb]) -> Option<String> {
+fn describe_repairs(change: &[Verb]) -> Option<String> {
     let (mut restarted, mut resumed) = (NodeSet::default(), NodeSet::default());
     let mut repairs = Vec::new();
     for verb in change {
@@ -104,8 +107,8 @@ fn repairs(change: &[Verb]) -> Option<String> {
     (!repairs.is_empty()).then(|| capitalized(&repairs.join(" and ")))
 }
 
-/// Returns the name of what a stall holds up.
-fn progress(protocol: &AnyProtocol) -> &'static str {
+/// Returns the noun phrase for what has stalled.
+fn stalled_subject(protocol: &AnyProtocol) -> &'static str {
     match protocol.problem {
         Problem::Replication => "the log",
         Problem::Consensus => "the decision",
@@ -113,9 +116,9 @@ fn progress(protocol: &AnyProtocol) -> &'static str {
     }
 }
 
-/// Returns a title with the cause as a clause.
-fn stalls(protocol: &AnyProtocol, cause: &str) -> String {
-    capitalized(&format!("{} stalls: {cause}.", progress(protocol)))
+/// Returns a title such as "The log stalls: messages are slow."
+fn stall_title(protocol: &AnyProtocol, cause: &str) -> String {
+    capitalized(&format!("{} stalls: {cause}.", stalled_subject(protocol)))
 }
 
 /// Returns whether the nodes give up a leader or a ballot after a timeout.
@@ -124,7 +127,7 @@ fn uses_timeouts(protocol: &AnyProtocol) -> bool {
 }
 
 /// Returns who waits for what while messages are late, as a clause.
-fn who_waits(protocol: &AnyProtocol) -> String {
+fn waiting_clause(protocol: &AnyProtocol) -> String {
     match (protocol.problem, protocol.liveness_condition) {
         (Problem::Replication, _) if uses_timeouts(protocol) => {
             format!("The nodes wait for a stable {}", protocol.leader_word())
@@ -137,23 +140,27 @@ fn who_waits(protocol: &AnyProtocol) -> String {
     }
 }
 
-fn milliseconds(low: u64, high: u64) -> String {
+fn format_range_ms(low: u64, high: u64) -> String {
     if low == high { format!("{low} ms") } else { format!("{low} to {high} ms") }
 }
 
-fn diagnosed(protocol: &AnyProtocol, found: &Diagnosis) -> Explanation {
-    let outcome = match found.kind {
+/// Builds an explanation around the text of an existing diagnosis.
+fn diagnosed(protocol: &AnyProtocol, diagnosis: &Diagnosis) -> Explanation {
+    let outcome = match diagnosis.kind {
         Cause::NoQuorum | Cause::LostDisk => "restore a quorum".to_owned(),
-        _ => format!("let {} go on", progress(protocol)),
+        _ => format!("let {} go on", stalled_subject(protocol)),
     };
     Explanation {
-        title: capitalized(&format!("{} stalls.", progress(protocol))),
-        reason: found.why.clone(),
+        title: capitalized(&format!("{} stalls.", stalled_subject(protocol))),
+        reason: diagnosis.why.clone(),
         waiting: String::new(),
-        ending: repairs(&found.change).map(|repairs| format!("{repairs} would {outcome}.")).unwrap_or_default(),
+        ending: describe_repairs(&diagnosis.change)
+            .map(|repairs| format!("{repairs} would {outcome}."))
+            .unwrap_or_default(),
     }
 }
 
+/// Describes a remaining fault in a clause that can follow "because".
 fn fault_clause(fault: RemainingFault) -> String {
     match fault {
         RemainingFault::TooFewVoters => "too few nodes can vote".to_owned(),
@@ -172,10 +179,11 @@ fn fault_clause(fault: RemainingFault) -> String {
 }
 
 fn adversary(protocol: &AnyProtocol) -> Explanation {
-    let (progress, waiting) = (progress(protocol), who_waits(protocol));
+    let subject = stalled_subject(protocol);
+    let waiting = waiting_clause(protocol);
     if protocol.model().randomised {
         return Explanation {
-            title: format!("An adversary slows {progress} down."),
+            title: format!("An adversary slows {subject} down."),
             reason: "The adversary delays every message, but it cannot predict the coins.".to_owned(),
             waiting: format!("{waiting}, which arrive in the end."),
             ending: "Stopping the adversary would restore the usual speed.".to_owned(),
@@ -188,45 +196,51 @@ fn adversary(protocol: &AnyProtocol) -> Explanation {
         "The adversary delays every message, but must deliver it in the end.".to_owned()
     };
     Explanation {
-        title: format!("An adversary stalls {progress}."),
+        title: format!("An adversary stalls {subject}."),
         reason,
         waiting: format!("{waiting}."),
         ending: "Stopping the adversary would end the stall.".to_owned(),
     }
 }
 
+/// Explains a stall before GST. If every message is late, the text compares the delays with the timeout or with Δ.
 fn unstable(world: &World) -> Explanation {
-    let (protocol, network) = (world.scenario().protocol, world.network());
-    let (progress, waiting, epoch) = (progress(protocol), who_waits(protocol), protocol.epoch_word());
-    let holds_up = |reason: String| Explanation {
-        title: format!("The network is unstable, and holds up {progress}."),
+    let protocol = world.scenario().protocol;
+    let network = world.network();
+    let subject = stalled_subject(protocol);
+    let waiting = waiting_clause(protocol);
+    let epoch = protocol.epoch_word();
+    let with_reason = |reason: String| Explanation {
+        title: format!("The network is unstable, and holds up {subject}."),
         reason,
         waiting: format!("{waiting}."),
         ending: "This ends when the network stabilises (GST).".to_owned(),
     };
     let Some(lateness) = network.lateness().filter(|lateness| lateness.share_ppm == bounds::MILLION) else {
-        let fate = if network.config().loss_ppm > 0 { "late or lost" } else { "late" };
+        let outcome = if network.config().loss_ppm > 0 { "late or lost" } else { "late" };
         let effect =
             if uses_timeouts(protocol) { format!(", and a timeout starts a new {epoch}") } else { String::new() };
-        return holds_up(format!("Before GST, any message can be {fate}{effect}."));
+        return with_reason(format!("Before GST, any message can be {outcome}{effect}."));
     };
-    let delays = milliseconds(lateness.min_us / 1000, lateness.max_us / 1000);
-    let timeout = timeouts::longest(world).filter(|timeout| timeout.high_ms * 1000 < lateness.min_us);
-    let Some(timeout) = timeout.filter(|_| uses_timeouts(protocol)) else {
-        return holds_up(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000));
+    let delays = format_range_ms(lateness.min_us / 1000, lateness.max_us / 1000);
+    let timeout = match timeouts::longest(world) {
+        Some(timeout) if uses_timeouts(protocol) && timeout.high_ms * 1000 < lateness.min_us => {
+            format_range_ms(timeout.low_ms, timeout.high_ms)
+        }
+        _ => return with_reason(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000)),
     };
-    let timeout = milliseconds(timeout.low_ms, timeout.high_ms);
+    // This flag identifies Raft, whose election timeout never grows.
     if protocol.model().commits_own_epoch {
         return Explanation {
-            title: format!("The network is unstable, and {progress} stalls."),
+            title: format!("The network is unstable, and {subject} stalls."),
             waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
-            ..holds_up("Votes arrive after the election timeout, so no candidate wins.".to_owned())
+            ..with_reason("Votes arrive after the election timeout, so no candidate wins.".to_owned())
         };
     }
     // The timeouts of the other protocols grow, so one of their elections can succeed.
     Explanation {
         waiting: format!("{waiting}, but messages take {delays}, and the first timeout is {timeout}."),
-        ..holds_up(format!("Whenever answers arrive after the timeout, the nodes start a new {epoch}."))
+        ..with_reason(format!("Whenever answers arrive after the timeout, the nodes start a new {epoch}."))
     }
 }
 
@@ -234,9 +248,9 @@ fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> Expla
     let UnavailablePrimaries { first_view, primaries, successor } = *skipped;
     let successor_view = first_view + primaries.len() as u64;
     let state = if primaries.is_disjoint(world.up()) {
-        format!("{} crashed", have(primaries))
+        format!("{} crashed", has_or_have(primaries))
     } else if primaries.iter().all(|node| world.paused(node)) {
-        format!("{} paused", be(primaries))
+        format!("{} paused", is_or_are(primaries))
     } else if primaries.is_subset(world.running().intersection(world.recovered())) {
         "cannot reach a quorum".to_owned()
     } else {
@@ -248,7 +262,7 @@ fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> Expla
         _ => ("the next primaries", format!("the primaries of views {first_view} to {}", successor_view - 1)),
     };
     Explanation {
-        title: stalls(world.scenario().protocol, &format!("{subject} {state}")),
+        title: stall_title(world.scenario().protocol, &format!("{subject} {state}")),
         reason: format!("{}, {role}, {state}, so all must time out again.", names(primaries)),
         waiting: "The replicas wait for a new primary, and take turns in a fixed order.".to_owned(),
         ending: format!("{successor} can take over in view {successor_view}."),
@@ -257,22 +271,22 @@ fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> Expla
 
 fn old_leader(world: &World, leader: NodeId, followers: NodeSet, rejected: NodeSet) -> Explanation {
     let protocol = world.scenario().protocol;
-    let word = protocol.leader_word();
-    let (hear, they, plural) = if followers.len() == 1 { ("hears", "it", "s") } else { ("hear", "they", "") };
+    let leader_word = protocol.leader_word();
+    let (hear, they, verb_suffix) = if followers.len() == 1 { ("hears", "it", "s") } else { ("hear", "they", "") };
     let effect = if rejected.is_empty() {
-        format!("{they} see{plural} no reason to replace it")
+        format!("{they} see{verb_suffix} no reason to replace it")
     } else {
-        format!("{they} reject{plural} the pre-votes of {}", names(rejected))
+        format!("{they} reject{verb_suffix} the pre-votes of {}", names(rejected))
     };
-    let stays = match world.flag(CHECK_QUORUM) {
+    let step_down_note = match world.flag(CHECK_QUORUM) {
         Some(false) => format!(" Without {CHECK_QUORUM}, it never steps down."),
-        _ => protocol.model().deaf_leader.map(|gap| format!(" {gap}")).unwrap_or_default(),
+        _ => protocol.model().deaf_leader.map(|note| format!(" {note}")).unwrap_or_default(),
     };
     Explanation {
-        title: stalls(protocol, &format!("the {word} has no quorum")),
-        reason: format!("{} still {hear} the old {word} {leader}, so {effect}.", names(followers)),
-        waiting: format!("{leader} waits for answers that the cut links stop.{stays}"),
-        ending: HEALING_ENDS_IT.to_owned(),
+        title: stall_title(protocol, &format!("the {leader_word} has no quorum")),
+        reason: format!("{} still {hear} the old {leader_word} {leader}, so {effect}.", names(followers)),
+        waiting: format!("{leader} waits for answers that the cut links stop.{step_down_note}"),
+        ending: HEALING_ADVICE.to_owned(),
     }
 }
 
@@ -280,14 +294,14 @@ fn outdated_candidates(protocol: &AnyProtocol, candidates: NodeSet, voters: Node
     let (reach, its) = if candidates.len() == 1 { ("reaches", "its") } else { ("reach", "their") };
     let (logs, reject) = if voters.len() == 1 { ("has a newer log", "rejects") } else { ("have newer logs", "reject") };
     Explanation {
-        title: stalls(protocol, "no candidate can win"),
+        title: stall_title(protocol, "no candidate can win"),
         reason: format!(
             "Only {} {reach} a quorum, but {} {logs}, and {reject} {its} requests for votes.",
             names(candidates),
             names(voters)
         ),
         waiting: format!("The nodes wait for a {}.", protocol.leader_word()),
-        ending: HEALING_ENDS_IT.to_owned(),
+        ending: HEALING_ADVICE.to_owned(),
     }
 }
 
@@ -295,16 +309,16 @@ fn partial_cuts(world: &World) -> Explanation {
     let protocol = world.scenario().protocol;
     let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
     let available = leaders::available(world);
-    let only = match available.len() {
+    let quorum_note = match available.len() {
         count if count == 0 || available == world.running() => String::new(),
         1 => format!(", and only {} reaches a quorum", names(available)),
         _ => format!(", and only {} reach a quorum", names(available)),
     };
     Explanation {
-        title: stalls(protocol, "some links are cut"),
+        title: stall_title(protocol, "some links are cut"),
         reason: format!("Nodes that do not hear a {leader} keep calling for a new {epoch}."),
-        waiting: format!("{}{only}.", who_waits(protocol)),
-        ending: HEALING_ENDS_IT.to_owned(),
+        waiting: format!("{}{quorum_note}.", waiting_clause(protocol)),
+        ending: HEALING_ADVICE.to_owned(),
     }
 }
 
@@ -315,7 +329,7 @@ fn no_fault(world: &World) -> Explanation {
         "This variant skips one of the protocol’s rules."
     };
     Explanation {
-        title: capitalized(&format!("{} stalls.", progress(world.scenario().protocol))),
+        title: capitalized(&format!("{} stalls.", stalled_subject(world.scenario().protocol))),
         reason: "A quorum is up and connected, but has not committed the commands that wait.".to_owned(),
         waiting: waiting.to_owned(),
         ending: String::new(),
